@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -27,6 +28,7 @@ final class GuideTest {
     private static final int FIRST_PORT = 4565;
 
     @ParameterizedTest
+    @Timeout(600)
     @ValueSource(strings = {"README.md", "node/docs/guide.md"})
     void everyShownCommandWorks(String page) throws IOException {
         Launcher launcher = Launcher.forNodes(3, "GuideTest", Map.of());

@@ -7,11 +7,13 @@ import io.sluice.cluster.harness.Launcher;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** The release, unpacked in an empty folder by an ordinary user without the source tree, runs the demo. */
 @Tag("cluster")
 final class InstallTest {
     @Test
+    @Timeout(600)
     void anOrdinaryUserUnpacksTheReleaseAndRunsTheDemo() {
         Launcher launcher = Launcher.forNodes(3, "InstallTest", Map.of());
 

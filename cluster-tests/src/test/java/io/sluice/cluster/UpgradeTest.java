@@ -26,6 +26,7 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
@@ -44,6 +45,7 @@ final class UpgradeTest {
     private final StoredThings things = new StoredThings(cluster);
 
     @Test
+    @Timeout(600)
     void aClusterOfTheFirstReleaseIsUpgradedAndKeepsAllThatItHas() throws Exception {
         things.store();
         SortedMap<String, Object> stored = things.described();
