@@ -7,7 +7,6 @@ import io.sluice.client.transport.Address;
 import io.sluice.client.transport.TlsFiles;
 import io.sluice.client.transport.Transport;
 import io.sluice.client.transport.TransportConfig;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
@@ -84,7 +83,4 @@ public final class Bench {
     private static String freshName() {
         return String.format(Locale.ROOT, "%08x", ThreadLocalRandom.current().nextInt());
     }
-
-    /** Interval at which the run checks the clock and its conditions. */
-    static final Duration LOOK = Duration.ofMillis(50);
 }

@@ -2,6 +2,7 @@ package io.sluice.client.bench;
 
 import io.sluice.client.SluiceClient;
 import io.sluice.client.transport.Calls;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A single benchmark run, phase by phase on the caller's thread. */
 final class BenchRun {
+    /** Interval at which the run checks the clock and its conditions. */
+    static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
+
     private static final long SECOND_NANOS = 1_000_000_000L;
     /** How long to receive after the window when there is no verification. */
     private static final long SETTLE_NANOS = 2 * SECOND_NANOS;
@@ -192,7 +196,7 @@ final class BenchRun {
     private static void until(long untilNanos, BooleanSupplier condition) throws InterruptedException {
         while (!condition.getAsBoolean() && System.nanoTime() - untilNanos < 0) {
             long leftNanos = untilNanos - System.nanoTime();
-            TimeUnit.NANOSECONDS.sleep(Math.max(0, Math.min(Bench.LOOK.toNanos(), leftNanos)));
+            TimeUnit.NANOSECONDS.sleep(Math.max(0, Math.min(CHECK_INTERVAL.toNanos(), leftNanos)));
         }
     }
 }

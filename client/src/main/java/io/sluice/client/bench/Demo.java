@@ -156,7 +156,7 @@ public final class Demo {
         long untilNanos = System.nanoTime() + options.drainSeconds() * SECOND_NANOS;
         boolean answered = sender.flush(Duration.ofSeconds(options.drainSeconds()));
         while (ledger.lost() > 0 && System.nanoTime() - untilNanos < 0) {
-            TimeUnit.MILLISECONDS.sleep(Bench.LOOK.toMillis());
+            TimeUnit.MILLISECONDS.sleep(BenchRun.CHECK_INTERVAL.toMillis());
         }
         progress.accept(answered ? "drained" : "some sends have no answer");
     }

@@ -164,7 +164,7 @@ public final class ScheduleBench {
             long end = first + options.window().toMillis();
             while (System.currentTimeMillis() < end
                     || (received.get() < options.watched() && System.currentTimeMillis() < end + PATIENCE.toMillis())) {
-                Thread.sleep(Bench.LOOK.toMillis());
+                Thread.sleep(BenchRun.CHECK_INTERVAL.toMillis());
             }
         } finally {
             over = true;

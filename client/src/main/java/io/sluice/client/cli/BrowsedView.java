@@ -1,5 +1,6 @@
 package io.sluice.client.cli;
 
+import io.sluice.client.BrowsePage;
 import io.sluice.client.BrowsedMessage;
 import io.sluice.client.DeadLetterStory;
 import java.time.Duration;
@@ -109,5 +110,15 @@ final class BrowsedView {
         return line.codePointCount(0, line.length()) <= BODY_CHARS
                 ? line
                 : line.substring(0, line.offsetByCodePoints(0, BODY_CHARS)) + "…";
+    }
+
+    static String table(BrowsePage page) {
+        String rest = page.more() ? "\nmore: --cursor " + page.cursor() : "";
+        return page.messages().isEmpty() ? "no messages" + rest : table(page.messages(), page) + rest;
+    }
+
+    static String table(List<BrowsedMessage> messages, BrowsePage at) {
+        return Output.table(
+                HEAD, messages.stream().map(message -> row(message, at.at())).toList());
     }
 }

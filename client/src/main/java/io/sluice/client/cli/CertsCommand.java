@@ -73,7 +73,7 @@ final class CertsCommand implements Callable<Integer> {
             authority.issueForNode("n" + number, hosts, days);
         }
         authority.issueForClient(client, days);
-        Main.of(spec)
+        GlobalOptions.of(spec)
                 .output()
                 .print(
                         () -> Map.of("directory", directory.toString(), "nodes", nodes, "client", client),

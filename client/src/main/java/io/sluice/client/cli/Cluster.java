@@ -44,30 +44,30 @@ final class Cluster {
 
     /** Runs {@code inquiry} and returns its exit code. */
     <X extends Exception> int call(Inquiry<X> inquiry) throws X {
-        main().requireListener();
-        try (SluiceClient client = main().open()) {
-            return inquiry.with(client, main().output());
+        global().requireListener();
+        try (SluiceClient client = global().open()) {
+            return inquiry.with(client, global().output());
         }
     }
 
     /** Runs {@code inquiry} with another call timeout. */
     <X extends Exception> int call(Duration callTimeout, Inquiry<X> inquiry) throws X {
-        main().requireListener();
+        global().requireListener();
         return await(callTimeout, inquiry);
     }
 
     /** Runs {@code inquiry} without first checking that a node listens, for a cluster that may still be starting. */
     <X extends Exception> int await(Duration callTimeout, Inquiry<X> inquiry) throws X {
-        try (SluiceClient client = main().open(callTimeout)) {
-            return inquiry.with(client, main().output());
+        try (SluiceClient client = global().open(callTimeout)) {
+            return inquiry.with(client, global().output());
         }
     }
 
     PrintWriter err() {
-        return main().err();
+        return global().err();
     }
 
-    private Main main() {
-        return Main.of(command);
+    private GlobalOptions global() {
+        return GlobalOptions.of(command);
     }
 }

@@ -1,25 +1,14 @@
 package io.sluice.client.cli;
 
-import io.sluice.client.ClientConfig;
-import io.sluice.client.ClientTls;
-import io.sluice.client.SluiceClient;
-import io.sluice.client.transport.Address;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
 /** The command line {@code sluice}. {@link ExitCode} lists the exit codes. */
@@ -61,60 +50,12 @@ import picocli.CommandLine.Spec;
             CompletionCommand.class
         })
 public final class Main implements Runnable {
-    private static final String DEFAULT_ENDPOINTS = "127.0.0.1:4565,127.0.0.1:4575,127.0.0.1:4585";
 
     @Spec
     private CommandSpec spec;
 
-    @Option(
-            names = "--endpoints",
-            scope = ScopeType.INHERIT,
-            paramLabel = "HOST:PORT,...",
-            defaultValue = "${env:SLUICE_ENDPOINTS:-" + DEFAULT_ENDPOINTS + "}",
-            description = "gRPC addresses of nodes (default: $SLUICE_ENDPOINTS or ${DEFAULT-VALUE}).")
-    private String endpoints;
-
-    @Option(
-            names = {"-o", "--output"},
-            scope = ScopeType.INHERIT,
-            paramLabel = "table|json",
-            defaultValue = "table",
-            description = "Output format: table for people, json for scripts (default: ${DEFAULT-VALUE}).")
-    private Output.Format format;
-
-    @Option(
-            names = "--call-timeout",
-            scope = ScopeType.INHERIT,
-            paramLabel = "SECONDS",
-            defaultValue = "10",
-            description = "Timeout of a call that no node answers (default: ${DEFAULT-VALUE}).",
-            converter = Seconds.class)
-    private int callTimeoutSeconds;
-
-    @Option(
-            names = "--tls-ca",
-            scope = ScopeType.INHERIT,
-            paramLabel = "FILE|system",
-            defaultValue = "${env:SLUICE_TLS_CA}",
-            description = "Use TLS, and trust the certificate authorities in FILE or those of the system"
-                    + " (default: $SLUICE_TLS_CA).")
-    private @Nullable String tlsAuthorities;
-
-    @Option(
-            names = "--tls-cert",
-            scope = ScopeType.INHERIT,
-            paramLabel = "FILE",
-            defaultValue = "${env:SLUICE_TLS_CERT}",
-            description = "Client certificate (default: $SLUICE_TLS_CERT).")
-    private @Nullable Path tlsCertificate;
-
-    @Option(
-            names = "--tls-key",
-            scope = ScopeType.INHERIT,
-            paramLabel = "FILE",
-            defaultValue = "${env:SLUICE_TLS_KEY}",
-            description = "Private key of the client certificate, PKCS #8 (default: $SLUICE_TLS_KEY).")
-    private @Nullable Path tlsKey;
+    @Mixin(name = GlobalOptions.MIXIN)
+    GlobalOptions options;
 
     Main() {}
 
@@ -158,55 +99,5 @@ public final class Main implements Runnable {
     @Override
     public void run() {
         throw new Misspelt.NoVerb(spec.commandLine(), "missing command");
-    }
-
-    List<String> endpoints() {
-        return Arrays.stream(endpoints.split(","))
-                .map(String::trim)
-                .filter(text -> !text.isEmpty())
-                .toList();
-    }
-
-    SluiceClient open() {
-        return open(Duration.ofSeconds(callTimeoutSeconds));
-    }
-
-    SluiceClient open(Duration callTimeout) {
-        return SluiceClient.open(connection().withCallTimeout(callTimeout));
-    }
-
-    /** Fails immediately when no endpoint accepts connections. */
-    void requireListener() {
-        Listeners.require(endpoints().stream().map(Address::parse).toList());
-    }
-
-    /** Returns the client settings from the global options; other settings have their defaults. */
-    ClientConfig connection() {
-        return ClientConfig.of(endpoints()).with(tls());
-    }
-
-    private Optional<ClientTls> tls() {
-        String authorities = tlsAuthorities == null ? "" : tlsAuthorities;
-        boolean shows = tlsCertificate != null || tlsKey != null;
-        if (authorities.isEmpty() && !shows) {
-            return Optional.empty();
-        }
-        Optional<Path> trusted = Optional.of(authorities)
-                .filter(name -> !name.isEmpty() && !name.equals("system"))
-                .map(Path::of);
-        return Optional.of(new ClientTls(trusted, Optional.ofNullable(tlsCertificate), Optional.ofNullable(tlsKey)));
-    }
-
-    Output output() {
-        return new Output(format, spec.commandLine().getOut());
-    }
-
-    PrintWriter err() {
-        return spec.commandLine().getErr();
-    }
-
-    /** Returns the root command. */
-    static Main of(CommandSpec command) {
-        return (Main) command.root().userObject();
     }
 }

@@ -2,9 +2,7 @@ package io.sluice.client.cli;
 
 import io.sluice.client.BrowseOptions;
 import io.sluice.client.BrowsePage;
-import io.sluice.client.BrowsedMessage;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -67,7 +65,7 @@ final class MessageCommands implements Runnable {
                 BrowseOptions options = selection.options(messagesMax);
                 options = newest ? options.withNewest(messagesMax) : options.withCursor(cursor);
                 BrowsePage page = client.queues().browse(queue.nameOrUrl(), options);
-                out.print(() -> object(page), () -> table(page));
+                out.print(() -> object(page), () -> BrowsedView.table(page));
             });
         }
     }
@@ -80,18 +78,5 @@ final class MessageCommands implements Runnable {
         object.put("scanned", page.scanned());
         object.put("at", page.at().toString());
         return object;
-    }
-
-    private static String table(BrowsePage page) {
-        String rest = page.more() ? "\nmore: --cursor " + page.cursor() : "";
-        return page.messages().isEmpty() ? "no messages" + rest : table(page.messages(), page) + rest;
-    }
-
-    static String table(List<BrowsedMessage> messages, BrowsePage at) {
-        return Output.table(
-                BrowsedView.HEAD,
-                messages.stream()
-                        .map(message -> BrowsedView.row(message, at.at()))
-                        .toList());
     }
 }

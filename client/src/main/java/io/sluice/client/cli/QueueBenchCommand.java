@@ -173,15 +173,15 @@ final class QueueBenchCommand implements Callable<Integer> {
         int floodRate = rate == 0 ? FLOOD_RATE : rate;
         ShareOptions options = new ShareOptions(
                 byPriority, seconds, warmup, receivers, workMillis, floodRate, Math.max(64, sizeBytes));
-        Main main = Main.of(spec);
-        ShareResult result = new ShareBench(main.connection(), options, main.err()::println).run();
-        main.output().print(result::describe, () -> QueueBenchView.table(result));
+        GlobalOptions global = GlobalOptions.of(spec);
+        ShareResult result = new ShareBench(global.connection(), options, global.err()::println).run();
+        global.output().print(result::describe, () -> QueueBenchView.table(result));
         return ExitCode.OK;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        Main.of(spec).requireListener();
+        GlobalOptions.of(spec).requireListener();
         if (noisyTenant || byPriority) {
             return share();
         }
@@ -189,13 +189,13 @@ final class QueueBenchCommand implements Callable<Integer> {
             throw new IllegalArgumentException("--beside requires --aws and cannot be combined with --kill-leader");
         }
         BenchOptions options = options();
-        Main main = Main.of(spec);
-        Bench bench = new Bench(main.connection(), options, main.err()::println);
+        GlobalOptions global = GlobalOptions.of(spec);
+        Bench bench = new Bench(global.connection(), options, global.err()::println);
         BenchResult result = aws == null ? bench.run() : byAws(bench, nodes(aws));
         BenchResult other = beside == null ? null : byAws(bench, List.of(URI.create(beside)));
-        main.output().print(() -> describe(result, other), () -> QueueBenchView.table(result, other));
+        global.output().print(() -> describe(result, other), () -> QueueBenchView.table(result, other));
         if (result.killTrouble().isPresent()) {
-            main.err().println("sluice: " + result.killTrouble().get());
+            global.err().println("sluice: " + result.killTrouble().get());
             return ExitCode.ERROR;
         }
         return verify && !result.sound() ? ExitCode.CONDITION : ExitCode.OK;
@@ -233,7 +233,7 @@ final class QueueBenchCommand implements Callable<Integer> {
 
     private List<URI> nodes(String addresses) {
         Stream<String> texts = addresses.isEmpty()
-                ? Main.of(spec).endpoints().stream().map(QueueBenchCommand::httpAddress)
+                ? GlobalOptions.of(spec).endpoints().stream().map(QueueBenchCommand::httpAddress)
                 : Arrays.stream(addresses.split(","));
         return texts.map(URI::create).toList();
     }

@@ -85,10 +85,10 @@ final class ScheduleBenchCommand implements Callable<Integer> {
                 receivers,
                 lateMillis,
                 metrics);
-        Main main = Main.of(spec);
-        main.requireListener();
-        ScheduleResult result = new ScheduleBench(main.connection(), options, main.err()::println).run();
-        main.output().print(result::describe, () -> table(result));
+        GlobalOptions global = GlobalOptions.of(spec);
+        global.requireListener();
+        ScheduleResult result = new ScheduleBench(global.connection(), options, global.err()::println).run();
+        global.output().print(result::describe, () -> table(result));
         return result.sound() ? ExitCode.OK : ExitCode.CONDITION;
     }
 

@@ -64,10 +64,10 @@ final class SearchBenchCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         SearchOptions options = new SearchOptions(messages, sizeBytes, seconds, senders, receivers, inflight, rate);
-        Main main = Main.of(spec);
-        main.requireListener();
-        SearchResult result = new SearchBench(main.connection(), options, main.err()::println).run();
-        main.output().print(result::describe, () -> table(result));
+        GlobalOptions global = GlobalOptions.of(spec);
+        global.requireListener();
+        SearchResult result = new SearchBench(global.connection(), options, global.err()::println).run();
+        global.output().print(result::describe, () -> table(result));
         return ExitCode.OK;
     }
 

@@ -101,6 +101,6 @@ final class SearchCommand implements Callable<Integer> {
                 millis / 1000.0,
                 failed == 0 ? "" : String.format(Locale.ROOT, "; %,d could not be evaluated", failed),
                 rest);
-        out.print(() -> object, () -> found.isEmpty() ? sum : MessageCommands.table(found, last) + "\n" + sum);
+        out.print(() -> object, () -> found.isEmpty() ? sum : BrowsedView.table(found, last) + "\n" + sum);
     }
 }

@@ -1,6 +1,7 @@
 package io.sluice.client.consumer;
 
 import io.sluice.client.BatchResult;
+import io.sluice.client.ConsumeListener;
 import io.sluice.client.ConsumeOptions;
 import io.sluice.client.ConsumeStream;
 import io.sluice.client.QueueClient;
@@ -95,7 +96,7 @@ final class Consumption {
                         settings.attributes(),
                         settings.heartbeat(),
                         settings.name()),
-                new StreamEar(loop, this, generation));
+                new StreamEvents(generation));
     }
 
     void started(long ofGeneration) {
@@ -279,5 +280,50 @@ final class Consumption {
     private void enter(Phase next, long nowNanos, Duration bound) {
         phase = next;
         phaseEndsNanos = nowNanos + bound.toNanos();
+    }
+
+    /** Passes the events of one stream to the thread of this consumer. */
+    private final class StreamEvents implements ConsumeListener {
+        private final long stream;
+
+        StreamEvents(long stream) {
+            this.stream = stream;
+        }
+
+        @Override
+        public void started(String nodeId) {
+            loop.post(() -> Consumption.this.started(stream));
+        }
+
+        @Override
+        public void sessionBegun() {
+            loop.post(() -> Consumption.this.sessionBegun(stream));
+        }
+
+        @Override
+        public void leasesLost(List<String> receipts) {
+            loop.post(() -> Consumption.this.lost(receipts));
+        }
+
+        @Override
+        public void withheld(String reason, long forgotten) {
+            // Ignore the forgotten messages: a consumer never holds more messages than a node tracks.
+            loop.post(() -> Consumption.this.withheld(stream, reason));
+        }
+
+        @Override
+        public void received(List<ReceivedMessage> messages) {
+            loop.post(() -> Consumption.this.received(stream, messages));
+        }
+
+        @Override
+        public void outcome(long tag, int succeeded, Map<String, BatchResult.Failure> failed) {
+            loop.post(() -> Consumption.this.outcome(stream, tag, failed));
+        }
+
+        @Override
+        public void ended(SluiceException reason) {
+            loop.post(() -> Consumption.this.ended(stream, reason));
+        }
     }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class OpenStream<Q, R> {
     private static final int READ_AHEAD = 16;
 
-    private final Transport transport;
+    private final Connections connections;
     private final Endpoint endpoint;
     private final String leaderKey;
     private final StreamListener<R> listener;
@@ -20,8 +20,8 @@ public final class OpenStream<Q, R> {
     private @Nullable ClientCall<Q, R> call;
     private boolean halfClosed;
 
-    OpenStream(Transport transport, Endpoint endpoint, String leaderKey, StreamListener<R> listener) {
-        this.transport = transport;
+    OpenStream(Connections connections, Endpoint endpoint, String leaderKey, StreamListener<R> listener) {
+        this.connections = connections;
         this.endpoint = endpoint;
         this.leaderKey = leaderKey;
         this.listener = listener;
@@ -70,7 +70,7 @@ public final class OpenStream<Q, R> {
 
     /** Ends the stream because its node does not answer, and avoids the node for a while. */
     public void abandon(String why) {
-        transport.doubt(endpoint, leaderKey);
+        connections.doubt(endpoint, leaderKey);
         cancel(why);
     }
 
@@ -88,7 +88,7 @@ public final class OpenStream<Q, R> {
         synchronized (lock) {
             call = null;
         }
-        if (transport.isClosed()) {
+        if (connections.isClosed()) {
             listener.ended(new CallFailure.Closed("the client is closed"));
             return;
         }
@@ -99,11 +99,11 @@ public final class OpenStream<Q, R> {
             return;
         }
         if (verdict == Verdict.TRY_ANOTHER && !ours) {
-            transport.doubt(endpoint, leaderKey);
+            connections.doubt(endpoint, leaderKey);
         } else {
-            transport.leaders().forget(leaderKey, endpoint.name());
+            connections.leaders().forget(leaderKey, endpoint.name());
         }
-        transport.leaders().learn(leaderKey, trailers);
+        connections.leaders().learn(leaderKey, trailers);
         listener.ended(
                 new CallFailure.Unavailable("the stream to " + endpoint.name() + " ended: " + Verdict.text(status)));
     }
@@ -118,7 +118,7 @@ public final class OpenStream<Q, R> {
         @Override
         public void onHeaders(Metadata headers) {
             endpoint.answered();
-            transport.leaders().learn(leaderKey, headers);
+            connections.leaders().learn(leaderKey, headers);
         }
 
         @Override

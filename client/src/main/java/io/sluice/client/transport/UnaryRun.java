@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * A unary call: attempts on one node after another with the same request, and therefore the same request id. The
  * deadline and the pauses between attempts limit their number.
  */
-final class UnaryRun<Q, R> {
-    private final Transport transport;
+final class UnaryRun<Q, R> implements Connections.Retry {
+    private final Connections connections;
     private final MethodDescriptor<Q, R> method;
     private final Q request;
     private final CallSpec spec;
@@ -26,14 +26,14 @@ final class UnaryRun<Q, R> {
     private @Nullable Endpoint avoided;
     private volatile @Nullable ClientCall<Q, R> open;
 
-    UnaryRun(Transport transport, MethodDescriptor<Q, R> method, Q request, CallSpec spec) {
-        this.transport = transport;
+    UnaryRun(Connections connections, MethodDescriptor<Q, R> method, Q request, CallSpec spec) {
+        this.connections = connections;
         this.method = method;
         this.request = request;
         this.spec = spec;
         this.deadlineNanos = System.nanoTime() + spec.timeout().toNanos();
         this.attemptNanos =
-                transport.config().attemptTimeout().toNanos() + spec.heldFor().toNanos();
+                connections.config().attemptTimeout().toNanos() + spec.heldFor().toNanos();
         CompletableFuture<R> unused = result.whenComplete((answer, failure) -> {
             if (result.isCancelled()) {
                 abandon();
@@ -45,16 +45,17 @@ final class UnaryRun<Q, R> {
         return result;
     }
 
-    void attempt() {
+    @Override
+    public void attempt() {
         if (result.isDone()) {
             return;
         }
-        if (transport.isClosed()) {
+        if (connections.isClosed()) {
             closed();
             return;
         }
         long remainingNanos = Math.max(1, deadlineNanos - System.nanoTime());
-        Endpoint endpoint = transport.pick(spec.leaderKey(), avoided);
+        Endpoint endpoint = connections.pick(spec.leaderKey(), avoided);
         ClientCall<Q, R> call = endpoint.channel()
                 .newCall(
                         method,
@@ -72,7 +73,8 @@ final class UnaryRun<Q, R> {
         call.halfClose();
     }
 
-    void closed() {
+    @Override
+    public void closed() {
         result.completeExceptionally(new CallFailure.Closed("the client is closed"));
     }
 
@@ -84,7 +86,7 @@ final class UnaryRun<Q, R> {
     }
 
     private void failed(Endpoint endpoint, Status status, Metadata trailers) {
-        if (transport.isClosed()) {
+        if (connections.isClosed()) {
             closed();
             return;
         }
@@ -94,24 +96,24 @@ final class UnaryRun<Q, R> {
             return;
         }
         if (verdict == Verdict.TRY_ANOTHER) {
-            transport.doubt(endpoint, spec.leaderKey());
+            connections.doubt(endpoint, spec.leaderKey());
         } else if (verdict == Verdict.TRY_AGAIN) {
-            transport.leaders().forget(spec.leaderKey(), endpoint.name());
+            connections.leaders().forget(spec.leaderKey(), endpoint.name());
         }
-        transport.leaders().learn(spec.leaderKey(), trailers);
+        connections.leaders().learn(spec.leaderKey(), trailers);
         avoided = verdict == Verdict.TRY_LATER ? null : endpoint;
         failedAttempts++;
-        long pauseNanos = transport.pauseNanos(failedAttempts);
+        long pauseNanos = connections.pauseNanos(failedAttempts);
         if (System.nanoTime() + pauseNanos - deadlineNanos >= 0) {
             result.completeExceptionally(exhausted(status));
             return;
         }
-        transport.later(this, pauseNanos);
+        connections.later(this, pauseNanos);
     }
 
     private CallFailure exhausted(Status status) {
         String what = method.getBareMethodName() + " has no answer after " + failedAttempts + " attempts in "
-                + spec.timeout().toMillis() + " ms on " + transport.names() + "; last: " + Verdict.text(status);
+                + spec.timeout().toMillis() + " ms on " + connections.names() + "; last: " + Verdict.text(status);
         return status.getCode() == Status.Code.DEADLINE_EXCEEDED
                 ? new CallFailure.TimedOut(what)
                 : new CallFailure.Unavailable(what);
@@ -129,7 +131,7 @@ final class UnaryRun<Q, R> {
 
         @Override
         public void onHeaders(Metadata headers) {
-            transport.leaders().learn(spec.leaderKey(), headers);
+            connections.leaders().learn(spec.leaderKey(), headers);
         }
 
         @Override
@@ -148,7 +150,7 @@ final class UnaryRun<Q, R> {
                 return;
             }
             endpoint.answered();
-            transport.leaders().learn(spec.leaderKey(), trailers);
+            connections.leaders().learn(spec.leaderKey(), trailers);
             result.complete(answer);
         }
     }

@@ -3,7 +3,7 @@ package io.sluice.node.app;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.node.app.config.NodeConfig;
 import io.sluice.node.cluster.ClusterAdministration;
-import io.sluice.node.command.Reply;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.AdminEndpoint;
 import io.sluice.node.edge.EdgeConfig;
 import io.sluice.node.edge.EdgeServer;
@@ -15,7 +15,7 @@ import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.CertificateAuthenticator;
 import io.sluice.node.edge.keys.AccessKeyOperations;
 import io.sluice.node.edge.queue.QueueEndpoint;
-import io.sluice.node.edge.queue.Receipts;
+import io.sluice.node.edge.queue.message.Receipts;
 import io.sluice.node.edge.wire.Proxies;
 import io.sluice.node.edge.wire.WireEndpoint;
 import io.sluice.node.edge.wire.shape.Models;
@@ -56,7 +56,7 @@ final class ApiServers {
                 running.router(),
                 callers,
                 edge.addresses(),
-                new Receipts(() -> running.catalog().cluster().map(Reply.Cluster::secret)),
+                new Receipts(() -> running.catalog().cluster().map(CatalogReply.Cluster::secret)),
                 ids,
                 edge.times(),
                 node -> running.members().address(node).grpc(),
@@ -67,7 +67,7 @@ final class ApiServers {
         EdgeServer server = new EdgeServer(
                 edge,
                 tls,
-                queues,
+                List.of(queues),
                 new AdminEndpoint(
                         administration(running),
                         ids,

@@ -5,9 +5,12 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.sluice.node.command.Query;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.leader.Leadership;
-import io.sluice.node.model.Limits;
+import io.sluice.node.leader.queue.PollDuty;
+import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.Tablets;
@@ -64,12 +67,18 @@ final class QueueMeters {
 
                     @Override
                     public Collection<ResourceId> queues(TabletId tablet) {
-                        return leadership.resources(tablet);
+                        return leadership
+                                .duty(tablet, PollDuty.class)
+                                .map(PollDuty::resources)
+                                .orElse(Set.of());
                     }
 
                     @Override
                     public Set<ResourceId> inUse(TabletId tablet) {
-                        return leadership.inUse(tablet);
+                        return leadership
+                                .duty(tablet, PollDuty.class)
+                                .map(PollDuty::inUse)
+                                .orElse(Set.of());
                     }
 
                     @Override
@@ -118,12 +127,12 @@ final class QueueMeters {
         List<MultiGauge.Row<?>> oldest = new ArrayList<>();
         List<MultiGauge.Row<?>> remembered = new ArrayList<>();
         for (Measured each : choose()) {
-            Reply.QueueDescribed queue = each.queue();
+            QueueReply.QueueDescribed queue = each.queue();
             Tags tags = Tags.of("queue", queue.name());
             depths.add(MultiGauge.Row.of(tags.and("state", "visible"), queue.visible()));
             depths.add(MultiGauge.Row.of(tags.and("state", "in_flight"), queue.inFlight()));
             depths.add(MultiGauge.Row.of(tags.and("state", "delayed"), queue.delayed()));
-            most.add(MultiGauge.Row.of(tags, inFlightMax(queue)));
+            most.add(MultiGauge.Row.of(tags, QueueAttribute.IN_FLIGHT_LIMIT.numberIn(queue.attributes())));
             withheld.add(MultiGauge.Row.of(tags, queue.withheld()));
             oldest.add(MultiGauge.Row.of(tags, each.ageSeconds()));
             if (queue.keys() > 0) {
@@ -141,7 +150,7 @@ final class QueueMeters {
     private record Led(TabletId tablet, ResourceId queue) {}
 
     /** A queue's description at a log time. */
-    private record Measured(Reply.QueueDescribed queue, long logMillis) {
+    private record Measured(QueueReply.QueueDescribed queue, long logMillis) {
         boolean holdsMessages() {
             return queue.visible() + queue.inFlight() + queue.delayed() > 0;
         }
@@ -176,14 +185,9 @@ final class QueueMeters {
     }
 
     private Optional<Measured> describe(Led led) {
-        return source.ask(led.tablet(), new Query.DescribeQueue(led.queue()))
-                .flatMap(reply -> reply instanceof Reply.QueueDescribed queue
+        return source.ask(led.tablet(), new QueueQuery.DescribeQueue(led.queue()))
+                .flatMap(reply -> reply instanceof QueueReply.QueueDescribed queue
                         ? Optional.of(new Measured(queue, source.logMillis(led.tablet())))
                         : Optional.empty());
-    }
-
-    private static long inFlightMax(Reply.QueueDescribed queue) {
-        String limit = queue.attributes().get(Limits.IN_FLIGHT_ATTRIBUTE);
-        return limit == null ? Limits.IN_FLIGHT_MAX : Long.parseLong(limit);
     }
 }

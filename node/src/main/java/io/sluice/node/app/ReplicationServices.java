@@ -25,11 +25,12 @@ import io.sluice.node.cluster.Router;
 import io.sluice.node.cluster.StatusPoll;
 import io.sluice.node.cluster.TabletRouter;
 import io.sluice.node.command.CatalogCommand;
-import io.sluice.node.command.Reply;
-import io.sluice.node.edge.queue.PayloadFilters;
+import io.sluice.node.command.CatalogReply;
+import io.sluice.node.edge.queue.browse.PayloadFilters;
 import io.sluice.node.leader.CatalogDuties;
 import io.sluice.node.leader.FormatDuty;
 import io.sluice.node.leader.Leadership;
+import io.sluice.node.leader.queue.QueueDuties;
 import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.LostData;
@@ -129,7 +130,7 @@ final class ReplicationServices {
             ClusterClock clock) {
         /** Why this node is not ready for requests yet; empty if it is. */
         Optional<String> obstacle() {
-            Optional<Reply.Cluster> cluster = catalog.cluster();
+            Optional<CatalogReply.Cluster> cluster = catalog.cluster();
             if (cluster.isEmpty()) {
                 return Optional.of("the catalog is not available yet");
             }
@@ -190,8 +191,8 @@ final class ReplicationServices {
         // it has ended.
         ExecutorService leading = Executors.newSingleThreadExecutor(new DefaultThreadFactory("leader", true));
         shutdown.add("leader-work", leading::shutdownNow);
-        Leadership leadership =
-                new Leadership(tabletsLater::join, catalogLater::join, routerLater::join, timer, leading);
+        Leadership leadership = new Leadership(
+                tabletsLater::join, catalogLater::join, routerLater::join, timer, leading, List.of(new QueueDuties()));
         RaftHost host = RaftHost.start(
                 NodeSettings.raft(config, clusterId, members, dataDir.resolve("raft"), tls),
                 new RaftParts(
@@ -213,7 +214,7 @@ final class ReplicationServices {
         peers.join(host, leadership, host::withCheckpoint, digests);
         Router router = new TabletRouter(members, host, leadership, links, catalog, reachability, timer);
         routerLater.complete(router);
-        leadership.start();
+
         shutdown.add("leadership", leadership::close);
         StatusPoll status = new StatusPoll(members, links, peers);
         LeaderTransfers transfers = new LeaderTransfers(members, host, links);

@@ -1,11 +1,12 @@
 package io.sluice.node.cluster;
 
 import io.sluice.node.command.AccessKey;
-import io.sluice.node.command.Query;
-import io.sluice.node.command.Reply;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.Tablets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,7 +21,7 @@ public final class CatalogCache {
     private static final int NAMES_MAX = 100_000;
 
     private final Tablets tablets;
-    private final Map<ResourceName, Reply.Placed> names = new ConcurrentHashMap<>();
+    private final Map<ResourceName, CatalogReply.Placed> names = new ConcurrentHashMap<>();
     private final AtomicLong changes = new AtomicLong();
 
     public CatalogCache(Tablets tablets) {
@@ -28,32 +29,43 @@ public final class CatalogCache {
     }
 
     /** Where an active resource is located; empty if this node does not know it. */
-    public Optional<Reply.Placed> placed(ResourceName name) {
-        Reply.Placed known = names.get(name);
+    public Optional<CatalogReply.Placed> placed(ResourceName name) {
+        CatalogReply.Placed known = names.get(name);
         if (known != null) {
             return Optional.of(known);
         }
-        Optional<Reply.Placed> found = tablets.queryStale(TabletId.CATALOG, new Query.Locate(name))
-                .flatMap(reply -> reply instanceof Reply.Placed placed ? Optional.of(placed) : Optional.empty());
+        long before = changes.get();
+        Optional<CatalogReply.Placed> found = tablets.queryStale(TabletId.CATALOG, new CatalogQuery.Locate(name))
+                .flatMap(reply -> reply instanceof CatalogReply.Placed placed ? Optional.of(placed) : Optional.empty());
         found.ifPresent(placed -> {
             if (names.size() >= NAMES_MAX) {
                 names.clear();
             }
             names.put(name, placed);
+            // The catalog may have changed between the read and the put.
+            if (changes.get() != before) {
+                names.remove(name);
+            }
         });
         return found;
     }
 
     /** The cluster; empty if this node has no replica of the catalog, or if the cluster is not founded yet. */
-    public Optional<Reply.Cluster> cluster() {
-        return tablets.queryStale(TabletId.CATALOG, new Query.DescribeCluster())
-                .flatMap(reply -> reply instanceof Reply.Cluster cluster
+    public Optional<CatalogReply.Cluster> cluster() {
+        return tablets.queryStale(TabletId.CATALOG, new CatalogQuery.DescribeCluster())
+                .flatMap(reply -> reply instanceof CatalogReply.Cluster cluster
                                 && !cluster.clusterId().isEmpty()
                         ? Optional.of(cluster)
                         : Optional.empty());
     }
 
-    /** Invalidates the cache after a change of the catalog's rows. */
+    /** Forgets the names that an entry of the catalog has changed. */
+    public void invalidate(List<ResourceName> changed) {
+        changes.incrementAndGet();
+        changed.forEach(names::remove);
+    }
+
+    /** Forgets everything, after a checkpoint has replaced the catalog's rows. */
     public void invalidate() {
         changes.incrementAndGet();
         names.clear();
@@ -69,8 +81,8 @@ public final class CatalogCache {
 
     /** An access key; empty if this node does not know it. */
     public Optional<AccessKey> accessKey(String id) {
-        return tablets.queryStale(TabletId.CATALOG, new Query.FindKey(id))
-                .flatMap(reply -> reply instanceof Reply.Keys found
+        return tablets.queryStale(TabletId.CATALOG, new CatalogQuery.FindKey(id))
+                .flatMap(reply -> reply instanceof CatalogReply.Keys found
                         ? found.keys().stream().findFirst()
                         : Optional.empty());
     }

@@ -32,10 +32,7 @@ final class CheckpointTransfers implements AutoCloseable {
             });
 
     /** Must be called before the gRPC handler returns; does not block. */
-    void ship(
-            TabletId tablet,
-            ServerCallStreamObserver<FetchCheckpointResponse> responses,
-            PeerServer.Checkpoints checkpoints) {
+    void ship(TabletId tablet, ServerCallStreamObserver<FetchCheckpointResponse> responses, Checkpoints checkpoints) {
         CheckpointSender sender = new CheckpointSender(responses);
         try {
             threads.execute(() -> shipNow(tablet, sender, checkpoints));
@@ -44,7 +41,7 @@ final class CheckpointTransfers implements AutoCloseable {
         }
     }
 
-    private static void shipNow(TabletId tablet, CheckpointSender sender, PeerServer.Checkpoints checkpoints) {
+    private static void shipNow(TabletId tablet, CheckpointSender sender, Checkpoints checkpoints) {
         try {
             checkpoints.withCheckpoint(tablet, sender::send);
             LOG.info("sent a snapshot of {}", tablet);

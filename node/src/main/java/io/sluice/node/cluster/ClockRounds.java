@@ -50,7 +50,7 @@ public final class ClockRounds implements AutoCloseable {
                 clock.heard(node, status.getClockMillis(), askedMillis);
             }
         });
-        links.to(node).stub(ROUND_MILLIS).status(StatusRequest.getDefaultInstance(), StatusPoll.into(answer));
+        links.to(node).stub(ROUND_MILLIS).status(StatusRequest.getDefaultInstance(), UnaryReplies.into(answer));
     }
 
     @Override

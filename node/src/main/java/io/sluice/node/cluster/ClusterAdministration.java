@@ -3,9 +3,10 @@ package io.sluice.node.cluster;
 import io.netty.util.Timer;
 import io.sluice.node.cluster.Administration.Refusal.Reason;
 import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.KnownTablet;
-import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
@@ -106,7 +107,7 @@ public final class ClusterAdministration implements Administration {
     public CompletableFuture<List<TabletId>> addTablets(int count, RequestId requestId, long deadlineNanos) {
         return execute(new CatalogCommand.AddTablets(count), requestId, deadlineNanos)
                 .thenApply(reply -> {
-                    if (reply instanceof Reply.TabletsAdded added) {
+                    if (reply instanceof CatalogReply.TabletsAdded added) {
                         return added.tablets();
                     }
                     String why = reply instanceof Reply.Rejected rejected ? rejected.detail() : reply.toString();
@@ -163,17 +164,17 @@ public final class ClusterAdministration implements Administration {
         return router.execute(TabletId.CATALOG, requestId, command, deadlineNanos, OptionalLong.empty());
     }
 
-    private CompletableFuture<Reply.Cluster> cluster(long deadlineNanos) {
-        return router.query(TabletId.CATALOG, new Query.DescribeCluster(), deadlineNanos)
+    private CompletableFuture<CatalogReply.Cluster> cluster(long deadlineNanos) {
+        return router.query(TabletId.CATALOG, new CatalogQuery.DescribeCluster(), deadlineNanos)
                 .thenApply(reply -> {
-                    if (reply instanceof Reply.Cluster cluster) {
+                    if (reply instanceof CatalogReply.Cluster cluster) {
                         return cluster;
                     }
                     throw ProposeFailure.unknown("the catalog answered " + reply);
                 });
     }
 
-    private ClusterStatus nodes(Reply.Cluster cluster, SortedMap<NodeId, StatusResponse> statuses) {
+    private ClusterStatus nodes(CatalogReply.Cluster cluster, SortedMap<NodeId, StatusResponse> statuses) {
         List<NodeStatus> nodes = new ArrayList<>();
         for (NodeId node : members.all()) {
             NodeAddress address = members.address(node);

@@ -1,7 +1,7 @@
 package io.sluice.node.cluster;
 
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.KnownTablet;
-import io.sluice.node.command.Reply;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import java.math.BigInteger;
@@ -20,7 +20,7 @@ final class DecoyTablets {
     private DecoyTablets() {}
 
     /** A data tablet; the catalog if there are no data tablets yet. */
-    static TabletId of(Reply.Cluster cluster, ResourceName name) {
+    static TabletId of(CatalogReply.Cluster cluster, ResourceName name) {
         List<TabletId> data = cluster.tablets().stream()
                 .filter(KnownTablet::ready)
                 .map(KnownTablet::tablet)

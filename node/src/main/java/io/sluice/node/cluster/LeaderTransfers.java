@@ -34,7 +34,7 @@ public final class LeaderTransfers {
                                 .setTablet(tablet.value())
                                 .setTo(to.value())
                                 .build(),
-                        StatusPoll.into(answer));
+                        UnaryReplies.into(answer));
         return answer.thenAccept(done -> {});
     }
 }

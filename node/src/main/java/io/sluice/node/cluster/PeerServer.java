@@ -6,7 +6,6 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.raft.CheckpointSource;
 import io.sluice.node.raft.PeerTls;
 import io.sluice.node.raft.Tablets;
 import io.sluice.peer.v1.FetchCheckpointResponse;
@@ -100,12 +99,6 @@ public final class PeerServer implements AutoCloseable {
             }
         });
         replicas = tablets;
-    }
-
-    /** Creates checkpoints of this node's replicas. */
-    public interface Checkpoints {
-        /** Creates a checkpoint of a replica, passes it to {@code use}, and deletes it. */
-        <R> R withCheckpoint(TabletId tablet, CheckpointSource.Use<R> use) throws IOException;
     }
 
     /** This node's status, as reported to peers. */

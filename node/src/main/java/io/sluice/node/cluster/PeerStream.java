@@ -2,7 +2,7 @@ package io.sluice.node.cluster;
 
 import io.grpc.stub.StreamObserver;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.ReplyCodec;
+import io.sluice.node.command.codec.ReplyCodec;
 import io.sluice.node.raft.ProposeFailure;
 import io.sluice.peer.v1.ForwardRequest;
 import io.sluice.peer.v1.ForwardResponse;

@@ -47,7 +47,7 @@ public final class Reachability implements AutoCloseable {
             return;
         }
         CompletableFuture<StatusResponse> answer = new CompletableFuture<>();
-        links.to(node).stub(SILENT_MILLIS).status(StatusRequest.getDefaultInstance(), StatusPoll.into(answer));
+        links.to(node).stub(SILENT_MILLIS).status(StatusRequest.getDefaultInstance(), UnaryReplies.into(answer));
         CompletableFuture<Void> unused = answer.handle((status, failure) -> {
             if (failure == null) {
                 answered(node);

@@ -95,7 +95,7 @@ public final class ReplicaComparison {
                         DigestReplicaRequest.newBuilder()
                                 .setTablet(tablet.value())
                                 .build(),
-                        StatusPoll.into(answer));
+                        UnaryReplies.into(answer));
         return answer.thenApply(digest -> new ReplicaDigest(
                 new LogPosition(digest.getTerm(), digest.getIndex()),
                 new StateDigest(digest.getSha256(), digest.getRows())));

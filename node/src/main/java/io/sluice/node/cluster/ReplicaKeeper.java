@@ -1,6 +1,7 @@
 package io.sluice.node.cluster;
 
 import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.KnownTablet;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.NodeId;
@@ -39,12 +40,12 @@ public final class ReplicaKeeper {
 
     /** Creates missing replicas. Called periodically; blocks. */
     public void createMissingReplicas() {
-        Optional<Reply.Cluster> cluster = catalog.cluster();
+        Optional<CatalogReply.Cluster> cluster = catalog.cluster();
         if (cluster.isEmpty()) {
             return;
         }
         List<NodeId> nodes =
-                cluster.get().members().stream().map(Reply.Member::node).toList();
+                cluster.get().members().stream().map(CatalogReply.Member::node).toList();
         List<TabletId> lost = lost(cluster.get(), members.self(), tablets.held());
         if (!lost.isEmpty() && !lossTold) {
             lossTold = true;
@@ -67,7 +68,7 @@ public final class ReplicaKeeper {
     }
 
     /** The tablets whose replica the node once created but no longer has. */
-    public static List<TabletId> lost(Reply.Cluster cluster, NodeId node, List<TabletId> held) {
+    public static List<TabletId> lost(CatalogReply.Cluster cluster, NodeId node, List<TabletId> held) {
         return cluster.tablets().stream()
                 .filter(tablet -> tablet.confirmed().contains(node))
                 .map(KnownTablet::tablet)

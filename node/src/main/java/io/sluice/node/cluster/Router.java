@@ -1,5 +1,6 @@
 package io.sluice.node.cluster;
 
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
@@ -42,11 +43,11 @@ public interface Router {
     CompletableFuture<Reply> query(TabletId tablet, Query query, long deadlineNanos);
 
     /** Looks up an active resource in this node's own replica of the catalog, which may lag. */
-    Optional<Reply.Placed> known(ResourceName name);
+    Optional<CatalogReply.Placed> known(ResourceName name);
 
     /**
      * Finds an active resource, first in this node's own replica of the catalog, then at the catalog's leader. Replies
-     * {@link Reply.Placed} or {@link Reply.Rejected}.
+     * {@link CatalogReply.Placed} or {@link Reply.Rejected}.
      */
     CompletableFuture<Reply> locate(ResourceName name, long deadlineNanos);
 

@@ -1,6 +1,5 @@
 package io.sluice.node.cluster;
 
-import io.grpc.stub.StreamObserver;
 import io.sluice.node.model.NodeId;
 import io.sluice.peer.v1.StatusRequest;
 import io.sluice.peer.v1.StatusResponse;
@@ -30,7 +29,7 @@ public final class StatusPoll {
         Map<NodeId, CompletableFuture<StatusResponse>> asked = new TreeMap<>();
         for (NodeId node : members.others()) {
             CompletableFuture<StatusResponse> answer = new CompletableFuture<>();
-            links.to(node).stub(ASK_MILLIS).status(StatusRequest.getDefaultInstance(), into(answer));
+            links.to(node).stub(ASK_MILLIS).status(StatusRequest.getDefaultInstance(), UnaryReplies.into(answer));
             asked.put(node, answer);
         }
         List<CompletableFuture<?>> all = new ArrayList<>();
@@ -45,24 +44,5 @@ public final class StatusPoll {
             });
             return found;
         });
-    }
-
-    static <T> StreamObserver<T> into(CompletableFuture<T> future) {
-        return new StreamObserver<>() {
-            @Override
-            public void onNext(T value) {
-                future.complete(value);
-            }
-
-            @Override
-            public void onError(Throwable thrown) {
-                future.completeExceptionally(thrown);
-            }
-
-            @Override
-            public void onCompleted() {
-                future.completeExceptionally(new IllegalStateException("no answer before the end"));
-            }
-        };
     }
 }

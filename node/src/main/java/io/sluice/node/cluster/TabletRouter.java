@@ -3,10 +3,12 @@ package io.sluice.node.cluster;
 import io.netty.util.Timeout;
 import io.netty.util.Timer;
 import io.sluice.node.command.Bytes;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
-import io.sluice.node.command.EntryCodec;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceName;
@@ -103,16 +105,16 @@ public final class TabletRouter implements Router {
     }
 
     @Override
-    public Optional<Reply.Placed> known(ResourceName name) {
+    public Optional<CatalogReply.Placed> known(ResourceName name) {
         return catalog.placed(name);
     }
 
     @Override
     public CompletableFuture<Reply> locate(ResourceName name, long deadlineNanos) {
-        Optional<Reply.Placed> known = known(name);
+        Optional<CatalogReply.Placed> known = known(name);
         return known.isPresent()
                 ? CompletableFuture.completedFuture(known.get())
-                : query(TabletId.CATALOG, new Query.Locate(name), deadlineNanos);
+                : query(TabletId.CATALOG, new CatalogQuery.Locate(name), deadlineNanos);
     }
 
     @Override

@@ -41,7 +41,7 @@ public record AccessKey(
             return number;
         }
 
-        static Sealing of(int number) {
+        public static Sealing of(int number) {
             for (Sealing sealing : values()) {
                 if (sealing.number == number) {
                     return sealing;

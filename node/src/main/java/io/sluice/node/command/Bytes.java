@@ -1,42 +1,64 @@
 package io.sluice.node.command;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Objects;
 
-/**
- * Opaque bytes that only the {@code edge} layer interprets. The array is shared and not copied, so nobody may modify
- * it.
- */
+/** Opaque bytes that only the {@code edge} layer interprets: a slice of an array that nobody may modify. */
 public final class Bytes {
     public static final Bytes EMPTY = new Bytes(new byte[0]);
 
     private final byte[] array;
+    private final int offset;
+    private final int size;
 
-    /** Wraps the array without a copy. The caller must not modify it afterwards. */
+    /** Wraps the array without a copy. */
     public Bytes(byte[] array) {
-        this.array = array;
+        this(array, 0, array.length);
     }
 
-    /** The wrapped array, not a copy. Do not modify it. */
+    /** Wraps a part of the array without a copy. */
+    public Bytes(byte[] array, int offset, int size) {
+        Objects.checkFromIndexSize(offset, size, array.length);
+        this.array = array;
+        this.offset = offset;
+        this.size = size;
+    }
+
+    /** The bytes as a whole array, which is a copy only if this is a part of one. Do not modify it. */
     public byte[] array() {
-        return array;
+        return size == array.length ? array : Arrays.copyOfRange(array, offset, offset + size);
+    }
+
+    /** A view without a copy. Do not write to it. */
+    public ByteBuffer buffer() {
+        return ByteBuffer.wrap(array, offset, size);
+    }
+
+    /**
+     * Equal bytes to keep in a row. A slice keeps its whole array on the heap, but buffers and caches count only the
+     * slice. So it is copied unless it fills seven eighths of the array.
+     */
+    public Bytes compact() {
+        return size >= array.length - array.length / 8 ? this : new Bytes(array());
     }
 
     public int size() {
-        return array.length;
+        return size;
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Bytes that && Arrays.equals(array, that.array);
+        return other instanceof Bytes that && buffer().equals(that.buffer());
     }
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(array);
+        return buffer().hashCode();
     }
 
     @Override
     public String toString() {
-        return array.length + " bytes";
+        return size + " bytes";
     }
 }

@@ -66,7 +66,7 @@ public sealed interface CatalogCommand extends Command {
 
     /**
      * Assigns a number and a tablet to a name, or returns those that it already has. The resource becomes visible with
-     * {@link Activate}. Replies with {@link Reply.Placed}, or rejects a recently deleted name.
+     * {@link Activate}. Replies with {@link CatalogReply.Placed}, or rejects a recently deleted name.
      *
      * @param early true to reuse a name within 60 seconds of its deletion, which is otherwise rejected (AWS)
      */
@@ -116,7 +116,7 @@ public sealed interface CatalogCommand extends Command {
         }
     }
 
-    /** Adds data tablets. Replies with {@link Reply.TabletsAdded}. */
+    /** Adds data tablets. Replies with {@link CatalogReply.TabletsAdded}. */
     record AddTablets(int count) implements CatalogCommand {
         @Override
         public boolean addsData() {
@@ -170,7 +170,7 @@ public sealed interface CatalogCommand extends Command {
         }
     }
 
-    /** Stores a new access key. Replies with {@link Reply.Keys} that contains it, or rejects. */
+    /** Stores a new access key. Replies with {@link CatalogReply.Keys} that contains it, or rejects. */
     record PutKey(AccessKey key) implements CatalogCommand {
         @Override
         public boolean addsData() {

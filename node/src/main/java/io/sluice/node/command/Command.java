@@ -3,6 +3,7 @@ package io.sluice.node.command;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import java.util.Optional;
+import java.util.function.ObjIntConsumer;
 
 /**
  * Everything that a tablet's log can contain. The log carries commands, not their results: every replica applies the
@@ -42,15 +43,8 @@ public sealed interface Command permits CatalogCommand, QueueCommand, ScheduleCo
         return Optional.empty();
     }
 
-    /** The resource that the command adds messages to, if any. */
-    default Optional<ResourceId> sendsTo() {
-        return Optional.empty();
-    }
-
-    /** How many of the added messages may be visible at once; 0 for commands that add none. */
-    default int messagesAdded() {
-        return 0;
-    }
+    /** Reports each resource that the command adds messages to, and how many of them may be visible at once. */
+    default void addedMessages(ObjIntConsumer<ResourceId> consumer) {}
 
     /**
      * True for commands that add messages or other rows that stay until somebody removes them. They are rejected when

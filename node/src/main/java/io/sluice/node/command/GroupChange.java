@@ -1,7 +1,5 @@
 package io.sluice.node.command;
 
-import io.sluice.node.command.QueueCommand.Receipt;
-
 /**
  * A manual change to the message groups of a FIFO queue. Standard queues support only {@link Park} and {@link Resume},
  * for their tenants.

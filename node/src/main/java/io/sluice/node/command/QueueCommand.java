@@ -1,7 +1,6 @@
 package io.sluice.node.command;
 
 import io.sluice.node.model.Format;
-import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.ObjIntConsumer;
 
 /** Commands of one queue. Attributes have the names and values of AWS; the {@code edge} layer has validated them. */
 public sealed interface QueueCommand extends Command {
@@ -40,6 +40,8 @@ public sealed interface QueueCommand extends Command {
         R startMove(StartMove command, T context);
 
         R movePicked(MoveSelected command, T context);
+
+        R continueMove(ContinueMove command, T context);
 
         R cancelMove(CancelMove command, T context);
 
@@ -118,101 +120,19 @@ public sealed interface QueueCommand extends Command {
         }
     }
 
-    /**
-     * A message to send.
-     *
-     * @param payload body and attributes, encoded by the {@code edge} layer; the machine does not read them
-     * @param sizeBytes size as AWS counts it: body, and names, types and values of the attributes
-     * @param delayMillis absent for the queue's delay, the only one that FIFO queues support
-     * @param groupId message group; on a standard queue the tenant, empty for none
-     * @param deduplicationId deduplication id on a FIFO queue; empty on a standard queue
-     * @param byContent true if the deduplication id is a hash of the body because the sender gave none
-     * @param ttlMillis lifetime from the send; absent if only the queue's retention applies
-     * @param key idempotency key; absent if every call sends the message
-     * @param priority {@link Limits#PRIORITY_DEFAULT} unless the sender set another
-     */
-    record Outgoing(
-            Bytes payload,
-            int sizeBytes,
-            OptionalLong delayMillis,
-            String groupId,
-            String deduplicationId,
-            boolean byContent,
-            OptionalLong ttlMillis,
-            Optional<IdempotencyKey> key,
-            int priority) {
-        public Outgoing(
-                Bytes payload,
-                int sizeBytes,
-                OptionalLong delayMillis,
-                String groupId,
-                String deduplicationId,
-                boolean byContent,
-                OptionalLong ttlMillis,
-                Optional<IdempotencyKey> key) {
-            this(
-                    payload,
-                    sizeBytes,
-                    delayMillis,
-                    groupId,
-                    deduplicationId,
-                    byContent,
-                    ttlMillis,
-                    key,
-                    Limits.PRIORITY_DEFAULT);
-        }
-
-        public Outgoing(
-                Bytes payload,
-                int sizeBytes,
-                OptionalLong delayMillis,
-                String groupId,
-                String deduplicationId,
-                boolean byContent) {
-            this(
-                    payload,
-                    sizeBytes,
-                    delayMillis,
-                    groupId,
-                    deduplicationId,
-                    byContent,
-                    OptionalLong.empty(),
-                    Optional.empty());
-        }
-
-        /** A message to a standard queue without a tenant. */
-        public Outgoing(Bytes payload, int sizeBytes, OptionalLong delayMillis) {
-            this(payload, sizeBytes, delayMillis, "", "", false);
-        }
-    }
-
-    /**
-     * A key under which a message or schedule is accepted only once.
-     *
-     * @param key 1 to 128 printable ASCII characters
-     * @param windowMillis how long the key is remembered; absent for the queue's setting
-     * @param content SHA-256 of the content, to tell a retry from accidental reuse of the key
-     */
-    record IdempotencyKey(String key, OptionalLong windowMillis, Bytes content) {}
-
-    /** Sends messages. Replies with {@link Reply.Sent}, which has one result per message. */
+    /** Sends messages. Replies with {@link QueueReply.Sent}, which has one result per message. */
     record Send(ResourceId queue, List<Outgoing> messages) implements QueueCommand {
         public Send {
             messages = List.copyOf(messages);
         }
 
         @Override
-        public Optional<ResourceId> sendsTo() {
-            return Optional.of(queue);
-        }
-
-        @Override
-        public int messagesAdded() {
+        public void addedMessages(ObjIntConsumer<ResourceId> consumer) {
             int prompt = 0;
             for (Outgoing message : messages) {
                 prompt += message.delayMillis().orElse(0) == 0 ? 1 : 0;
             }
-            return prompt;
+            consumer.accept(queue, prompt);
         }
 
         @Override
@@ -227,7 +147,7 @@ public sealed interface QueueCommand extends Command {
     }
 
     /**
-     * Receives messages and leases them. Replies with {@link Reply.Received}.
+     * Receives messages and leases them. Replies with {@link QueueReply.Received}.
      *
      * @param messagesMax 1 to 10 for a call, up to 100 for a stream
      * @param visibilityMillis absent for the queue's visibility timeout
@@ -271,14 +191,14 @@ public sealed interface QueueCommand extends Command {
         @Override
         public Optional<Command> undo(Reply reply) {
             if (!attemptId.isEmpty()
-                    || !(reply instanceof Reply.Received received)
+                    || !(reply instanceof QueueReply.Received received)
                     || received.messages().isEmpty()) {
                 return Optional.empty();
             }
-            List<VisibilityChange> hidings = received.messages().stream()
+            List<VisibilityChange> changes = received.messages().stream()
                     .map(one -> new VisibilityChange(new Receipt(one.sequence(), one.lease()), 0))
                     .toList();
-            return Optional.of(new ChangeVisibility(queue, hidings, true, "the consumer was gone"));
+            return Optional.of(new ChangeVisibility(queue, changes, true, "the consumer was gone"));
         }
 
         @Override
@@ -288,15 +208,7 @@ public sealed interface QueueCommand extends Command {
     }
 
     /**
-     * Identifies one receive of a message.
-     *
-     * @param sequence sequence of the message in its queue
-     * @param lease number of this receive among those of the message, from 1
-     */
-    record Receipt(long sequence, long lease) {}
-
-    /**
-     * Deletes received messages. Replies with {@link Reply.Settled}, which has one result per receipt.
+     * Deletes received messages. Replies with {@link QueueReply.Settled}, which has one result per receipt.
      *
      * @param strict true to delete only messages that are still leased under these receipts
      */
@@ -320,21 +232,21 @@ public sealed interface QueueCommand extends Command {
     record VisibilityChange(Receipt receipt, long visibilityMillis) {}
 
     /**
-     * Changes the visibility timeout of received messages. Replies with {@link Reply.Settled}, which has one result per
-     * receipt.
+     * Changes the visibility timeout of received messages. Replies with {@link QueueReply.Settled}, which has one
+     * result per receipt.
      *
      * @param strict true to change only messages that are still leased under these receipts
      * @param reason reason that the consumer gave, for traces; may be empty
      */
-    record ChangeVisibility(ResourceId queue, List<VisibilityChange> hidings, boolean strict, String reason)
+    record ChangeVisibility(ResourceId queue, List<VisibilityChange> changes, boolean strict, String reason)
             implements QueueCommand {
         public ChangeVisibility {
-            hidings = List.copyOf(hidings);
+            changes = List.copyOf(changes);
         }
 
         /** Not strict, as in AWS. */
-        public ChangeVisibility(ResourceId queue, List<VisibilityChange> hidings) {
-            this(queue, hidings, false, "");
+        public ChangeVisibility(ResourceId queue, List<VisibilityChange> changes) {
+            this(queue, changes, false, "");
         }
 
         @Override
@@ -370,7 +282,7 @@ public sealed interface QueueCommand extends Command {
 
     /**
      * Starts a task that moves the messages that are visible now to another queue. Replies with {@link
-     * Reply.MoveStarted}, or rejects while another move task of the queue is active.
+     * QueueReply.MoveStarted}, or rejects while another move task of the queue is active.
      *
      * @param destination absent to return each dead letter to its source queue
      * @param perSecond 1 to 500 messages per second, or 0 for the highest rate
@@ -424,7 +336,7 @@ public sealed interface QueueCommand extends Command {
         }
     }
 
-    /** Cancels an active move task. Replies with {@link Reply.MoveCancelled}. */
+    /** Cancels an active move task. Replies with {@link QueueReply.MoveCancelled}. */
     record CancelMove(ResourceId queue, long number) implements QueueCommand {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -446,7 +358,7 @@ public sealed interface QueueCommand extends Command {
         }
     }
 
-    /** Applies a manual change to message groups. Replies with {@link Reply.GroupChanged}. */
+    /** Applies a manual change to message groups. Replies with {@link QueueReply.GroupChanged}. */
     record ChangeGroups(ResourceId queue, GroupChange change) implements QueueCommand {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -491,6 +403,19 @@ public sealed interface QueueCommand extends Command {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.replacePolicy(this, context);
+        }
+    }
+
+    /** Continues the move task of a queue, up to its rate and the limits per command. */
+    record ContinueMove(ResourceId queue) implements QueueCommand {
+        @Override
+        public boolean addsData() {
+            return true;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.continueMove(this, context);
         }
     }
 }

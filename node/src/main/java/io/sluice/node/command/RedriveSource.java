@@ -6,4 +6,4 @@ package io.sluice.node.command;
  * @param by the redrive
  * @param snapshot the dead letter without its payload, which the message in the queue still has
  */
-public record RedriveSource(Selection.Redrive by, MessageSnapshot snapshot) {}
+public record RedriveSource(RedriveId by, MessageSnapshot snapshot) {}

@@ -28,15 +28,14 @@ public sealed interface ScheduleCommand extends Command {
     }
 
     /**
-     * Creates a schedule. Replies with {@link Reply.Scheduled}, or rejects if the id exists.
+     * Creates a schedule. Replies with {@link QueueReply.Scheduled}, or rejects if the id exists.
      *
      * @param id 1 to 80 ASCII characters
      * @param message message to send; its delay is ignored
      * @param dueMillis time of the first send; a time in the past means now
      * @param recurrence absent to send only once
      */
-    record Schedule(
-            ResourceId queue, String id, QueueCommand.Outgoing message, long dueMillis, Optional<Recurrence> recurrence)
+    record Schedule(ResourceId queue, String id, Outgoing message, long dueMillis, Optional<Recurrence> recurrence)
             implements ScheduleCommand {
         @Override
         public boolean addsData() {
@@ -58,7 +57,7 @@ public sealed interface ScheduleCommand extends Command {
     }
 
     /**
-     * Changes when a schedule next sends. Replies with {@link Reply.Scheduled}.
+     * Changes when a schedule next sends. Replies with {@link QueueReply.Scheduled}.
      *
      * @param recurrence new rule, which restarts the count of runs; absent to keep the rule
      */
@@ -80,7 +79,7 @@ public sealed interface ScheduleCommand extends Command {
     record Following(long schedule, long dueMillis, OptionalLong nextMillis) {}
 
     /**
-     * Sends the messages that are due by log time, up to the limits per command. Replies with {@link Reply.Ran}. A
+     * Sends the messages that are due by log time, up to the limits per command. Replies with {@link QueueReply.Ran}. A
      * recurring schedule sends only if {@code following} has its next run.
      *
      * @param asOfMillis clock of the proposing leader when it computed {@code following}; decides which runs are missed

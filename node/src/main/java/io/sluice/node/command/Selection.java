@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param broughtBy if present, selects only messages that this redrive moved and that nobody has received since; the
  *     other criteria are ignored
  */
-public record Selection(List<String> reasons, List<String> sources, List<Id> ids, Optional<Redrive> broughtBy) {
+public record Selection(List<String> reasons, List<String> sources, List<Id> ids, Optional<RedriveId> broughtBy) {
     /** Reason of a dead letter from a version that did not record one. */
     public static final String UNKNOWN = "unknown";
 
@@ -27,9 +27,6 @@ public record Selection(List<String> reasons, List<String> sources, List<Id> ids
 
     /** Identity of a message: the queue that it was sent to and its sequence there. */
     public record Id(ResourceId queue, long sequence) {}
-
-    /** A redrive: the queue that messages leave, and the number of the move task there. */
-    public record Redrive(ResourceId queue, long number) {}
 
     /**
      * True if the message is selected.

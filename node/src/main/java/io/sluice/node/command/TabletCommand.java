@@ -24,8 +24,6 @@ public sealed interface TabletCommand extends Command {
 
         R settle(Settle command, T context);
 
-        R moveOn(ContinueMove command, T context);
-
         R pass(NoOp command, T context);
 
         R raiseFormat(RaiseFormat command, T context);
@@ -49,7 +47,7 @@ public sealed interface TabletCommand extends Command {
 
     /**
      * Accepts outbox messages of another tablet, each at most once however often it is sent. Replies with {@link
-     * Reply.Accepted}, the same on every retry.
+     * TabletReply.Accepted}, the same on every retry.
      *
      * @param from tablet whose outbox contains the messages
      * @param first sequence of the first message in that outbox; all earlier ones are settled there
@@ -102,19 +100,6 @@ public sealed interface TabletCommand extends Command {
      * @param sequence sequence of the message in the outbox
      */
     record Replacement(long sequence, ResourceId resource, TabletId tablet) {}
-
-    /** Continues the move task of a resource, up to its rate and the limits per command. */
-    record ContinueMove(ResourceId resource) implements TabletCommand {
-        @Override
-        public boolean addsData() {
-            return true;
-        }
-
-        @Override
-        public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.moveOn(this, context);
-        }
-    }
 
     /** Changes nothing. Its entry lets a replica notice that it misses earlier entries. */
     record NoOp() implements TabletCommand {

@@ -1,7 +1,7 @@
 package io.sluice.node.edge;
 
 import io.sluice.node.edge.call.CallDeadlines;
-import io.sluice.node.edge.queue.QueueAddresses;
+import io.sluice.node.edge.queue.routing.QueueAddresses;
 import java.time.Duration;
 
 /**

@@ -3,14 +3,13 @@ package io.sluice.node.edge;
 import io.grpc.BindableService;
 import io.grpc.Server;
 import io.grpc.ServerInterceptor;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
-import io.sluice.api.v1.AdminServiceGrpc;
-import io.sluice.api.v1.QueueServiceGrpc;
 import io.sluice.node.edge.call.ApiMetrics;
-import io.sluice.node.edge.queue.QueueEndpoint;
+import io.sluice.node.edge.resource.ServiceEndpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -18,16 +17,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The public gRPC server: queues, administration, health and reflection. Calls run on the transport's own threads,
- * because none of them blocks. The health status is {@code NOT_SERVING} before {@link #serve} and after {@link #drain},
- * so that clients leave before calls fail.
+ * The public gRPC server: one service per kind, administration, health and reflection. Calls run on the transport's own
+ * threads, because none of them blocks. The health status is {@code NOT_SERVING} before {@link #serve} and after {@link
+ * #drain}, so that clients leave before calls fail.
  */
 public final class EdgeServer implements AutoCloseable {
-    /** Services with a health status of their own; the empty name stands for the whole server. */
-    private static final List<String> HEALTH_NAMES = List.of(
-            HealthStatusManager.SERVICE_NAME_ALL_SERVICES,
-            QueueServiceGrpc.SERVICE_NAME,
-            AdminServiceGrpc.SERVICE_NAME);
 
     private static final int METADATA_BYTES_MAX = 16 << 10;
     private static final int WINDOW_BYTES = 4 << 20;
@@ -37,7 +31,7 @@ public final class EdgeServer implements AutoCloseable {
 
     private final EdgeConfig config;
     private final Optional<EdgeTls> tls;
-    private final QueueEndpoint queues;
+    private final List<ServiceEndpoint> endpoints;
     private final BindableService administration;
     private final ApiMetrics metrics;
     private final HealthStatusManager health = new HealthStatusManager();
@@ -47,12 +41,12 @@ public final class EdgeServer implements AutoCloseable {
     public EdgeServer(
             EdgeConfig config,
             Optional<EdgeTls> tls,
-            QueueEndpoint queues,
+            List<ServiceEndpoint> endpoints,
             BindableService administration,
             ApiMetrics metrics) {
         this.config = config;
         this.tls = tls;
-        this.queues = queues;
+        this.endpoints = List.copyOf(endpoints);
         this.administration = administration;
         this.metrics = metrics;
         this.server = build();
@@ -71,10 +65,10 @@ public final class EdgeServer implements AutoCloseable {
                 .permitKeepAliveWithoutCalls(true)
                 .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(PING_ANSWER_SECONDS, TimeUnit.SECONDS)
-                .addService(queues)
                 .addService(administration)
                 .addService(health.getHealthService())
                 .addService(ProtoReflectionServiceV1.newInstance());
+        endpoints.forEach(builder::addService);
         tls.map(EdgeTls::grpc).ifPresent(builder::sslContext);
         // gRPC calls interceptors in reverse order of their registration.
         for (ServerInterceptor interceptor : interceptors()) {
@@ -112,8 +106,9 @@ public final class EdgeServer implements AutoCloseable {
     }
 
     private void tell(ServingStatus status) {
-        for (String name : HEALTH_NAMES) {
-            health.setStatus(name, status);
+        health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, status);
+        for (ServerServiceDefinition service : server.getServices()) {
+            health.setStatus(service.getServiceDescriptor().getName(), status);
         }
     }
 
@@ -125,7 +120,7 @@ public final class EdgeServer implements AutoCloseable {
     public void close() {
         health.enterTerminalState();
         server.shutdown();
-        queues.stopWaiting();
+        endpoints.forEach(ServiceEndpoint::stopWaiting);
         try {
             if (!server.awaitTermination(config.stopTime().toMillis(), TimeUnit.MILLISECONDS)) {
                 server.shutdownNow();

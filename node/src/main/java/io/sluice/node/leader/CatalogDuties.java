@@ -4,8 +4,9 @@ import io.sluice.node.cluster.LeaderTransfers;
 import io.sluice.node.cluster.Router;
 import io.sluice.node.cluster.StatusPoll;
 import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
-import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.model.NodeId;
@@ -70,9 +71,9 @@ public final class CatalogDuties {
             seenBefore = Optional.empty();
             return;
         }
-        Reply reply =
-                tablets.query(TabletId.CATALOG, new Query.DescribeCluster()).join();
-        if (!(reply instanceof Reply.Cluster cluster)) {
+        Reply reply = tablets.query(TabletId.CATALOG, new CatalogQuery.DescribeCluster())
+                .join();
+        if (!(reply instanceof CatalogReply.Cluster cluster)) {
             return;
         }
         if (cluster.clusterId().isEmpty()) {
@@ -92,9 +93,9 @@ public final class CatalogDuties {
     }
 
     /** Completes interrupted deletions. If a tablet does not answer, its resources are left to a later round. */
-    private void drop(List<Reply.Retired> all) {
+    private void drop(List<CatalogReply.Retired> all) {
         Set<TabletId> silent = new TreeSet<>();
-        for (Reply.Retired retired : all) {
+        for (CatalogReply.Retired retired : all) {
             if (silent.contains(retired.tablet())) {
                 continue;
             }
@@ -112,7 +113,7 @@ public final class CatalogDuties {
         }
     }
 
-    private void balance(Reply.Cluster cluster, SortedMap<NodeId, StatusResponse> statuses) {
+    private void balance(CatalogReply.Cluster cluster, SortedMap<NodeId, StatusResponse> statuses) {
         Set<NodeId> unfit = unfit(cluster.members(), statuses);
         SortedMap<TabletId, NodeId> leaders = new TreeMap<>();
         statuses.forEach((node, status) -> status.getReplicasList().forEach(replica -> {
@@ -170,9 +171,12 @@ public final class CatalogDuties {
      * Nodes that must not lead: drained ones, and those whose disk is nearly full, because they refuse commands that
      * add data.
      */
-    static Set<NodeId> unfit(List<Reply.Member> members, Map<NodeId, StatusResponse> statuses) {
+    static Set<NodeId> unfit(List<CatalogReply.Member> members, Map<NodeId, StatusResponse> statuses) {
         Set<NodeId> unfit = new TreeSet<>();
-        members.stream().filter(Reply.Member::draining).map(Reply.Member::node).forEach(unfit::add);
+        members.stream()
+                .filter(CatalogReply.Member::draining)
+                .map(CatalogReply.Member::node)
+                .forEach(unfit::add);
         statuses.forEach((node, status) -> {
             if (status.getDiskLow()) {
                 unfit.add(node);

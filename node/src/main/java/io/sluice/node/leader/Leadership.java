@@ -9,7 +9,6 @@ import io.sluice.node.command.Entry;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.Effect;
-import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.PiggybackedReceive;
 import io.sluice.node.raft.ProposeFailure;
@@ -18,13 +17,9 @@ import io.sluice.node.raft.Tablets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,23 +28,13 @@ import org.slf4j.LoggerFactory;
 public final class Leadership implements TabletListener, LocalTablets, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
 
-    /** Interval of sweeps; counters and retention are at most this late while nobody receives. */
-    private static final long SWEEP_MILLIS = 500;
-
-    /** Interval of move steps; short enough that the limit per step does not restrict a move's maximum rate. */
-    private static final long MOVE_MILLIS = 100;
-
-    /** Interval of the check for due schedules; their messages are at most this late. */
-    private static final long ALARM_MILLIS = 50;
-
     private final Supplier<Tablets> tablets;
     private final Supplier<CatalogCache> catalog;
     private final Supplier<Router> router;
     private final Timer timer;
     private final Executor executor;
-    private final LongPollLimit limit = new LongPollLimit(LongPollLimit.MAX);
+    private final List<KindDuties> kinds;
     private final Map<TabletId, LedTablet> led = new ConcurrentHashMap<>();
-    private volatile boolean closed;
 
     /**
      * Creates the listener.
@@ -63,7 +48,9 @@ public final class Leadership implements TabletListener, LocalTablets, AutoClose
             Supplier<CatalogCache> catalog,
             Supplier<Router> router,
             Timer timer,
-            Executor executor) {
+            Executor executor,
+            List<KindDuties> kinds) {
+        this.kinds = List.copyOf(kinds);
         this.tablets = tablets;
         this.catalog = catalog;
         this.router = router;
@@ -71,31 +58,9 @@ public final class Leadership implements TabletListener, LocalTablets, AutoClose
         this.executor = executor;
     }
 
-    /** Starts the periodic tasks. */
-    public void start() {
-        every(SWEEP_MILLIS, LedTablet::sweep);
-        every(MOVE_MILLIS, LedTablet::moveOn);
-        every(ALARM_MILLIS, LedTablet::runSchedules);
-    }
-
-    private void every(long millis, Consumer<LedTablet> round) {
-        timer.newTimeout(
-                timeout -> {
-                    led.values().forEach(round);
-                    if (!closed) {
-                        every(millis, round);
-                    }
-                },
-                millis,
-                TimeUnit.MILLISECONDS);
-    }
-
     @Override
     public void leaderReady(TabletId tablet, long term) {
-        OutboxDispatcher dispatcher = new OutboxDispatcher(tablet, tablets.get(), router, timer, executor);
-        LongSupplier logMillis = () -> tablets.get().logMillis(tablet);
-        ScheduleRunner schedules = new ScheduleRunner(tablet, tablets.get(), logMillis, executor);
-        LedTablet begun = new LedTablet(tablet, term, tablets.get(), logMillis, timer, limit, dispatcher, schedules);
+        LedTablet begun = new LedTablet(new LeaderContext(tablet, tablets.get(), router, timer, executor), term, kinds);
         LedTablet former = led.put(tablet, begun);
         if (former != null) {
             former.end();
@@ -122,8 +87,8 @@ public final class Leadership implements TabletListener, LocalTablets, AutoClose
             if (here != null) {
                 here.notice(effect);
             }
-            if (effect instanceof Effect.CatalogChanged) {
-                catalog.get().invalidate();
+            if (effect instanceof Effect.CatalogChanged changed) {
+                catalog.get().invalidate(changed.names());
             }
         }
     }
@@ -159,21 +124,14 @@ public final class Leadership implements TabletListener, LocalTablets, AutoClose
                 : CompletableFuture.failedFuture(notLeader(tablet));
     }
 
-    /** The resources of a tablet that this node leads; empty if it does not lead. */
-    public Set<ResourceId> resources(TabletId tablet) {
-        LedTablet here = led.get(tablet);
-        return here == null ? Set.of() : here.resources();
-    }
-
-    /** Those of its resources that may hold messages; the others are certainly empty. */
-    public Set<ResourceId> inUse(TabletId tablet) {
-        LedTablet here = led.get(tablet);
-        return here == null ? Set.of() : here.inUse();
+    /** A duty of a tablet; empty if this node does not lead it. */
+    public <D extends Duty> Optional<D> duty(TabletId tablet, Class<D> type) {
+        return Optional.ofNullable(led.get(tablet)).flatMap(here -> here.duty(type));
     }
 
     @Override
     public void close() {
-        closed = true;
+
         led.values().forEach(LedTablet::end);
         led.clear();
     }

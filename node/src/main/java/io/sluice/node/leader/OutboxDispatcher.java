@@ -1,16 +1,14 @@
 package io.sluice.node.leader;
 
-import io.netty.util.Timer;
-import io.sluice.node.cluster.Router;
 import io.sluice.node.command.Command;
-import io.sluice.node.command.EntryCodec;
-import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.TabletQuery;
+import io.sluice.node.command.TabletReply;
+import io.sluice.node.machine.Effect;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.raft.Tablets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,9 +16,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,30 +26,28 @@ import org.jspecify.annotations.Nullable;
  * has. The commands have no request id, because the inbox recognises repeated batches for longer than the two minutes
  * for which replies are stored.
  */
-final class OutboxDispatcher {
+public final class OutboxDispatcher implements Duty {
     private static final long CARRY_SECONDS = 10;
     private static final long PAUSE_MILLIS = 200;
     /** Maximum number of callers that wait for deliveries; a caller counts once per target tablet. */
     private static final int WAITING_MAX = 10_000;
 
-    private final TabletId home;
-    private final Tablets tablets;
-    private final Supplier<Router> router;
-    private final Timer timer;
-    private final Executor executor;
+    private final LeaderContext context;
     private final Set<TabletId> busy = new TreeSet<>();
     private final Set<TabletId> noticed = new TreeSet<>();
     private final List<Waiting> waiting = new ArrayList<>();
     private long reads;
     private boolean ended;
 
-    /** Creates the dispatcher; {@code executor} runs tasks that read rows. */
-    OutboxDispatcher(TabletId home, Tablets tablets, Supplier<Router> router, Timer timer, Executor executor) {
-        this.home = home;
-        this.tablets = tablets;
-        this.router = router;
-        this.timer = timer;
-        this.executor = executor;
+    OutboxDispatcher(LeaderContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public void notice(Effect effect) {
+        if (effect instanceof Effect.Outgoing outgoing) {
+            notice(outgoing.to());
+        }
     }
 
     /**
@@ -67,7 +61,7 @@ final class OutboxDispatcher {
      * Completes when each target tablet has accepted the current content of its channel, as far as it fits one batch,
      * or cannot accept it now. Already complete if the outbox is empty or too many callers wait.
      */
-    synchronized CompletableFuture<Void> taken() {
+    public synchronized CompletableFuture<Void> taken() {
         if (busy.isEmpty() || ended || waiting.size() >= WAITING_MAX) {
             return CompletableFuture.completedFuture(null);
         }
@@ -104,11 +98,11 @@ final class OutboxDispatcher {
                 return;
             }
         }
-        executor.execute(() -> carry(to));
+        context.executor().execute(() -> carry(to));
     }
 
-    /** Stops delivering. Batches in flight may still arrive, as after a crash. */
-    void end() {
+    @Override
+    public void end() {
         List<Waiting> told;
         synchronized (this) {
             ended = true;
@@ -123,41 +117,47 @@ final class OutboxDispatcher {
             return;
         }
         long read = nextRead();
-        Optional<Reply.OutboxBatch> front = tablets.queryStale(
-                        home, new Query.Outbox(to, Limits.OUTBOX_BATCH_MAX, Limits.OUTBOX_BATCH_BYTES_MAX))
-                .map(Reply.OutboxBatch.class::cast)
+        Optional<TabletReply.OutboxBatch> front = context.read(
+                        new TabletQuery.Outbox(to, Limits.OUTBOX_BATCH_MAX, Limits.OUTBOX_BATCH_BYTES_MAX),
+                        TabletReply.OutboxBatch.class)
                 .filter(messages -> !messages.messages().isEmpty());
         if (front.isEmpty()) {
             rest(to);
             return;
         }
-        Reply.OutboxBatch batch = front.get();
-        Command accept = new TabletCommand.Accept(home, batch.first(), batch.messages());
+        TabletReply.OutboxBatch batch = front.get();
+        Command accept = new TabletCommand.Accept(context.tablet(), batch.first(), batch.messages());
         long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(CARRY_SECONDS);
-        var unused = router.get()
+        var unused = context.router()
+                .get()
                 .execute(to, RequestId.NONE, accept, deadlineNanos, OptionalLong.empty())
                 .whenComplete((taken, failure) -> tell(to, failure == null ? read : Long.MAX_VALUE))
                 .thenCompose(reply -> settle(to, batch, reply, deadlineNanos))
                 .whenComplete((settled, failure) -> next(to, failure));
     }
 
-    private CompletableFuture<Reply> settle(TabletId to, Reply.OutboxBatch batch, Reply reply, long deadlineNanos) {
-        if (!(reply instanceof Reply.Accepted accepted)) {
-            return CompletableFuture.failedFuture(new IllegalStateException(to + " answers parcels with " + reply));
+    private CompletableFuture<Reply> settle(
+            TabletId to, TabletReply.OutboxBatch batch, Reply reply, long deadlineNanos) {
+        if (!(reply instanceof TabletReply.Accepted accepted)) {
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException(to + " answers outbox messages with " + reply));
         }
         List<Long> refused = accepted.refused();
         return refused.isEmpty()
                 ? settle(to, batch, refused, List.of())
-                : new ReplacementTargets(router.get(), deadlineNanos)
+                : new ReplacementTargets(context.router().get(), deadlineNanos)
                         .find(batch, refused)
                         .thenCompose(replacements -> settle(to, batch, refused, replacements));
     }
 
     private CompletableFuture<Reply> settle(
-            TabletId to, Reply.OutboxBatch batch, List<Long> refused, List<TabletCommand.Replacement> replacements) {
+            TabletId to,
+            TabletReply.OutboxBatch batch,
+            List<Long> refused,
+            List<TabletCommand.Replacement> replacements) {
         Command settle =
                 new TabletCommand.Settle(to, batch.first(), batch.messages().size(), refused, replacements);
-        return tablets.propose(home, RequestId.NONE, settle, EntryCodec.encodeItem(RequestId.NONE, settle));
+        return context.propose(settle);
     }
 
     private void next(TabletId to, @Nullable Throwable failure) {
@@ -165,17 +165,18 @@ final class OutboxDispatcher {
             return;
         }
         if (failure == null) {
-            executor.execute(() -> carry(to));
+            context.executor().execute(() -> carry(to));
         } else {
             // The target has no leader, or this node no longer leads. Whatever is not settled stays in the outbox.
-            timer.newTimeout(
-                    timeout -> {
-                        if (!isEnded()) {
-                            executor.execute(() -> carry(to));
-                        }
-                    },
-                    PAUSE_MILLIS,
-                    TimeUnit.MILLISECONDS);
+            context.timer()
+                    .newTimeout(
+                            timeout -> {
+                                if (!isEnded()) {
+                                    context.executor().execute(() -> carry(to));
+                                }
+                            },
+                            PAUSE_MILLIS,
+                            TimeUnit.MILLISECONDS);
         }
     }
 
@@ -189,7 +190,7 @@ final class OutboxDispatcher {
             }
         }
         if (again) {
-            executor.execute(() -> carry(to));
+            context.executor().execute(() -> carry(to));
         } else {
             tell(to, Long.MAX_VALUE);
         }

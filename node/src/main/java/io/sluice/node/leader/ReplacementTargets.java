@@ -1,10 +1,12 @@
 package io.sluice.node.leader;
 
 import io.sluice.node.cluster.Router;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.OutboxMessage;
-import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand.Replacement;
+import io.sluice.node.command.TabletReply;
 import io.sluice.node.model.TabletId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,8 +31,8 @@ final class ReplacementTargets {
     /**
      * The replacements for refused messages of a batch, as far as there are any; fails if the catalog does not answer.
      */
-    CompletableFuture<List<Replacement>> find(Reply.OutboxBatch batch, List<Long> refused) {
-        Map<Query.FindReplacement, CompletableFuture<Reply>> asked = new HashMap<>();
+    CompletableFuture<List<Replacement>> find(TabletReply.OutboxBatch batch, List<Long> refused) {
+        Map<CatalogQuery.FindReplacement, CompletableFuture<Reply>> asked = new HashMap<>();
         List<CompletableFuture<Optional<Replacement>>> found = new ArrayList<>();
         for (long sequence : refused) {
             // A refused message outside this batch is settled with its own batch.
@@ -39,7 +41,8 @@ final class ReplacementTargets {
                     && place < batch.messages().size()
                     && batch.messages().get(place) instanceof OutboxMessage.Message message
                     && !message.toName().isEmpty()) {
-                found.add(asked.computeIfAbsent(new Query.FindReplacement(message.from(), message.toName()), this::ask)
+                found.add(asked.computeIfAbsent(
+                                new CatalogQuery.FindReplacement(message.from(), message.toName()), this::ask)
                         .thenApply(reply -> replacement(sequence, message, reply)));
             }
         }
@@ -50,13 +53,13 @@ final class ReplacementTargets {
                         .toList());
     }
 
-    private CompletableFuture<Reply> ask(Query.FindReplacement query) {
+    private CompletableFuture<Reply> ask(CatalogQuery.FindReplacement query) {
         return router.query(TabletId.CATALOG, query, deadlineNanos);
     }
 
     /** Ignores the original queue, which may still have its name in the catalog while it is being deleted. */
     private static Optional<Replacement> replacement(long sequence, OutboxMessage.Message message, Reply reply) {
-        return reply instanceof Reply.Placed placed && !placed.resource().equals(message.to())
+        return reply instanceof CatalogReply.Placed placed && !placed.resource().equals(message.to())
                 ? Optional.of(new Replacement(sequence, placed.resource(), placed.tablet()))
                 : Optional.empty();
     }

@@ -1,9 +1,11 @@
 package io.sluice.node.machine;
 
+import io.sluice.node.command.MessageOrigin;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.machine.part.Outbox;
 import io.sluice.node.model.Moment;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.state.Tx;
 import java.util.ArrayList;
@@ -19,10 +21,19 @@ public final class ApplyContext {
     private final SortedMap<ResourceId, Effect> moving = new TreeMap<>();
     private final SortedMap<ResourceId, Effect> scheduled = new TreeMap<>();
     private final SortedMap<TabletId, Effect> outgoing = new TreeMap<>();
+    private final LocalDelivery local;
+    private final List<ResourceName> changedNames = new ArrayList<>();
     private boolean catalogChanged;
     private int nextFormat;
 
-    ApplyContext(Moment moment, Tx tx) {
+    /** Delivers messages to the resources of this tablet. */
+    interface LocalDelivery {
+        /** False if this tablet does not have the message's resource. */
+        boolean arrive(OutboxMessage message, TabletId from, ApplyContext context);
+    }
+
+    ApplyContext(Moment moment, Tx tx, LocalDelivery local) {
+        this.local = local;
         this.moment = moment;
         this.tx = tx;
         this.nextFormat = moment.format();
@@ -48,6 +59,18 @@ public final class ApplyContext {
 
     public void gone(ResourceId resource) {
         byResource.put(resource, new Effect.Gone(resource));
+    }
+
+    /**
+     * Delivers a message within this entry if its resource is on this tablet, otherwise through the outbox. Returns
+     * whether it has arrived already.
+     */
+    public boolean deliver(TabletId to, OutboxMessage message) {
+        boolean arrived = local.arrive(message, MessageOrigin.HERE, this);
+        if (!arrived) {
+            send(to, message);
+        }
+        return arrived;
     }
 
     /** Puts a message for another tablet into the outbox and tells the leader. */
@@ -76,6 +99,12 @@ public final class ApplyContext {
         scheduled.put(resource, new Effect.Scheduled(resource, nextMillis));
     }
 
+    /** Reports that a name appeared in the catalog or left it. */
+    public void catalogChanged(ResourceName name) {
+        changedNames.add(name);
+        catalogChanged();
+    }
+
     public void catalogChanged() {
         catalogChanged = true;
     }
@@ -95,7 +124,7 @@ public final class ApplyContext {
         effects.addAll(scheduled.values());
         effects.addAll(outgoing.values());
         if (catalogChanged) {
-            effects.add(new Effect.CatalogChanged());
+            effects.add(new Effect.CatalogChanged(List.copyOf(changedNames)));
         }
         return effects;
     }

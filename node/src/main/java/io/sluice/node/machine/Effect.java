@@ -2,7 +2,9 @@ package io.sluice.node.machine;
 
 import io.sluice.node.command.ThrottleReason;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import java.util.List;
 
 /** A hint from the machine to the tablet's leader. Losing one costs time, never correctness: the rows tell the same. */
 public sealed interface Effect {
@@ -46,6 +48,6 @@ public sealed interface Effect {
      */
     record Scheduled(ResourceId resource, long nextMillis) implements Effect {}
 
-    /** The catalog's rows changed. */
-    record CatalogChanged() implements Effect {}
+    /** The catalog's rows changed; {@code names} are the resources that appeared or disappeared. */
+    record CatalogChanged(List<ResourceName> names) implements Effect {}
 }

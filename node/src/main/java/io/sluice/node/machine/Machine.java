@@ -53,8 +53,8 @@ public interface Machine {
         return Format.FIRST;
     }
 
-    /** Reports the level of every resource at a log time; a new leader starts from this. */
-    void levels(View view, long clockMillis, Consumer<Effect.Level> consumer);
+    /** Reports the effects that describe the rows at a log time; a new leader starts from these. */
+    void hints(View view, long clockMillis, Consumer<Effect> consumer);
 
     /** Position of the last entry that the rows reflect, and its log time. */
     record Applied(long term, long index, long millis) {}

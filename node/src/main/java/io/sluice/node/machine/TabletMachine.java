@@ -1,15 +1,11 @@
 package io.sluice.node.machine;
 
-import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.Query;
-import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.ScheduleCommand;
 import io.sluice.node.command.TabletCommand;
-import io.sluice.node.machine.part.Inbox;
-import io.sluice.node.machine.part.Outbox;
+import io.sluice.node.command.TabletQuery;
 import io.sluice.node.machine.part.ReplyWindow;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Moment;
@@ -18,7 +14,6 @@ import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
 import io.sluice.node.state.tablet.AppliedRow;
-import io.sluice.node.state.tablet.FormatRow;
 import io.sluice.node.state.tablet.TabletTables;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,12 +26,8 @@ import java.util.function.Consumer;
  * each command to the rules of its kind.
  */
 public final class TabletMachine implements Machine {
-    private final CatalogCommand.Rules<ApplyContext, Reply> catalog;
-    private final QueueCommand.Rules<ApplyContext, Reply> queues;
-    private final ScheduleCommand.Rules<ApplyContext, Reply> schedules;
-    private final Query.Rules<ReadContext, Reply> queries;
-    private final List<ResourceRules> kinds;
-    private final List<OutboxRules> addressees;
+    private final List<KindRules> kinds;
+    private final TabletRules tablet;
     private final ReplyWindow window = new ReplyWindow();
     private final AppliedRow nothing;
     private volatile int format;
@@ -46,20 +37,10 @@ public final class TabletMachine implements Machine {
      *
      * @param firstFormat format in force on a tablet without rows; equal on all replicas
      */
-    public TabletMachine(
-            CatalogCommand.Rules<ApplyContext, Reply> catalog,
-            QueueCommand.Rules<ApplyContext, Reply> queues,
-            ScheduleCommand.Rules<ApplyContext, Reply> schedules,
-            Query.Rules<ReadContext, Reply> queries,
-            List<ResourceRules> kinds,
-            List<OutboxRules> addressees,
-            int firstFormat) {
-        this.catalog = catalog;
-        this.queues = queues;
-        this.schedules = schedules;
-        this.queries = queries;
+    public TabletMachine(List<KindRules> kinds, List<OutboxRules> addressees, int firstFormat) {
+
         this.kinds = List.copyOf(kinds);
-        this.addressees = List.copyOf(addressees);
+        this.tablet = new TabletRules(this.kinds, List.copyOf(addressees));
         this.nothing = new AppliedRow(0, 0, 0, firstFormat);
         this.format = firstFormat;
     }
@@ -81,12 +62,12 @@ public final class TabletMachine implements Machine {
     public ApplyResult apply(Tx tx, long term, long index, Entry entry) {
         AppliedRow before = row(tx);
         long millis = Math.max(before.millis(), entry.stampMillis());
-        ApplyContext context = new ApplyContext(new Moment(index, millis, before.format()), tx);
-        Cases cases = new Cases(context);
+        ApplyContext context = new ApplyContext(new Moment(index, millis, before.format()), tx, tablet::arrive);
+
         List<Reply> replies = new ArrayList<>(entry.items().size());
         window.begin(index, millis);
         for (Entry.Item item : entry.items()) {
-            replies.add(answer(item, cases, tx));
+            replies.add(answer(item, context));
         }
         window.end(tx);
         tx.put(TabletTables.APPLIED, new Keys.Only(), new AppliedRow(term, index, millis, context.nextFormat()));
@@ -103,7 +84,7 @@ public final class TabletMachine implements Machine {
     @Override
     public Reply fill(View view, Command command, Reply reply) {
         Reply filled = reply;
-        for (ResourceRules kind : kinds) {
+        for (KindRules kind : kinds) {
             filled = kind.fill(view, command, filled);
         }
         return filled;
@@ -111,14 +92,23 @@ public final class TabletMachine implements Machine {
 
     @Override
     public Reply query(View view, Query query, long clockMillis) {
-        return query.accept(
-                queries, new ReadContext(view, Math.max(clockMillis, row(view).millis())));
+        return scan(view, query, clockMillis, () -> true);
     }
 
     @Override
     public Reply scan(View view, Query query, long clockMillis, BooleanSupplier goesOn) {
-        return query.accept(
-                queries, new ReadContext(view, Math.max(clockMillis, row(view).millis()), goesOn));
+        ReadContext context =
+                new ReadContext(view, Math.max(clockMillis, row(view).millis()), goesOn);
+        if (query instanceof TabletQuery own) {
+            return own.accept(tablet, context);
+        }
+        for (KindRules kind : kinds) {
+            Optional<Reply> reply = kind.query(query, context);
+            if (reply.isPresent()) {
+                return reply.get();
+            }
+        }
+        throw new IllegalStateException("no rule for " + query.getClass());
     }
 
     @Override
@@ -132,22 +122,21 @@ public final class TabletMachine implements Machine {
     }
 
     @Override
-    public void levels(View view, long clockMillis, Consumer<Effect.Level> consumer) {
-        long millis = Math.max(clockMillis, row(view).millis());
-        kinds.forEach(kind -> kind.levels(view, millis, consumer));
+    public void hints(View view, long clockMillis, Consumer<Effect> consumer) {
+        tablet.hints(new ReadContext(view, Math.max(clockMillis, row(view).millis())), consumer);
     }
 
-    private Reply answer(Entry.Item item, Cases cases, Tx tx) {
+    private Reply answer(Entry.Item item, ApplyContext context) {
         RequestId requestId = item.requestId();
         if (requestId.equals(RequestId.NONE)) {
-            return item.command().match(cases);
+            return run(item.command(), context);
         }
-        Optional<Reply> first = window.find(tx, requestId);
-        if (first.isPresent() && !wasUndone(first.get(), requestId, cases.context)) {
+        Optional<Reply> first = window.find(context.tx(), requestId);
+        if (first.isPresent() && !wasUndone(first.get(), requestId, context)) {
             return first.get();
         }
-        Reply reply = item.command().match(cases);
-        if (first.isEmpty() && worthKeeping(reply)) {
+        Reply reply = run(item.command(), context);
+        if (first.isEmpty() && reply.isKept()) {
             window.keep(requestId, reply);
         }
         return reply;
@@ -158,7 +147,7 @@ public final class TabletMachine implements Machine {
      * this claims the request id of the undo: the retry gets the messages, and a later undo does nothing.
      */
     private boolean wasUndone(Reply first, RequestId requestId, ApplyContext context) {
-        if (!(first instanceof Reply.Received) || context.moment().format() < Format.SECOND) {
+        if (!first.isUndoable() || context.moment().format() < Format.SECOND) {
             return false;
         }
         Optional<Reply> undone = window.find(context.tx(), requestId.undo());
@@ -168,112 +157,20 @@ public final class TabletMachine implements Machine {
         return undone.isPresent() && !undone.get().equals(Reply.Done.DONE);
     }
 
-    /**
-     * Rejections and empty receives change nothing, so a retry may run again. Keeping them would push out replies that
-     * matter.
-     */
-    private static boolean worthKeeping(Reply reply) {
-        return !(reply instanceof Reply.Rejected)
-                && !(reply instanceof Reply.Received received
-                        && received.messages().isEmpty());
+    private Reply run(Command command, ApplyContext context) {
+        if (command instanceof TabletCommand own) {
+            return own.accept(tablet, context);
+        }
+        for (KindRules kind : kinds) {
+            Optional<Reply> reply = kind.apply(command, context);
+            if (reply.isPresent()) {
+                return reply.get();
+            }
+        }
+        throw new IllegalStateException("no rule for " + command.getClass());
     }
 
     private AppliedRow row(View view) {
         return view.get(TabletTables.APPLIED, new Keys.Only()).orElse(nothing);
-    }
-
-    private final class Cases implements Command.Cases<Reply>, TabletCommand.Rules<ApplyContext, Reply> {
-        private final ApplyContext context;
-
-        Cases(ApplyContext context) {
-            this.context = context;
-        }
-
-        @Override
-        public Reply catalog(CatalogCommand command) {
-            return command.accept(catalog, context);
-        }
-
-        @Override
-        public Reply queue(QueueCommand command) {
-            return command.accept(queues, context);
-        }
-
-        @Override
-        public Reply schedule(ScheduleCommand command) {
-            return command.accept(schedules, context);
-        }
-
-        @Override
-        public Reply tablet(TabletCommand command) {
-            return command.accept(this, context);
-        }
-
-        @Override
-        public Reply dropResource(TabletCommand.DropResource command, ApplyContext on) {
-            kinds.forEach(kind -> kind.drop(command.resource(), on));
-            return Reply.Done.DONE;
-        }
-
-        @Override
-        public Reply sweep(TabletCommand.Sweep command, ApplyContext on) {
-            kinds.forEach(kind -> kind.sweep(command.resource(), on));
-            return Reply.Done.DONE;
-        }
-
-        @Override
-        public Reply accept(TabletCommand.Accept command, ApplyContext on) {
-            return new Reply.Accepted(Inbox.take(
-                    on.tx(),
-                    command.from(),
-                    command.first(),
-                    command.messages(),
-                    message -> addressees.stream().anyMatch(one -> one.arrive(message, command.from(), on))));
-        }
-
-        @Override
-        public Reply settle(TabletCommand.Settle command, ApplyContext on) {
-            for (Outbox.Settled settled : Outbox.settle(on.tx(), command.to(), command.first() + command.count())) {
-                boolean refused = command.refused().contains(settled.sequence());
-                Optional<TabletCommand.Replacement> replacement = command.replacements().stream()
-                        .filter(one -> refused && one.sequence() == settled.sequence())
-                        .findFirst();
-                addressees.forEach(one -> replacement.ifPresentOrElse(
-                        to -> one.redirected(settled.message(), to.resource(), to.tablet(), on),
-                        () -> one.settled(settled.message(), refused, on)));
-            }
-            if (Outbox.waiting(on.tx(), command.to()) > 0) {
-                on.outgoing(command.to());
-            }
-            return Reply.Done.DONE;
-        }
-
-        @Override
-        public Reply moveOn(TabletCommand.ContinueMove command, ApplyContext on) {
-            Reply told = Reply.Done.DONE;
-            for (ResourceRules kind : kinds) {
-                told = kind.moveOn(command.resource(), on).orElse(told);
-            }
-            return told;
-        }
-
-        @Override
-        public Reply pass(TabletCommand.NoOp command, ApplyContext on) {
-            return Reply.Done.DONE;
-        }
-
-        @Override
-        public Reply raiseFormat(TabletCommand.RaiseFormat command, ApplyContext on) {
-            Format.requireKnown(command.format());
-            if (command.format() > on.nextFormat()) {
-                on.raiseFormat(command.format());
-                on.tx()
-                        .put(
-                                TabletTables.FORMAT,
-                                new Keys.Only(),
-                                new FormatRow(command.format(), on.moment().index()));
-            }
-            return Reply.Done.DONE;
-        }
     }
 }

@@ -1,9 +1,13 @@
 package io.sluice.node.raft;
 
 import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.RequestId;
 import java.util.Optional;
@@ -54,13 +58,13 @@ final class DiskGuard {
 
     private boolean exists(Command command) {
         if (command instanceof CatalogCommand.Reserve reserve) {
-            return rows.apply(new Query.Locate(reserve.name()))
-                    .filter(Reply.Placed.class::isInstance)
+            return rows.apply(new CatalogQuery.Locate(reserve.name()))
+                    .filter(CatalogReply.Placed.class::isInstance)
                     .isPresent();
         }
         return command instanceof QueueCommand.Create create
-                && rows.apply(new Query.Peek(create.queue()))
-                        .filter(reply -> reply instanceof Reply.Readiness readiness && readiness.exists())
+                && rows.apply(new QueueQuery.Peek(create.queue()))
+                        .filter(reply -> reply instanceof QueueReply.Readiness readiness && readiness.exists())
                         .isPresent();
     }
 

@@ -221,13 +221,13 @@ final class HostedTablet implements Proposer.ProposalTarget, TabletStateMachine.
         return clock.millis();
     }
 
-    List<Effect.Level> levels() {
-        List<Effect.Level> levels = new ArrayList<>();
+    List<Effect> hints() {
+        List<Effect> hints = new ArrayList<>();
         store.readIfOpen(view -> {
-            machine.levels(view, clock.millis(), levels::add);
+            machine.hints(view, clock.millis(), hints::add);
             return true;
         });
-        return levels;
+        return hints;
     }
 
     Optional<NodeId> leader() {
@@ -277,10 +277,10 @@ final class HostedTablet implements Proposer.ProposalTarget, TabletStateMachine.
     }
 
     /** Reads a copy of the rows that is as new as this call, or slightly newer. */
-    <R> R readCopy(RaftHost.CopyReader<R> read) throws IOException {
+    <R> R readCopy(CopyReader<R> read) throws IOException {
         return withCheckpoint((directory, atLeast) -> {
             try (TabletStore copy = parts.stores().openToRead(tablet, directory)) {
-                return copy.read(view -> read.at(TabletStateMachine.position(machine, view), view));
+                return copy.read(view -> read.at(LogPosition.applied(machine, view), view));
             }
         });
     }

@@ -84,7 +84,7 @@ final class Installer {
     private LogPosition read(Path into) throws IOException {
         Machine machine = parts.machines().apply(tablet);
         try (TabletStore store = parts.stores().open(tablet, into)) {
-            return store.read(view -> TabletStateMachine.position(machine, view));
+            return store.read(view -> LogPosition.applied(machine, view));
         }
     }
 

@@ -1,8 +1,8 @@
 package io.sluice.node.raft;
 
 import io.sluice.node.command.Command;
-import io.sluice.node.command.EntryCodec;
 import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import java.io.IOException;

@@ -1,5 +1,7 @@
 package io.sluice.node.raft;
 
+import io.sluice.node.machine.Machine;
+import io.sluice.node.state.View;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /**
@@ -29,5 +31,11 @@ public record LogPosition(long term, long index) implements Comparable<LogPositi
     @Override
     public String toString() {
         return term + ":" + index;
+    }
+
+    /** Position in the log that the rows reflect. */
+    static LogPosition applied(Machine machine, View view) {
+        Machine.Applied applied = machine.applied(view);
+        return applied.term() == 0 ? LogPosition.START : new LogPosition(applied.term(), applied.index());
     }
 }

@@ -8,7 +8,6 @@ import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.state.View;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -213,8 +212,8 @@ public final class RaftHost implements Tablets, AutoCloseable {
     }
 
     @Override
-    public List<Effect.Level> levels(TabletId tablet) {
-        return Optional.ofNullable(hosted.get(tablet)).map(HostedTablet::levels).orElse(List.of());
+    public List<Effect> hints(TabletId tablet) {
+        return Optional.ofNullable(hosted.get(tablet)).map(HostedTablet::hints).orElse(List.of());
     }
 
     @Override
@@ -292,12 +291,6 @@ public final class RaftHost implements Tablets, AutoCloseable {
         } finally {
             checkpoints.release();
         }
-    }
-
-    /** Reads a copy of a replica's rows. */
-    public interface CopyReader<R> {
-        /** Reads the rows, which reflect the log up to exactly this position. */
-        R at(LogPosition position, View rows);
     }
 
     /**

@@ -1,16 +1,14 @@
 package io.sluice.node.raft;
 
 import io.sluice.node.command.Entry;
-import io.sluice.node.command.EntryCodec;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.machine.ApplyResult;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.model.LaterFormatException;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.state.Tx;
-import io.sluice.node.state.View;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -153,7 +151,7 @@ final class TabletStateMachine extends BaseStateMachine {
                 updateLastAppliedTermIndex(log.getTerm(), log.getIndex());
                 notifier.applied(result.effects(), () -> hooks.replied(batch, result.replies()));
             } else {
-                Entry entry = EntryCodec.decode(ByteBuffer.wrap(data.toByteArray()));
+                Entry entry = EntryCodec.decode(EntrySlice.of(data));
                 ApplyResult result = apply(log, entry, false);
                 updateLastAppliedTermIndex(log.getTerm(), log.getIndex());
                 notifier.applied(result.effects());
@@ -286,7 +284,7 @@ final class TabletStateMachine extends BaseStateMachine {
     private LogPosition openMachine() {
         LogPosition applied = store.read(view -> {
             // First, because it rejects rows of a later format.
-            LogPosition reflected = position(machine, view);
+            LogPosition reflected = LogPosition.applied(machine, view);
             machine.open(view);
             clock.reached(machine.applied(view).millis());
             return reflected;
@@ -294,12 +292,6 @@ final class TabletStateMachine extends BaseStateMachine {
         setLastAppliedTermIndex(applied.termIndex());
         durable = applied;
         return applied;
-    }
-
-    /** Position in the log that the rows reflect. */
-    static LogPosition position(Machine machine, View view) {
-        Machine.Applied applied = machine.applied(view);
-        return applied.term() == 0 ? LogPosition.START : new LogPosition(applied.term(), applied.index());
     }
 
     // Role changes and shutdown. Ratis calls these on many threads, some of which hold the division's lock.

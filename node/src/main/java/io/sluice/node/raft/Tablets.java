@@ -61,8 +61,8 @@ public interface Tablets {
      */
     long logMillis(TabletId tablet);
 
-    /** The current level of every resource of a tablet, from this node's replica; empty if it holds none. */
-    List<Effect.Level> levels(TabletId tablet);
+    /** The effects that describe the current rows of a tablet, from this node's replica; empty if it holds none. */
+    List<Effect> hints(TabletId tablet);
 
     /**
      * Whether this node's replica still stores the reply to a request, so that proposing it again returns that reply.

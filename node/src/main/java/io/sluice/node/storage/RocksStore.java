@@ -29,6 +29,7 @@ public final class RocksStore implements AutoCloseable {
     static final int CLEARED_MAX = 16;
 
     private final StoreEngine engine;
+    private final Upkeep.Reclaimable upkeep = this::reclaim;
     private final List<Table<?, ?>> tables;
     private final Disk disk;
     /** Write lock for applying an entry, read lock for reading rows. Taken after {@link #closeLock}. */
@@ -68,7 +69,7 @@ public final class RocksStore implements AutoCloseable {
     public static RocksStore open(StoreEngine engine, Path dir, List<Table<?, ?>> tables) {
         List<Table<?, ?>> copy = List.copyOf(tables);
         RocksStore store = new RocksStore(engine, copy, Disk.open(engine, dir, copy));
-        engine.tend(store);
+        engine.tend(store.upkeep);
         return store;
     }
 
@@ -170,7 +171,7 @@ public final class RocksStore implements AutoCloseable {
     /** Closes without flushing; the Raft log restores what was not flushed. */
     @Override
     public void close() {
-        engine.leave(this);
+        engine.leave(upkeep);
         disk.expectClose();
         Lock closing = closeLock.writeLock();
         Lock writing = lock.writeLock();

@@ -99,11 +99,11 @@ public final class StoreEngine implements AutoCloseable {
     }
 
     /** Frees the space of deleted rows in a store periodically, until {@link #leave}. */
-    void tend(RocksStore store) {
+    void tend(Upkeep.Reclaimable store) {
         upkeep.add(store);
     }
 
-    void leave(RocksStore store) {
+    void leave(Upkeep.Reclaimable store) {
         upkeep.remove(store);
     }
 

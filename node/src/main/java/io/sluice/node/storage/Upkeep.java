@@ -13,7 +13,7 @@ final class Upkeep implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Upkeep.class);
     private static final long PERIOD_MILLIS = 5_000;
 
-    private final Set<RocksStore> stores = ConcurrentHashMap.newKeySet();
+    private final Set<Reclaimable> stores = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread made = new Thread(task, "store-upkeep");
         made.setDaemon(true);
@@ -24,16 +24,16 @@ final class Upkeep implements AutoCloseable {
         var unused = thread.scheduleWithFixedDelay(this::round, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    void add(RocksStore store) {
+    void add(Reclaimable store) {
         stores.add(store);
     }
 
-    void remove(RocksStore store) {
+    void remove(Reclaimable store) {
         stores.remove(store);
     }
 
     private void round() {
-        for (RocksStore store : stores) {
+        for (Reclaimable store : stores) {
             try {
                 store.reclaim();
             } catch (StoreFailure e) {
@@ -48,5 +48,10 @@ final class Upkeep implements AutoCloseable {
     @Override
     public void close() {
         thread.shutdownNow();
+    }
+
+    /** A store that can give back the space of deleted rows. */
+    interface Reclaimable {
+        void reclaim();
     }
 }

@@ -81,7 +81,8 @@ final class Floors {
 
     List<String> kindNames(String floor) {
         return classes.stream()
-                .filter(type -> inFloor(type, floor))
+                .filter(type ->
+                        inFloor(type, floor) && KINDS.stream().noneMatch(kind -> inFloor(type, "leader." + kind)))
                 .flatMap(type -> Stream.concat(
                         Stream.of(type).filter(Floors::namesAKind).map(JavaClass::getFullName),
                         type.getMembers().stream().filter(Floors::namesAKind).map(JavaMember::getFullName)))

@@ -24,7 +24,7 @@ final class CheckpointTransfersTest {
     @Test
     void whatIsTooMuchIsRefusedAtOnce() {
         CountDownLatch never = new CountDownLatch(1);
-        PeerServer.Checkpoints slow = new PeerServer.Checkpoints() {
+        Checkpoints slow = new Checkpoints() {
             @Override
             public <R> R withCheckpoint(TabletId tablet, CheckpointSource.Use<R> use) throws IOException {
                 try {

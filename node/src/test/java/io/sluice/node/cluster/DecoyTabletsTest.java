@@ -2,8 +2,8 @@ package io.sluice.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.KnownTablet;
-import io.sluice.node.command.Reply;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
@@ -19,11 +19,11 @@ final class DecoyTabletsTest {
     private static final int NAMES = 4_000;
     private static final int TABLETS = 4;
 
-    private static Reply.Cluster cluster(String secret) {
+    private static CatalogReply.Cluster cluster(String secret) {
         Stream<KnownTablet> ready =
                 IntStream.rangeClosed(0, TABLETS).mapToObj(i -> new KnownTablet(new TabletId(i), true, List.of(), 0));
         KnownTablet notYet = new KnownTablet(new TabletId(TABLETS + 1), false, List.of(), 0);
-        return new Reply.Cluster(
+        return new CatalogReply.Cluster(
                 "c", secret, List.of(), Stream.concat(ready, Stream.of(notYet)).toList(), List.of(), false);
     }
 
@@ -32,7 +32,7 @@ final class DecoyTabletsTest {
     }
 
     private static List<TabletId> all(String secret) {
-        Reply.Cluster cluster = cluster(secret);
+        CatalogReply.Cluster cluster = cluster(secret);
         return IntStream.range(0, NAMES)
                 .mapToObj(i -> DecoyTablets.of(cluster, name(i)))
                 .toList();
@@ -66,7 +66,7 @@ final class DecoyTabletsTest {
 
     @Test
     void whereThereIsNoSuchTabletTheCatalogIsAsked() {
-        Reply.Cluster young = new Reply.Cluster("c", "s", List.of(), List.of(), List.of(), false);
+        CatalogReply.Cluster young = new CatalogReply.Cluster("c", "s", List.of(), List.of(), List.of(), false);
 
         assertThat(DecoyTablets.of(young, name(1))).isEqualTo(TabletId.CATALOG);
     }

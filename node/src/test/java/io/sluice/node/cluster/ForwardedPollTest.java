@@ -8,10 +8,11 @@ import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.sluice.node.command.Bytes;
-import io.sluice.node.command.EntryCodec;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
@@ -103,7 +104,7 @@ final class ForwardedPollTest {
 
         await().until(there.call().callerGone()::isDone);
         assertThat(there.reply()).isNotDone();
-        Reply received = new Reply.Received(List.of(new Reply.ReceivedOne(7, 1, 0, 0, Bytes.EMPTY)));
+        Reply received = new QueueReply.Received(List.of(new QueueReply.ReceivedOne(7, 1, 0, 0, Bytes.EMPTY)));
         there.reply().complete(received);
         assertThat(reply).succeedsWithin(Duration.ofSeconds(10)).isEqualTo(received);
     }

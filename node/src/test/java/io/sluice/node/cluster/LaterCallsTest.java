@@ -9,9 +9,10 @@ import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.sluice.node.command.Query;
-import io.sluice.node.command.QueryCodec;
+import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.ReplyCodec;
+import io.sluice.node.command.codec.QueryCodec;
+import io.sluice.node.command.codec.ReplyCodec;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
@@ -80,7 +81,7 @@ final class LaterCallsTest {
         });
         try (PeerLink link = new PeerLink(address, Optional.empty())) {
             long deadlineNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-            Query query = new Query.Peek(new ResourceId(1));
+            Query query = new QueueQuery.Peek(new ResourceId(1));
             CompletableFuture<Reply> one = link.query(TABLET, query, deadlineNanos);
             CompletableFuture<Reply> other = link.query(TABLET, query, deadlineNanos);
 
@@ -101,7 +102,7 @@ final class LaterCallsTest {
     }
 
     private static ByteString peek() {
-        return QueryCodec.encode(new Query.Peek(new ResourceId(1)));
+        return QueryCodec.encode(new QueueQuery.Peek(new ResourceId(1)));
     }
 
     private static ByteString laterCommand() throws IOException {

@@ -14,13 +14,15 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
-import io.sluice.node.command.EntryCodec;
+import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.Query;
-import io.sluice.node.command.QueryCodec;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.ReplyCodec;
+import io.sluice.node.command.codec.EntryCodec;
+import io.sluice.node.command.codec.QueryCodec;
+import io.sluice.node.command.codec.ReplyCodec;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
@@ -157,8 +159,7 @@ final class StalledPeerTest {
 
     private static CompletableFuture<Reply> call(PeerLink link) {
         Command command = new QueueCommand.Send(
-                new ResourceId(1),
-                List.of(new QueueCommand.Outgoing(new Bytes(new byte[MIB]), MIB, OptionalLong.empty())));
+                new ResourceId(1), List.of(new Outgoing(new Bytes(new byte[MIB]), MIB, OptionalLong.empty())));
         Bytes item = new Bytes(EntryCodec.encodeItem(RequestId.NONE, command));
         long deadlineNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
         return link.execute(
@@ -169,7 +170,7 @@ final class StalledPeerTest {
         return ForwardRequest.newBuilder()
                 .setCorrelation(correlation)
                 .setTablet(TABLET.value())
-                .setQuery(QueryCodec.encode(new Query.Peek(new ResourceId(1))))
+                .setQuery(QueryCodec.encode(new QueueQuery.Peek(new ResourceId(1))))
                 .build();
     }
 

@@ -3,6 +3,7 @@ package io.sluice.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.util.HashedWheelTimer;
+import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
@@ -40,7 +41,9 @@ final class TabletRouterTest {
                     new TabletRouter(MEMBERS, tablets, tablets, links, new CatalogCache(tablets), reachability, timer);
 
             CompletableFuture<Reply> answer = router.query(
-                    TabletId.CATALOG, new Query.DescribeCluster(), System.nanoTime() + TimeUnit.HOURS.toNanos(1));
+                    TabletId.CATALOG,
+                    new CatalogQuery.DescribeCluster(),
+                    System.nanoTime() + TimeUnit.HOURS.toNanos(1));
 
             assertThat(answer)
                     .failsWithin(1, TimeUnit.MINUTES)
@@ -118,7 +121,7 @@ final class TabletRouterTest {
         }
 
         @Override
-        public List<Effect.Level> levels(TabletId tablet) {
+        public List<Effect> hints(TabletId tablet) {
             return List.of();
         }
 

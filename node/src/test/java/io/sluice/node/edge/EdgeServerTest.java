@@ -37,8 +37,8 @@ import io.sluice.node.edge.keys.AccessKeyOperations;
 import io.sluice.node.edge.keys.SecretSeal;
 import io.sluice.node.edge.queue.Pauses;
 import io.sluice.node.edge.queue.QueueEndpoint;
-import io.sluice.node.edge.queue.Receipts;
 import io.sluice.node.edge.queue.TestRouters;
+import io.sluice.node.edge.queue.message.Receipts;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
@@ -85,7 +85,7 @@ final class EdgeServerTest {
                 new AccessKeyOperations(TestRouters.empty(), ids, SecretSeal.none(), new SecureRandom());
         AdminEndpoint admin =
                 new AdminEndpoint(new OneNode(), ids, config.times(), AccessMode.DEVELOPMENT, callers, keys);
-        return new EdgeServer(config, Optional.empty(), queues, admin, new ApiMetrics(meters));
+        return new EdgeServer(config, Optional.empty(), List.of(queues), admin, new ApiMetrics(meters));
     }
 
     @BeforeEach

@@ -4,9 +4,13 @@ import io.sluice.node.command.BrowseCursor;
 import io.sluice.node.command.BrowseFilter;
 import io.sluice.node.command.BrowsedState;
 import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.Command;
+import io.sluice.node.command.IdempotencyKey;
+import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.WaitMode;
 import io.sluice.node.model.Limits;
@@ -41,20 +45,20 @@ final class Actions {
 
     Optional<Query> query(ScriptLine line) {
         return switch (line.verb()) {
-            case "describe" -> Optional.of(new Query.DescribeQueue(queue(line)));
-            case "peek" -> Optional.of(new Query.Peek(queue(line)));
-            case "locate" -> Optional.of(new Query.Locate(name(line)));
+            case "describe" -> Optional.of(new QueueQuery.DescribeQueue(queue(line)));
+            case "peek" -> Optional.of(new QueueQuery.Peek(queue(line)));
+            case "locate" -> Optional.of(new CatalogQuery.Locate(name(line)));
             case "list" ->
-                Optional.of(new Query.ListNames(
+                Optional.of(new CatalogQuery.ListNames(
                         ResourceKind.QUEUE,
                         line.find("account").orElse(ACCOUNT),
                         line.find("prefix").orElse(""),
                         line.find("after").orElse(""),
                         line.number("max", 1000)));
-            case "tags" -> Optional.of(new Query.ListTags(queue(line)));
+            case "tags" -> Optional.of(new QueueQuery.ListTags(queue(line)));
             case "browse" -> Optional.of(browse(line));
-            case "graves" -> Optional.of(new Query.CountDeadLetters(browse(line)));
-            case "cluster" -> Optional.of(new Query.DescribeCluster());
+            case "graves" -> Optional.of(new QueueQuery.CountDeadLetters(browse(line)));
+            case "cluster" -> Optional.of(new CatalogQuery.DescribeCluster());
             default ->
                 moves.query(line)
                         .or(() -> schedules.query(line))
@@ -64,14 +68,14 @@ final class Actions {
         };
     }
 
-    private Query.Browse browse(ScriptLine line) {
+    private QueueQuery.Browse browse(ScriptLine line) {
         List<BrowsedState> states = line.has("state")
                 ? line.list("state").stream().map(BrowsedState::valueOf).toList()
                 : List.of();
         List<Long> from = line.has("from")
                 ? line.list("from").stream().map(Long::parseLong).toList()
                 : List.of(1L, 1L, 1L);
-        return new Query.Browse(
+        return new QueueQuery.Browse(
                 queue(line),
                 new BrowseFilter(
                         states,
@@ -142,13 +146,13 @@ final class Actions {
     private Command send(ScriptLine line) {
         OptionalLong delayMillis = line.millis("delay").map(OptionalLong::of).orElseGet(OptionalLong::empty);
         List<String> bodies = line.list("body");
-        List<QueueCommand.Outgoing> messages = new ArrayList<>();
+        List<Outgoing> messages = new ArrayList<>();
         for (int i = 0; i < bodies.size(); i++) {
             String body = bodies.get(i);
             String group = each(line, "group", i);
             String id = each(line, "id", i);
             boolean byContent = !group.isEmpty() && id.isEmpty();
-            messages.add(new QueueCommand.Outgoing(
+            messages.add(new Outgoing(
                     ScriptLine.bytes(body),
                     line.number("size", body.length()),
                     delayMillis,
@@ -167,11 +171,11 @@ final class Actions {
     }
 
     /** What is sent under a key is told by its body. */
-    static Optional<QueueCommand.IdempotencyKey> key(ScriptLine line, String key, String body) {
+    static Optional<IdempotencyKey> key(ScriptLine line, String key, String body) {
         OptionalLong windowMillis = line.millis("window").map(OptionalLong::of).orElseGet(OptionalLong::empty);
         return key.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new QueueCommand.IdempotencyKey(key, windowMillis, ScriptLine.bytes(body)));
+                : Optional.of(new IdempotencyKey(key, windowMillis, ScriptLine.bytes(body)));
     }
 
     private static int priority(ScriptLine line, int message) {

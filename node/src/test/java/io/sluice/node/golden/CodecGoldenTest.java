@@ -2,16 +2,18 @@ package io.sluice.node.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
-import io.sluice.node.command.EntryCodec;
 import io.sluice.node.command.GroupChange;
 import io.sluice.node.command.MoveState;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.ReplyCodec;
+import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.codec.EntryCodec;
+import io.sluice.node.command.codec.ReplyCodec;
 import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
@@ -26,7 +28,6 @@ import io.sluice.node.state.queue.MoveRow;
 import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.state.tablet.OutboxRow;
 import io.sluice.node.state.tablet.TabletTables;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -53,7 +54,7 @@ final class CodecGoldenTest {
             Command command = new QueueCommand.ChangeGroups(new ResourceId(7), change);
             add(text, command, EntryCodec.encodeItem(REQUEST, command));
         }
-        Entry entry = new Records(RandomValues.counting()).of(Entry.class);
+        Entry entry = new Entry(1, List.of(new Entry.Item(REQUEST, new TabletCommand.NoOp())));
         add(text, entry, EntryCodec.encode(entry));
 
         Golden.check(Golden.resources().resolve("codec/commands.txt"), text.toString());
@@ -123,8 +124,7 @@ final class CodecGoldenTest {
                 assertThat(EntryCodec.decodeItem(bytes)).isEqualTo(item);
             }
             Entry entry = records.of(Entry.class);
-            assertThat(EntryCodec.decode(ByteBuffer.wrap(EntryCodec.encode(entry))))
-                    .isEqualTo(entry);
+            assertThat(EntryCodec.decode(new Bytes(EntryCodec.encode(entry)))).isEqualTo(entry);
         }
     }
 

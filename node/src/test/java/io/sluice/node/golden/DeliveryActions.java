@@ -4,6 +4,7 @@ import io.sluice.node.command.Command;
 import io.sluice.node.command.DeliveryLimits;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.Rate;
 import io.sluice.node.model.ResourceId;
 import java.util.Optional;
@@ -19,7 +20,7 @@ final class DeliveryActions {
 
     Optional<Query> query(ScriptLine line) {
         return line.verb().equals("delivery")
-                ? Optional.of(new Query.DescribeDelivery(queues.apply(line.text("queue"))))
+                ? Optional.of(new QueueQuery.DescribeDelivery(queues.apply(line.text("queue"))))
                 : Optional.empty();
     }
 

@@ -6,6 +6,7 @@ import io.sluice.node.command.GroupPolicy;
 import io.sluice.node.command.GroupState;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueQuery;
 import io.sluice.node.model.ResourceId;
 import java.util.Locale;
 import java.util.Optional;
@@ -21,7 +22,7 @@ final class GroupActions {
 
     Optional<Query> query(ScriptLine line) {
         return line.verb().equals("groups")
-                ? Optional.of(new Query.ListGroups(
+                ? Optional.of(new QueueQuery.ListGroups(
                         queues.apply(line.text("queue")),
                         line.find("state").map(text -> GroupState.valueOf(text.toUpperCase(Locale.ROOT))),
                         line.number("after", 0),

@@ -2,6 +2,7 @@ package io.sluice.node.golden;
 
 import io.sluice.node.command.AccessKey;
 import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Query;
 import java.util.Optional;
@@ -12,9 +13,9 @@ final class KeyActions {
 
     static Optional<Query> query(ScriptLine line) {
         return switch (line.verb()) {
-            case "find-key" -> Optional.of(new Query.FindKey(line.text("id")));
+            case "find-key" -> Optional.of(new CatalogQuery.FindKey(line.text("id")));
             case "list-keys" ->
-                Optional.of(new Query.ListKeys(line.find("after").orElse(""), line.number("max", 100)));
+                Optional.of(new CatalogQuery.ListKeys(line.find("after").orElse(""), line.number("max", 100)));
             default -> Optional.empty();
         };
     }

@@ -2,6 +2,7 @@ package io.sluice.node.golden;
 
 import io.sluice.node.command.BrowseCursor;
 import io.sluice.node.command.BrowseFilter;
+import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.MessageOrigin;
 import io.sluice.node.command.MessageSnapshot;
@@ -10,8 +11,11 @@ import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueCommand.Destination;
 import io.sluice.node.command.QueueCommand.Redrive;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.RedriveId;
 import io.sluice.node.command.Selection;
 import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.TabletQuery;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import java.util.ArrayList;
@@ -35,13 +39,13 @@ final class MoveActions {
 
     Optional<Query> query(ScriptLine line) {
         return switch (line.verb()) {
-            case "moves" -> Optional.of(new Query.ListMoves(queues.apply(line.text("queue"))));
-            case "unfinished" -> Optional.of(new Query.Unfinished());
+            case "moves" -> Optional.of(new QueueQuery.ListMoves(queues.apply(line.text("queue"))));
+            case "unfinished" -> Optional.of(new TabletQuery.Unfinished());
             case "outbox" ->
-                Optional.of(new Query.Outbox(
+                Optional.of(new TabletQuery.Outbox(
                         new TabletId(line.number("to", 0)), line.number("max", 100), line.number("bytes", 1000)));
             case "sources" ->
-                Optional.of(new Query.ListSources(
+                Optional.of(new CatalogQuery.ListSources(
                         new ResourceId(line.number("of", 0)), line.find("after").orElse(""), line.number("max", 1000)));
             default -> Optional.empty();
         };
@@ -64,7 +68,7 @@ final class MoveActions {
                         line.find("heir").stream()
                                 .map(text -> replacement(line, text))
                                 .toList()));
-            case "move-on" -> Optional.of(new TabletCommand.ContinueMove(queues.apply(line.text("queue"))));
+            case "move-on" -> Optional.of(new QueueCommand.ContinueMove(queues.apply(line.text("queue"))));
             case "start-move" ->
                 Optional.of(new QueueCommand.StartMove(
                         queues.apply(line.text("queue")),
@@ -116,7 +120,7 @@ final class MoveActions {
                 line.has("reason") ? line.list("reason") : List.of(),
                 line.has("source") ? line.list("source") : List.of(),
                 line.has("ids") ? line.list("ids").stream().map(this::id).toList() : List.of(),
-                line.find("brought-by").map(this::id).map(id -> new Selection.Redrive(id.queue(), id.sequence()))));
+                line.find("brought-by").map(this::id).map(id -> new RedriveId(id.queue(), id.sequence()))));
     }
 
     private Selection.Id id(String text) {

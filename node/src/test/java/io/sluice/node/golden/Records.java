@@ -4,6 +4,7 @@ import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.GroupChange;
 import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Rate;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.NodeId;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
 /** Makes up a value of any record, so that no command, reply or row can be forgotten. */
 final class Records {
     private static final List<Class<? extends Record>> ENTRIES_OF_BATCHES =
-            List.of(Reply.Done.class, Reply.SentOne.class, Reply.Rejected.class);
+            List.of(Reply.Done.class, QueueReply.SentOne.class, Reply.Rejected.class);
 
     private final RandomValues randomValues;
 

@@ -1,13 +1,15 @@
 package io.sluice.node.golden;
 
 import io.sluice.node.command.BrowseEntry;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.DeadLetterInfo;
 import io.sluice.node.command.DeliverySettings;
 import io.sluice.node.command.MessageOrigin;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.ReceiveFailure;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.ReplyCases;
 import io.sluice.node.command.ScheduleEntry;
+import io.sluice.node.command.TabletReply;
 import io.sluice.node.command.ThrottleReason;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.Limits;
@@ -17,7 +19,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Replies and effects in the words of a script; times count from the script's beginning. */
-final class Results implements ReplyCases<String> {
+final class Results
+        implements Reply.Cases<String>,
+                CatalogReply.Visitor<String>,
+                TabletReply.Visitor<String>,
+                QueueReply.Visitor<String> {
     private static final int LISTED_MAX = 10;
 
     private final long beginMillis;
@@ -71,17 +77,17 @@ final class Results implements ReplyCases<String> {
     }
 
     @Override
-    public String placed(Reply.Placed reply) {
+    public String placed(CatalogReply.Placed reply) {
         return reply.resource() + " on " + reply.tablet() + (reply.active() ? ", active" : ", not active");
     }
 
     @Override
-    public String names(Reply.Names reply) {
+    public String names(CatalogReply.Names reply) {
         return reply.names() + (reply.more() ? " and more" : "");
     }
 
     @Override
-    public String cluster(Reply.Cluster reply) {
+    public String cluster(CatalogReply.Cluster reply) {
         return "cluster '%s' secret '%s', nodes %s%n%s  retired: %s%s"
                 .formatted(
                         reply.clusterId(),
@@ -104,7 +110,7 @@ final class Results implements ReplyCases<String> {
     }
 
     @Override
-    public String keys(Reply.Keys reply) {
+    public String keys(CatalogReply.Keys reply) {
         return reply.keys().stream()
                         .map(key -> "%s '%s' of %s secret '%s', %s on %s, made %s, used %s"
                                 .formatted(
@@ -121,25 +127,25 @@ final class Results implements ReplyCases<String> {
     }
 
     @Override
-    public String tabletsAdded(Reply.TabletsAdded reply) {
+    public String tabletsAdded(CatalogReply.TabletsAdded reply) {
         return "added " + reply.tablets();
     }
 
     @Override
-    public String sentOne(Reply.SentOne reply) {
+    public String sentOne(QueueReply.SentOne reply) {
         return ScriptLine.sequence(reply.sequence()) + (reply.replayed() ? " again" : "");
     }
 
     @Override
-    public String sent(Reply.Sent reply) {
+    public String sent(QueueReply.Sent reply) {
         return "sent " + all(reply.messages());
     }
 
     @Override
-    public String received(Reply.Received reply) {
-        List<Reply.ReceivedOne> messages = reply.messages();
+    public String received(QueueReply.Received reply) {
+        List<QueueReply.ReceivedOne> messages = reply.messages();
         if (messages.size() > LISTED_MAX) {
-            Reply.ReceivedOne last = messages.get(messages.size() - 1);
+            QueueReply.ReceivedOne last = messages.get(messages.size() - 1);
             return "received %d messages, the last: %s%s"
                     .formatted(messages.size(), receivedOne(last), withheld(reply.reason()));
         }
@@ -152,7 +158,7 @@ final class Results implements ReplyCases<String> {
     }
 
     @Override
-    public String deliveryDescribed(Reply.DeliveryDescribed reply) {
+    public String deliveryDescribed(QueueReply.DeliveryDescribed reply) {
         DeliverySettings delivery = reply.delivery();
         return "%s, rate %s, in flight %d%s%s%s"
                 .formatted(
@@ -175,7 +181,7 @@ final class Results implements ReplyCases<String> {
                         reply.nextMillis() == 0 ? "" : ", next at " + time(reply.nextMillis()));
     }
 
-    private String receivedOne(Reply.ReceivedOne one) {
+    private String receivedOne(QueueReply.ReceivedOne one) {
         return "%s/%d '%s' sent %s first received %s%s"
                 .formatted(
                         ScriptLine.sequence(one.sequence()),
@@ -196,22 +202,22 @@ final class Results implements ReplyCases<String> {
     }
 
     @Override
-    public String accepted(Reply.Accepted reply) {
+    public String accepted(TabletReply.Accepted reply) {
         return "accepted" + (reply.refused().isEmpty() ? "" : ", refused " + reply.refused());
     }
 
     @Override
-    public String moveStarted(Reply.MoveStarted reply) {
+    public String moveStarted(QueueReply.MoveStarted reply) {
         return "move " + reply.number() + " started";
     }
 
     @Override
-    public String moveCancelled(Reply.MoveCancelled reply) {
+    public String moveCancelled(QueueReply.MoveCancelled reply) {
         return "cancelled after " + reply.moved();
     }
 
     @Override
-    public String groupChanged(Reply.GroupChanged reply) {
+    public String groupChanged(QueueReply.GroupChanged reply) {
         return "changed" + (reply.messages() == 0 ? "" : ", messages " + reply.messages())
                 + reply.skipped()
                         .map(this::identity)
@@ -220,7 +226,7 @@ final class Results implements ReplyCases<String> {
     }
 
     @Override
-    public String groups(Reply.Groups reply) {
+    public String groups(QueueReply.Groups reply) {
         String head = "%s:%d, parked %d%s"
                 .formatted(
                         reply.policy().action(),
@@ -248,17 +254,17 @@ final class Results implements ReplyCases<String> {
     }
 
     @Override
-    public String moves(Reply.Moves reply) {
+    public String moves(QueueReply.Moves reply) {
         return reply.moves().stream().map(moving::move).collect(Collectors.joining());
     }
 
     @Override
-    public String pick(Reply.SelectiveMoveStep reply) {
+    public String pick(QueueReply.SelectiveMoveStep reply) {
         return "move %d may pick %d%s".formatted(reply.number(), reply.most(), moving.picking(reply.selection()));
     }
 
     @Override
-    public String counts(Reply.DeadLetterCounts reply) {
+    public String counts(QueueReply.DeadLetterCounts reply) {
         return reply.counts().stream()
                 .map(count -> "%n  %d of %s: %s, from %s to %s, such as %s"
                         .formatted(
@@ -283,7 +289,7 @@ final class Results implements ReplyCases<String> {
     }
 
     @Override
-    public String unfinished(Reply.Unfinished reply) {
+    public String unfinished(TabletReply.Unfinished reply) {
         return "parcels wait for %s, moves %s%s"
                 .formatted(
                         reply.destinations(),
@@ -291,14 +297,14 @@ final class Results implements ReplyCases<String> {
                         reply.scheduled().isEmpty() ? "" : ", schedules " + moving(reply.scheduled()));
     }
 
-    private List<String> moving(List<Reply.PendingWork> moving) {
+    private List<String> moving(List<TabletReply.PendingWork> moving) {
         return moving.stream()
                 .map(one -> names.apply(one.resource()) + " at " + time(one.nextMillis()))
                 .toList();
     }
 
     @Override
-    public String messages(Reply.OutboxBatch reply) {
+    public String messages(TabletReply.OutboxBatch reply) {
         return "from %d: %s"
                 .formatted(
                         reply.first(),
@@ -306,12 +312,12 @@ final class Results implements ReplyCases<String> {
     }
 
     @Override
-    public String settled(Reply.Settled reply) {
+    public String settled(QueueReply.Settled reply) {
         return "settled " + all(reply.receipts());
     }
 
     @Override
-    public String queueDescribed(Reply.QueueDescribed reply) {
+    public String queueDescribed(QueueReply.QueueDescribed reply) {
         return "%s visible %d%s, in flight %d, delayed %d, oldest %s%s%n  created %s, modified %s, attributes %s"
                 .formatted(
                         reply.name(),
@@ -327,7 +333,7 @@ final class Results implements ReplyCases<String> {
     }
 
     @Override
-    public String readiness(Reply.Readiness reply) {
+    public String readiness(QueueReply.Readiness reply) {
         return reply.exists()
                 ? "%s, next due at %s, polls wait %s"
                         .formatted(
@@ -345,12 +351,12 @@ final class Results implements ReplyCases<String> {
     }
 
     @Override
-    public String scheduled(Reply.Scheduled reply) {
+    public String scheduled(QueueReply.Scheduled reply) {
         return "%s is due at %s".formatted(reply.id(), time(reply.dueMillis()));
     }
 
     @Override
-    public String schedules(Reply.Schedules reply) {
+    public String schedules(QueueReply.Schedules reply) {
         return "%s%s of %d"
                 .formatted(
                         reply.entries().stream().map(this::schedule).toList(),
@@ -370,12 +376,12 @@ final class Results implements ReplyCases<String> {
     }
 
     @Override
-    public String ran(Reply.Ran reply) {
+    public String ran(QueueReply.Ran reply) {
         return "ran " + reply.runs();
     }
 
     @Override
-    public String traced(Reply.Traced reply) {
+    public String traced(QueueReply.Traced reply) {
         return reply.events().stream()
                 .map(event -> "%s %s%s%s%s%n"
                         .formatted(
@@ -388,7 +394,7 @@ final class Results implements ReplyCases<String> {
     }
 
     @Override
-    public String browsed(Reply.Browsed reply) {
+    public String browsed(QueueReply.Browsed reply) {
         String seen = "browsed %d of %d%s, next %d/%d/%d%s%n"
                 .formatted(
                         reply.messages().size(),
@@ -450,5 +456,20 @@ final class Results implements ReplyCases<String> {
 
     private String time(long millis) {
         return millis == 0 ? "none" : millis == Long.MAX_VALUE ? "never" : ScriptLine.seconds(millis - beginMillis);
+    }
+
+    @Override
+    public String catalog(CatalogReply reply) {
+        return reply.accept(this);
+    }
+
+    @Override
+    public String tablet(TabletReply reply) {
+        return reply.accept(this);
+    }
+
+    @Override
+    public String queue(QueueReply reply) {
+        return reply.accept(this);
     }
 }

@@ -1,8 +1,9 @@
 package io.sluice.node.golden;
 
 import io.sluice.node.command.Command;
+import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.Query;
-import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.Recurrence;
 import io.sluice.node.command.ScheduleCommand;
 import io.sluice.node.model.ResourceId;
@@ -24,19 +25,19 @@ final class ScheduleActions {
 
     Optional<Query> query(ScriptLine line) {
         return switch (line.verb()) {
-            case "get-schedule" -> Optional.of(new Query.GetSchedule(queue(line), line.text("id")));
+            case "get-schedule" -> Optional.of(new QueueQuery.GetSchedule(queue(line), line.text("id")));
             case "list-schedules" -> {
                 String[] after = line.find("after").orElse("0/0").split("/");
                 long millis = after[0].equals("0") ? 0 : at(after[0]);
-                yield Optional.of(new Query.ListSchedules(
+                yield Optional.of(new QueueQuery.ListSchedules(
                         queue(line), millis, Long.parseLong(after[1]), line.number("max", 1000)));
             }
             case "trace" ->
-                Optional.of(new Query.Trace(
+                Optional.of(new QueueQuery.Trace(
                         queue(line),
                         line.find("origin").map(queues).orElseGet(() -> queue(line)),
                         ScriptLine.sequence(line.text("sequence"))));
-            case "due-schedules" -> Optional.of(new Query.DueSchedules(queue(line)));
+            case "due-schedules" -> Optional.of(new QueueQuery.DueSchedules(queue(line)));
             default -> Optional.empty();
         };
     }
@@ -63,7 +64,7 @@ final class ScheduleActions {
 
     private Command schedule(ScriptLine line) {
         String body = line.text("body");
-        QueueCommand.Outgoing message = new QueueCommand.Outgoing(
+        Outgoing message = new Outgoing(
                 ScriptLine.bytes(body),
                 line.number("size", body.length()),
                 OptionalLong.empty(),

@@ -1,14 +1,16 @@
 package io.sluice.node.golden;
 
 import io.sluice.node.command.BrowseFilter;
+import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
-import io.sluice.node.command.EntryCodec;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.fixture.AllRows;
 import io.sluice.node.fixture.MemoryStore;
 import io.sluice.node.machine.ApplyResult;
+import io.sluice.node.machine.Effect;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.machine.PayloadFilter;
 import io.sluice.node.machine.assembly.Machines;
@@ -16,7 +18,6 @@ import io.sluice.node.model.Format;
 import io.sluice.node.model.Invariant;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -96,7 +97,11 @@ final class Stage {
             case "rows" -> store.read(AllRows::counts).forEach((table, count) -> result.add(table + " " + count));
             case "levels" ->
                 store.read(view -> {
-                    machine.levels(view, BEGIN_MILLIS, level -> result.add(results.of(level)));
+                    machine.hints(view, BEGIN_MILLIS, hint -> {
+                        if (hint instanceof Effect.Level) {
+                            result.add(results.of(hint));
+                        }
+                    });
                     return true;
                 });
             default -> {
@@ -125,7 +130,7 @@ final class Stage {
     }
 
     private void apply(Entry entry, boolean repeats, List<String> result) {
-        Entry decoded = EntryCodec.decode(ByteBuffer.wrap(EntryCodec.encode(entry)));
+        Entry decoded = EntryCodec.decode(new Bytes(EntryCodec.encode(entry)));
         ApplyResult applyResult = store.write(tx -> machine.apply(tx, 1, ++index, decoded));
         if (repeats) {
             result.add(applyResult.replies().size() + " replies, the last:");

@@ -2,7 +2,7 @@ package io.sluice.node.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.node.command.Reply;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.leader.LeaderBalancer.Move;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
@@ -44,7 +44,10 @@ final class LeaderBalancerTest {
         StatusResponse full = StatusResponse.newBuilder().setDiskLow(true).build();
 
         assertThat(CatalogDuties.unfit(
-                        List.of(new Reply.Member(N1, true), new Reply.Member(N2, false), new Reply.Member(N3, false)),
+                        List.of(
+                                new CatalogReply.Member(N1, true),
+                                new CatalogReply.Member(N2, false),
+                                new CatalogReply.Member(N3, false)),
                         Map.of(N2, full, N3, well)))
                 .containsExactly(N1, N2);
     }

@@ -9,15 +9,15 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** A timer whose time goes on when a test says so. */
-final class ManualTimer implements Timer {
+public final class ManualTimer implements Timer {
     private final List<Alarm> waiting = new ArrayList<>();
     private long nowMillis = 1_000_000;
 
-    long nowMillis() {
+    public long nowMillis() {
         return nowMillis;
     }
 
-    void advance(long millis) throws Exception {
+    public void advance(long millis) throws Exception {
         nowMillis += millis;
         for (Alarm each : List.copyOf(waiting)) {
             if (each.dueMillis <= nowMillis && waiting.remove(each)) {

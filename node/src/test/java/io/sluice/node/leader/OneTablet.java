@@ -21,14 +21,14 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** One tablet that this node leads, with the real rules upon rows in memory: what is proposed is applied at once. */
-final class OneTablet implements Tablets {
-    final List<Command> proposed = new ArrayList<>();
+public final class OneTablet implements Tablets {
+    public final List<Command> proposed = new ArrayList<>();
     final List<Effect> effects = new ArrayList<>();
     /** Hears each effect before whoever proposed hears the reply, as a leader does. */
-    Consumer<Effect> ear = effect -> {};
+    public Consumer<Effect> ear = effect -> {};
 
     /** Runs what answers whoever proposed. */
-    Executor answering = Runnable::run;
+    public Executor answering = Runnable::run;
 
     private final MemoryStore store = new MemoryStore();
     private final Machine machine = Machines.create();
@@ -38,7 +38,7 @@ final class OneTablet implements Tablets {
     private boolean slow;
 
     /** No longer leads: what is proposed fails. */
-    void depose(boolean really) {
+    public void depose(boolean really) {
         deposed = really;
     }
 
@@ -47,15 +47,15 @@ final class OneTablet implements Tablets {
         slow = true;
     }
 
-    void pass(long millis) {
+    public void pass(long millis) {
         nowMillis += millis;
     }
 
-    long nowMillis() {
+    public long nowMillis() {
         return nowMillis;
     }
 
-    Reply apply(Command command) {
+    public Reply apply(Command command) {
         Entry entry = new Entry(nowMillis, List.of(new Entry.Item(RequestId.NONE, command)));
         var result = store.write(tx -> machine.apply(tx, 1, ++index, entry));
         effects.addAll(result.effects());
@@ -63,7 +63,7 @@ final class OneTablet implements Tablets {
         return store.read(view -> machine.fill(view, command, result.replies().get(0)));
     }
 
-    Reply ask(Query query) {
+    public Reply ask(Query query) {
         return store.read(view -> machine.query(view, query, nowMillis));
     }
 
@@ -128,8 +128,12 @@ final class OneTablet implements Tablets {
     }
 
     @Override
-    public List<Effect.Level> levels(TabletId tablet) {
-        return List.of();
+    public List<Effect> hints(TabletId tablet) {
+        return store.read(view -> {
+            List<Effect> hints = new ArrayList<>();
+            machine.hints(view, nowMillis, hints::add);
+            return hints;
+        });
     }
 
     @Override
@@ -145,5 +149,17 @@ final class OneTablet implements Tablets {
     @Override
     public CompletableFuture<Void> transfer(TabletId tablet, NodeId to) {
         throw new UnsupportedOperationException();
+    }
+
+    /** For duties that use neither the router nor the timer. */
+    public LeaderContext context(TabletId id, Executor executor) {
+        return new LeaderContext(
+                id,
+                this,
+                () -> {
+                    throw new AssertionError("the duty used the router");
+                },
+                new ManualTimer(),
+                executor);
     }
 }

@@ -7,12 +7,20 @@ import io.netty.util.Timer;
 import io.netty.util.TimerTask;
 import io.sluice.node.cluster.Router;
 import io.sluice.node.command.Bytes;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
+import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.TabletQuery;
+import io.sluice.node.command.TabletReply;
+import io.sluice.node.leader.queue.MoveRunner;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
@@ -48,15 +56,16 @@ final class OutboxDispatcherTest {
     private final Road road = new Road();
     private final Deque<Runnable> work = new ArrayDeque<>();
     private final Later timer = new Later();
-    private final OutboxDispatcher dispatcher = new OutboxDispatcher(HOME, home, () -> road, timer, work::add);
+    private final OutboxDispatcher dispatcher =
+            new OutboxDispatcher(new LeaderContext(HOME, home, () -> road, timer, work::add));
 
     /** Brings commands to the other tablet, or does not. */
     private final class Road implements Router {
         final List<TabletCommand.Accept> brought = new ArrayList<>();
         boolean closed;
         boolean losesReplies;
-        final List<Query.FindReplacement> asked = new ArrayList<>();
-        Optional<Reply.Placed> replacement = Optional.empty();
+        final List<CatalogQuery.FindReplacement> asked = new ArrayList<>();
+        Optional<CatalogReply.Placed> replacement = Optional.empty();
 
         @Override
         public CompletableFuture<Reply> execute(
@@ -74,7 +83,7 @@ final class OutboxDispatcherTest {
         @Override
         public CompletableFuture<Reply> query(TabletId tablet, Query query, long deadlineNanos) {
             assertThat(tablet).isEqualTo(TabletId.CATALOG);
-            asked.add((Query.FindReplacement) query);
+            asked.add((CatalogQuery.FindReplacement) query);
             return CompletableFuture.completedFuture(replacement
                     .<Reply>map(reply -> reply)
                     .orElseGet(() -> new Reply.Rejected(RejectionCode.RESOURCE_MISSING, "dead")));
@@ -86,7 +95,7 @@ final class OutboxDispatcherTest {
         }
 
         @Override
-        public Optional<Reply.Placed> known(ResourceName name) {
+        public Optional<CatalogReply.Placed> known(ResourceName name) {
             throw new UnsupportedOperationException();
         }
 
@@ -170,8 +179,7 @@ final class OutboxDispatcherTest {
     private void deadLetters(int count) {
         for (int i = 0; i < count; i++) {
             Bytes body = new Bytes(("m" + i).getBytes(StandardCharsets.UTF_8));
-            home.apply(new QueueCommand.Send(
-                    ORDERS, List.of(new QueueCommand.Outgoing(body, body.size(), OptionalLong.empty()))));
+            home.apply(new QueueCommand.Send(ORDERS, List.of(new Outgoing(body, body.size(), OptionalLong.empty()))));
         }
         Command receive = new QueueCommand.Receive(ORDERS, count, OptionalLong.of(0), true);
         for (int receives = 0; receives < 2 + count / 100; receives++) {
@@ -187,11 +195,11 @@ final class OutboxDispatcherTest {
     }
 
     private static long visible(OneTablet tablet, ResourceId queue) {
-        return ((Reply.QueueDescribed) tablet.ask(new Query.DescribeQueue(queue))).visible();
+        return ((QueueReply.QueueDescribed) tablet.ask(new QueueQuery.DescribeQueue(queue))).visible();
     }
 
     private static List<TabletId> destinations(OneTablet tablet) {
-        return ((Reply.Unfinished) tablet.ask(new Query.Unfinished())).destinations();
+        return ((TabletReply.Unfinished) tablet.ask(new TabletQuery.Unfinished())).destinations();
     }
 
     @Test
@@ -247,7 +255,7 @@ final class OutboxDispatcherTest {
         assertThat(destinations(home)).contains(AWAY);
 
         home.depose(false);
-        OutboxDispatcher next = new OutboxDispatcher(HOME, home, () -> road, timer, work::add);
+        OutboxDispatcher next = new OutboxDispatcher(new LeaderContext(HOME, home, () -> road, timer, work::add));
         destinations(home).stream().filter(AWAY::equals).forEach(next::notice);
         work();
 
@@ -272,14 +280,14 @@ final class OutboxDispatcherTest {
         deadLetters(3);
         away.apply(new TabletCommand.DropResource(DEAD));
         away.apply(new QueueCommand.Create(AGAIN, "dead", new TreeMap<>(), new TreeMap<>()));
-        road.replacement = Optional.of(new Reply.Placed(AGAIN, AWAY, true));
+        road.replacement = Optional.of(new CatalogReply.Placed(AGAIN, AWAY, true));
 
         dispatcher.notice(AWAY);
         work();
 
         assertThat(visible(away, AGAIN)).isEqualTo(3);
         assertThat(visible(home, ORDERS)).isZero();
-        assertThat(road.asked).containsExactly(new Query.FindReplacement(ORDERS, "dead"));
+        assertThat(road.asked).containsExactly(new CatalogQuery.FindReplacement(ORDERS, "dead"));
         assertThat(destinations(home)).doesNotContain(AWAY);
     }
 
@@ -287,7 +295,7 @@ final class OutboxDispatcherTest {
     void aQueueThatIsBeingDeletedIsNotItsOwnHeir() {
         deadLetters(3);
         away.apply(new TabletCommand.DropResource(DEAD));
-        road.replacement = Optional.of(new Reply.Placed(DEAD, AWAY, true));
+        road.replacement = Optional.of(new CatalogReply.Placed(DEAD, AWAY, true));
 
         dispatcher.notice(AWAY);
         work();
@@ -320,24 +328,24 @@ final class OutboxDispatcherTest {
 
     @Test
     void aMoveIsSteppedWhenItIsDueAndOnceAtATime() {
-        MoveRunner moves = new MoveRunner(HOME, home, home::nowMillis);
-        moves.notice(ORDERS, home.nowMillis() + 100);
-        moves.step();
+        Duty moves = MoveRunner.duty(home.context(HOME, work::add));
+        moves.notice(new Effect.Moving(ORDERS, home.nowMillis() + 100));
+        moves.tick();
         assertThat(home.proposed).isEmpty();
 
         home.pass(100);
-        moves.step();
-        assertThat(home.proposed).containsExactly(new TabletCommand.ContinueMove(ORDERS));
+        moves.tick();
+        assertThat(home.proposed).containsExactly(new QueueCommand.ContinueMove(ORDERS));
         home.hang();
-        moves.step();
-        moves.step();
+        moves.tick();
+        moves.tick();
         assertThat(home.proposed).hasSize(2);
 
-        moves.notice(DEAD, Long.MAX_VALUE);
-        moves.found(DEAD, Long.MAX_VALUE);
-        moves.step();
+        moves.notice(new Effect.Moving(DEAD, Long.MAX_VALUE));
+        moves.recover(new Effect.Moving(DEAD, Long.MAX_VALUE));
+        moves.tick();
         moves.end();
-        moves.step();
+        moves.tick();
         assertThat(home.proposed).hasSize(2);
     }
 }

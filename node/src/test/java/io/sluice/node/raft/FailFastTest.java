@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.node.command.Command;
-import io.sluice.node.command.EntryCodec;
 import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;

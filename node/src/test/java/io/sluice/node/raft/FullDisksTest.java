@@ -5,10 +5,12 @@ import static io.sluice.node.raft.TestCluster.TABLET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.node.command.Command;
-import io.sluice.node.command.EntryCodec;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Receipt;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
@@ -57,7 +59,7 @@ class FullDisksTest {
             RaftHostTest.assertKind(cluster.propose(leader, 10), ProposeFailure.Kind.DISK_FULL);
             for (Command each : List.of(
                     new QueueCommand.Receive(QUEUE, 10, OptionalLong.empty(), false),
-                    new QueueCommand.Delete(QUEUE, List.of(new QueueCommand.Receipt(1, 1))),
+                    new QueueCommand.Delete(QUEUE, List.of(new Receipt(1, 1))),
                     new QueueCommand.Purge(QUEUE),
                     new TabletCommand.Sweep(QUEUE))) {
                 assertThat(propose(cluster, leader, each)).as("%s", each).isCompletedWithValueMatching(any -> true);
@@ -93,7 +95,7 @@ class FullDisksTest {
         FreeSpace space = new FreeSpace(folder, 100, new NodeId("n1"), 1);
         RequestId done = new RequestId(1, 2);
         DiskGuard guard =
-                new DiskGuard(space, query -> Optional.of(new Reply.Readiness(true, false, 0, 0)), done::equals);
+                new DiskGuard(space, query -> Optional.of(new QueueReply.Readiness(true, false, 0, 0)), done::equals);
         space.judge(0);
 
         assertThat(guard.refusal(RequestId.NONE, new QueueCommand.Create(QUEUE, "q", new TreeMap<>(), new TreeMap<>())))

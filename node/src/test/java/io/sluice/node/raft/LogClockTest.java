@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
+import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
-import io.sluice.node.command.QueueCommand.Outgoing;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.fixture.MemoryStore;
 import io.sluice.node.machine.Machine;
@@ -41,7 +42,7 @@ class LogClockTest {
 
     private int receive() {
         Reply reply = apply(new QueueCommand.Receive(QUEUE, 1, OptionalLong.of(30_000), false));
-        return ((Reply.Received) reply).messages().size();
+        return ((QueueReply.Received) reply).messages().size();
     }
 
     @Test

@@ -6,15 +6,14 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
-import io.sluice.node.command.EntryCodec;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -48,8 +47,7 @@ class ProposerTest {
         assertThat(log.batches.get(2).commands()).isEqualTo(98);
         assertThat(replies.get(0)).isCompleted();
         assertThat(replies.get(1)).isNotDone();
-        assertThat(EntryCodec.decode(
-                        ByteBuffer.wrap(log.batches.get(2).getContent().toByteArray())))
+        assertThat(EntryCodec.decode(new Bytes(log.batches.get(2).getContent().toByteArray())))
                 .isEqualTo(log.batches.get(2).entry());
     }
 
@@ -91,8 +89,7 @@ class ProposerTest {
 
         assertThat(log.batches.get(0).entry().items()).hasSize(2);
         assertThat(log.batches.get(0).entry().items().get(1)).isEqualTo(new Entry.Item(id, receive));
-        assertThat(EntryCodec.decode(
-                        ByteBuffer.wrap(log.batches.get(0).getContent().toByteArray())))
+        assertThat(EntryCodec.decode(new Bytes(log.batches.get(0).getContent().toByteArray())))
                 .isEqualTo(log.batches.get(0).entry());
         assertThat(heard).isEmpty();
         log.apply(0, proposer);

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.node.command.Query;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
@@ -26,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RaftHostTest {
-    private static final Query COUNT = new Query.Peek(new ResourceId(1));
+    private static final Query COUNT = new QueueQuery.Peek(new ResourceId(1));
 
     @TempDir
     private Path folder;
@@ -42,7 +44,7 @@ class RaftHostTest {
             assertThat(replies)
                     .containsExactlyElementsOf(
                             LongStream.rangeClosed(1, 1_000).boxed().toList());
-            assertThat(cluster.host(leader).query(TABLET, COUNT).join()).isEqualTo(new Reply.SentOne(1_000));
+            assertThat(cluster.host(leader).query(TABLET, COUNT).join()).isEqualTo(new QueueReply.SentOne(1_000));
             assertThat(cluster.host(leader).replica(TABLET).orElseThrow().role())
                     .isEqualTo("LEADER");
             assertThat(cluster.host(follower).leaderOf(TABLET)).contains(leader);
@@ -53,7 +55,7 @@ class RaftHostTest {
                             () -> cluster.host(follower)
                                     .queryStale(TABLET, COUNT)
                                     .orElseThrow(),
-                            reply -> reply.equals(new Reply.SentOne(1_000)));
+                            reply -> reply.equals(new QueueReply.SentOne(1_000)));
             assertThat(cluster.host(leader).create(TABLET, List.copyOf(cluster.peers.keySet())))
                     .succeedsWithin(Duration.ofSeconds(5));
 
@@ -119,7 +121,7 @@ class RaftHostTest {
             await().atMost(10, TimeUnit.SECONDS)
                     .until(
                             () -> cluster.host(first).queryStale(TABLET, COUNT).orElseThrow(),
-                            reply -> reply.equals(new Reply.SentOne(last)));
+                            reply -> reply.equals(new QueueReply.SentOne(last)));
             assertThat(cluster.entriesApplied(first).get()).isLessThanOrEqualTo(last - 500);
             assertThat(cluster.fatal).isEmpty();
         }

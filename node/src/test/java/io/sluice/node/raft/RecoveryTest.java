@@ -7,7 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.node.command.Query;
-import io.sluice.node.command.Reply;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
 import java.io.IOException;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RecoveryTest {
-    private static final Query COUNT = new Query.Peek(new ResourceId(1));
+    private static final Query COUNT = new QueueQuery.Peek(new ResourceId(1));
 
     /** Header of a segment and some entries remain. */
     private static final long KEPT_BYTES = 400;
@@ -173,7 +174,7 @@ class RecoveryTest {
                 .pollInterval(20, TimeUnit.MILLISECONDS)
                 .until(() -> cluster.host(node)
                         .queryStale(TABLET, COUNT)
-                        .equals(java.util.Optional.of(new Reply.SentOne(count))));
+                        .equals(java.util.Optional.of(new QueueReply.SentOne(count))));
     }
 
     /** Leaves the beginning of one more entry behind, as a write that a crash cut off. */

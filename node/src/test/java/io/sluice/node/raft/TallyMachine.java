@@ -3,6 +3,7 @@ package io.sluice.node.raft;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.Query;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.machine.ApplyResult;
@@ -59,10 +60,10 @@ final class TallyMachine implements Machine {
                 throw new IllegalStateException("a bug of the machine");
             }
             count += item.command() instanceof TabletCommand.NoOp ? 0 : 1;
-            replies.add(new Reply.SentOne(count));
+            replies.add(new QueueReply.SentOne(count));
         }
         tx.put(TALLY, new Keys.Only(), new Tally(term, index, entry.stampMillis(), count));
-        return new ApplyResult(replies, List.of(new Effect.CatalogChanged()));
+        return new ApplyResult(replies, List.of(new Effect.CatalogChanged(List.of())));
     }
 
     @Override
@@ -78,11 +79,11 @@ final class TallyMachine implements Machine {
 
     @Override
     public Reply query(View view, Query query, long clockMillis) {
-        return new Reply.SentOne(tally(view).commands());
+        return new QueueReply.SentOne(tally(view).commands());
     }
 
     @Override
-    public void levels(View view, long clockMillis, Consumer<Effect.Level> consumer) {}
+    public void hints(View view, long clockMillis, Consumer<Effect> consumer) {}
 
     private static Tally tally(View view) {
         return view.get(TALLY, new Keys.Only()).orElse(new Tally(0, 0, 0, 0));

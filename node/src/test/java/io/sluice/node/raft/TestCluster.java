@@ -6,9 +6,11 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
-import io.sluice.node.command.EntryCodec;
+import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
@@ -155,7 +157,7 @@ final class TestCluster implements AutoCloseable {
         return await().pollInterval(10, TimeUnit.MILLISECONDS)
                 .atMost(15, TimeUnit.SECONDS)
                 .ignoreExceptions()
-                .until(() -> ((Reply.SentOne) propose(leader(), 10).join()).sequence(), any -> true);
+                .until(() -> ((QueueReply.SentOne) propose(leader(), 10).join()).sequence(), any -> true);
     }
 
     List<Long> proposeMany(NodeId node, int count, int payloadBytes) {
@@ -164,15 +166,14 @@ final class TestCluster implements AutoCloseable {
             replies.add(propose(node, payloadBytes));
         }
         return replies.stream()
-                .map(reply -> ((Reply.SentOne) reply.join()).sequence())
+                .map(reply -> ((QueueReply.SentOne) reply.join()).sequence())
                 .toList();
     }
 
     static Command command(int payloadBytes) {
         return new QueueCommand.Send(
                 new ResourceId(1),
-                List.of(new QueueCommand.Outgoing(
-                        new Bytes(new byte[payloadBytes]), payloadBytes, OptionalLong.empty())));
+                List.of(new Outgoing(new Bytes(new byte[payloadBytes]), payloadBytes, OptionalLong.empty())));
     }
 
     long appliedIndex(NodeId node) {

@@ -2,6 +2,8 @@ package io.sluice.node.sim;
 
 import io.sluice.node.command.GroupChange;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Receipt;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.ResourceId;
@@ -73,7 +75,7 @@ final class CommandChecker {
 
     /** Whether somebody who is not parked is there is known to the machine only: a rate may be remembered of him. */
     private static void changeTenants(QueueModel queue, GroupChange change, Reply reply) {
-        Reply done = new Reply.GroupChanged(0, Optional.empty());
+        Reply done = new QueueReply.GroupChanged(0, Optional.empty());
         if (change instanceof GroupChange.Park park) {
             Rule.CONTRACT.is(change, reply, done);
             queue.tenants.parked.add(park.group());
@@ -143,7 +145,7 @@ final class CommandChecker {
         List<Reply> results = settled(reply, delete.receipts().size());
         LeaseChecker leases = new LeaseChecker(queue, nowMillis);
         for (int i = 0; i < results.size(); i++) {
-            QueueCommand.Receipt receipt = delete.receipts().get(i);
+            Receipt receipt = delete.receipts().get(i);
             if (delete.strict() && !leases.holds(receipt, results.get(i))) {
                 continue;
             }
@@ -156,10 +158,10 @@ final class CommandChecker {
     }
 
     private void hide(QueueModel queue, QueueCommand.ChangeVisibility hide, Reply reply) {
-        List<Reply> results = settled(reply, hide.hidings().size());
+        List<Reply> results = settled(reply, hide.changes().size());
         LeaseChecker leases = new LeaseChecker(queue, nowMillis);
         for (int i = 0; i < results.size(); i++) {
-            QueueCommand.VisibilityChange hiding = hide.hidings().get(i);
+            QueueCommand.VisibilityChange hiding = hide.changes().get(i);
             if (hide.strict() && !leases.holds(hiding.receipt(), results.get(i))) {
                 continue;
             }
@@ -173,10 +175,11 @@ final class CommandChecker {
 
     private static List<Reply> settled(Reply reply, int count) {
         Rule.CONTRACT.holds(
-                reply instanceof Reply.Settled settled && settled.receipts().size() == count,
+                reply instanceof QueueReply.Settled settled
+                        && settled.receipts().size() == count,
                 "one result per receipt: ",
                 reply);
-        return ((Reply.Settled) reply).receipts();
+        return ((QueueReply.Settled) reply).receipts();
     }
 
     private void purge(QueueModel queue, QueueCommand command, Reply reply) {

@@ -2,8 +2,8 @@ package io.sluice.node.sim;
 
 import io.sluice.node.command.DeliveryLimits;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Rate;
-import io.sluice.node.command.Reply;
 import io.sluice.node.command.ThrottleReason;
 import io.sluice.node.sim.QueueModel.Range;
 
@@ -55,7 +55,7 @@ final class DeliveryModel {
     }
 
     /** A receive has given so many; what it says to have held back must be what can have been. */
-    void gave(Reply.Received received, Range allowed, Range available, long nowMillis) {
+    void gave(QueueReply.Received received, Range allowed, Range available, long nowMillis) {
         int count = received.messages().size();
         bucketMicros = microsAt(nowMillis)
                 - count * limits.rate().map(Rate::intervalMicros).orElse(0L);

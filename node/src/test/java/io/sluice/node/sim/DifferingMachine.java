@@ -79,7 +79,7 @@ final class DifferingMachine implements Machine {
     }
 
     @Override
-    public void levels(View view, long clockMillis, Consumer<Effect.Level> consumer) {
-        real.levels(view, clockMillis, consumer);
+    public void hints(View view, long clockMillis, Consumer<Effect> consumer) {
+        real.hints(view, clockMillis, consumer);
     }
 }

@@ -4,6 +4,8 @@ import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.GroupChange;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Receipt;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyResult;
@@ -33,9 +35,10 @@ final class FaultInjection {
     }
 
     /** Changes each message that is received. */
-    static Reply eachReceived(Reply reply, UnaryOperator<Reply.ReceivedOne> change) {
-        return reply instanceof Reply.Received received
-                ? new Reply.Received(received.messages().stream().map(change).toList(), received.reason())
+    static Reply eachReceived(Reply reply, UnaryOperator<QueueReply.ReceivedOne> change) {
+        return reply instanceof QueueReply.Received received
+                ? new QueueReply.Received(
+                        received.messages().stream().map(change).toList(), received.reason())
                 : reply;
     }
 
@@ -66,10 +69,10 @@ final class FaultInjection {
 
     /** The messages of a reply in the other order. */
     static Reply turnedRound(Reply reply) {
-        if (reply instanceof Reply.Received received) {
-            return new Reply.Received(turnedRound(received.messages()), received.reason());
+        if (reply instanceof QueueReply.Received received) {
+            return new QueueReply.Received(turnedRound(received.messages()), received.reason());
         }
-        return reply instanceof Reply.Sent sent ? new Reply.Sent(turnedRound(sent.messages())) : reply;
+        return reply instanceof QueueReply.Sent sent ? new QueueReply.Sent(turnedRound(sent.messages())) : reply;
     }
 
     private static <T> List<T> turnedRound(List<T> messages) {
@@ -84,7 +87,7 @@ final class FaultInjection {
                 ? new QueueCommand.Delete(
                         delete.queue(),
                         delete.receipts().stream()
-                                .map(one -> new QueueCommand.Receipt(
+                                .map(one -> new Receipt(
                                         one.sequence(),
                                         tx.get(
                                                         QueueTables.MESSAGE_STATES,
@@ -102,15 +105,15 @@ final class FaultInjection {
             return new QueueCommand.Delete(delete.queue(), delete.receipts());
         }
         return command instanceof QueueCommand.ChangeVisibility hide
-                ? new QueueCommand.ChangeVisibility(hide.queue(), hide.hidings())
+                ? new QueueCommand.ChangeVisibility(hide.queue(), hide.changes())
                 : command;
     }
 
     /** As if whatever was to be deleted had been; what a session has lost it has lost. */
     static Reply asDeleted(Reply reply, Command asked) {
         Reply lost = new Reply.Rejected(RejectionCode.LEASE_LOST, "");
-        return asked instanceof QueueCommand.Delete && reply instanceof Reply.Settled settled
-                ? new Reply.Settled(settled.receipts().stream()
+        return asked instanceof QueueCommand.Delete && reply instanceof QueueReply.Settled settled
+                ? new QueueReply.Settled(settled.receipts().stream()
                         .<Reply>map(one -> one.equals(lost) ? lost : Reply.Done.DONE)
                         .toList())
                 : reply;

@@ -1,8 +1,9 @@
 package io.sluice.node.sim;
 
+import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
-import io.sluice.node.command.QueueCommand.Outgoing;
-import io.sluice.node.command.QueueCommand.Receipt;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Receipt;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import java.util.List;
@@ -51,8 +52,8 @@ final class FifoChecker {
         if (queue.livesTooLong(message, result)) {
             return;
         }
-        Rule.CONTRACT.holds(result instanceof Reply.SentOne, "a message of allowed size is sent: ", result);
-        long sequence = ((Reply.SentOne) result).sequence();
+        Rule.CONTRACT.holds(result instanceof QueueReply.SentOne, "a message of allowed size is sent: ", result);
+        long sequence = ((QueueReply.SentOne) result).sequence();
         Optional<Long> original = queue.fifo.original(message, nowMillis);
         if (original.isPresent()) {
             Rule.F6_DEDUPLICATION.holds(sequence == original.get(), message, " repeats ", original, ": ", result);

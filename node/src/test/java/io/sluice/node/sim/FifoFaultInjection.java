@@ -2,7 +2,8 @@ package io.sluice.node.sim;
 
 import io.sluice.node.command.Command;
 import io.sluice.node.command.QueueCommand;
-import io.sluice.node.command.QueueCommand.Receipt;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Receipt;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.Effect;
@@ -22,10 +23,10 @@ final class FifoFaultInjection {
     static Reply withoutTheFirst(Reply reply, Command asked, LongPredicate lease) {
         return asked instanceof QueueCommand.Receive receive
                         && Workload.isFifo(receive.queue())
-                        && reply instanceof Reply.Received received
+                        && reply instanceof QueueReply.Received received
                         && received.messages().size() > 1
                         && lease.test(received.messages().get(0).lease())
-                ? new Reply.Received(
+                ? new QueueReply.Received(
                         received.messages().subList(1, received.messages().size()), received.reason())
                 : reply;
     }
@@ -43,7 +44,7 @@ final class FifoFaultInjection {
         return command instanceof QueueCommand.ChangeVisibility hide
                 ? new QueueCommand.ChangeVisibility(
                         hide.queue(),
-                        hide.hidings().stream()
+                        hide.changes().stream()
                                 .map(one -> new QueueCommand.VisibilityChange(
                                         newest(hide.queue(), one.receipt(), tx), one.visibilityMillis()))
                                 .toList(),
@@ -86,7 +87,7 @@ final class FifoFaultInjection {
     /** What a release is answered that has given back one message. */
     static Reply released(Reply settled) {
         if (settled.equals(Reply.Done.DONE)) {
-            return new Reply.GroupChanged(1, Optional.empty());
+            return new QueueReply.GroupChanged(1, Optional.empty());
         }
         return settled.equals(new Reply.Rejected(RejectionCode.NOT_IN_FLIGHT, ""))
                 ? new Reply.Rejected(RejectionCode.RECEIPT_EXPIRED, "")

@@ -15,6 +15,7 @@ import io.sluice.node.command.Command;
 import io.sluice.node.command.GroupChange;
 import io.sluice.node.command.GroupPolicy;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.state.Tx;
@@ -142,7 +143,7 @@ enum FifoMutation implements Mistake {
 
         @Override
         public Reply reply(Reply reply, Command asked) {
-            return asked instanceof QueueCommand.ChangeGroups && reply instanceof Reply.Settled settled
+            return asked instanceof QueueCommand.ChangeGroups && reply instanceof QueueReply.Settled settled
                     ? released(settled.receipts().get(0))
                     : reply;
         }

@@ -1,7 +1,8 @@
 package io.sluice.node.sim;
 
 import io.sluice.node.command.QueueCommand;
-import io.sluice.node.command.QueueCommand.Receipt;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Receipt;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.ThrottleReason;
 import java.util.ArrayList;
@@ -25,8 +26,8 @@ final class FifoReceiveChecker {
 
     void judge(QueueCommand.Receive receive, Reply reply) {
         queue.expire(nowMillis);
-        Rule.CONTRACT.holds(reply instanceof Reply.Received, "a receive is answered as one: ", reply);
-        List<Reply.ReceivedOne> received = ((Reply.Received) reply).messages();
+        Rule.CONTRACT.holds(reply instanceof QueueReply.Received, "a receive is answered as one: ", reply);
+        List<QueueReply.ReceivedOne> received = ((QueueReply.Received) reply).messages();
         if (queue.leftovers > 0 && received.isEmpty()) {
             return;
         }
@@ -35,11 +36,11 @@ final class FifoReceiveChecker {
         if (attempt.isPresent() && repeats(attempt.get(), received)) {
             repeat(receive, attempt.get(), untilMillis);
         } else {
-            first(receive, (Reply.Received) reply, untilMillis);
+            first(receive, (QueueReply.Received) reply, untilMillis);
         }
     }
 
-    private boolean repeats(FifoModel.Attempt attempt, List<Reply.ReceivedOne> received) {
+    private boolean repeats(FifoModel.Attempt attempt, List<QueueReply.ReceivedOne> received) {
         boolean same = receipts(received).equals(attempt.receipts());
         boolean certain = attempt.receipts().stream()
                 .noneMatch(receipt -> queue.maybeGone(queue.existing(receipt.sequence()), nowMillis));
@@ -61,14 +62,14 @@ final class FifoReceiveChecker {
         queue.coverage.repeated(attempt.term());
     }
 
-    private void first(QueueCommand.Receive receive, Reply.Received reply, long untilMillis) {
-        List<Reply.ReceivedOne> received = reply.messages();
+    private void first(QueueCommand.Receive receive, QueueReply.Received reply, long untilMillis) {
+        List<QueueReply.ReceivedOne> received = reply.messages();
         QueueModel.Range inFlight = queue.count(nowMillis, message -> message.inFlight(nowMillis));
         QueueModel.Range allowed = queue.delivery.allowed(inFlight, nowMillis);
         QueueModel.Range available = queue.available(nowMillis);
         Set<Message> eligible = queue.fifo.eligible(nowMillis, true);
         List<Message> given = new ArrayList<>();
-        for (Reply.ReceivedOne one : received) {
+        for (QueueReply.ReceivedOne one : received) {
             Message message = queue.existing(one.sequence());
             message.mayBeGiven(one, nowMillis);
             Rule.Q3_LEASE_EXCLUSION.holds(!given.contains(message), "once per receive: ", one);
@@ -171,14 +172,14 @@ final class FifoReceiveChecker {
         }
     }
 
-    private void lease(Message message, Reply.ReceivedOne one, long untilMillis, String receiver) {
+    private void lease(Message message, QueueReply.ReceivedOne one, long untilMillis, String receiver) {
         queue.touched.released.remove(message.sequence);
         message.given(one, nowMillis);
         message.holder = receiver;
         message.visibleMillis = untilMillis;
     }
 
-    private static List<Receipt> receipts(List<Reply.ReceivedOne> received) {
+    private static List<Receipt> receipts(List<QueueReply.ReceivedOne> received) {
         return received.stream()
                 .map(one -> new Receipt(one.sequence(), one.lease()))
                 .toList();

@@ -3,7 +3,8 @@ package io.sluice.node.sim;
 import io.sluice.node.command.GroupChange;
 import io.sluice.node.command.GroupPolicy;
 import io.sluice.node.command.MessageOrigin;
-import io.sluice.node.command.QueueCommand.Receipt;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Receipt;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.sim.GroupModel.Parked;
@@ -12,7 +13,7 @@ import java.util.Optional;
 
 /** Judges what is done by hand to the message groups of a FIFO queue. Queues of the simulation have no dead letters. */
 final class GroupChecker {
-    private static final Reply DONE = new Reply.GroupChanged(0, Optional.empty());
+    private static final Reply DONE = new QueueReply.GroupChanged(0, Optional.empty());
     private static final Reply NO_DEAD_LETTERS = new Reply.Rejected(RejectionCode.NO_DEAD_LETTERS, "");
 
     private final QueueModel queue;
@@ -82,7 +83,7 @@ final class GroupChecker {
             Rule.CONTRACT.is(skip, reply, NO_DEAD_LETTERS);
             return;
         }
-        long sequence = reply instanceof Reply.GroupChanged changed
+        long sequence = reply instanceof QueueReply.GroupChanged changed
                 ? changed.skipped().map(MessageOrigin::sequence).orElse(0L)
                 : 0;
         if (queue.maybeLeft(sequence)) {
@@ -129,7 +130,7 @@ final class GroupChecker {
                 .filter(message -> message == first || !queue.maybeGone(message, nowMillis))
                 .count();
         Rule.F9_RELEASE.holds(
-                reply instanceof Reply.GroupChanged changed
+                reply instanceof QueueReply.GroupChanged changed
                         && changed.messages() >= certain
                         && (changed.messages() <= batch.size() || queue.fifo.isMuch()),
                 "released are ",

@@ -1,7 +1,8 @@
 package io.sluice.node.sim;
 
 import io.sluice.node.command.Bytes;
-import io.sluice.node.command.QueueCommand.Outgoing;
+import io.sluice.node.command.Outgoing;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import java.util.HashMap;
@@ -26,7 +27,7 @@ final class KeyModel {
                 .filter(one -> one.untilMillis() > nowMillis);
         if (first.isEmpty()) {
             Rule.IDEMPOTENCY.holds(
-                    !(result instanceof Reply.SentOne sent && sent.replayed())
+                    !(result instanceof QueueReply.SentOne sent && sent.replayed())
                             && !(result instanceof Reply.Rejected refused
                                     && refused.code() == RejectionCode.KEY_REUSED),
                     message,
@@ -37,7 +38,7 @@ final class KeyModel {
         String name = message.key().orElseThrow().key();
         Reply expected =
                 first.get().content().equals(message.key().orElseThrow().content())
-                        ? new Reply.SentOne(first.get().sequence(), true)
+                        ? new QueueReply.SentOne(first.get().sequence(), true)
                         : new Reply.Rejected(RejectionCode.KEY_REUSED, name);
         Rule.IDEMPOTENCY.holds(result.equals(expected), message, " is answered ", expected, ", not ", result);
         return true;

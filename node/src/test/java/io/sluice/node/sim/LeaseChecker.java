@@ -1,6 +1,6 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.QueueCommand.Receipt;
+import io.sluice.node.command.Receipt;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 

@@ -1,7 +1,7 @@
 package io.sluice.node.sim;
 
 import io.sluice.node.command.Bytes;
-import io.sluice.node.command.Reply;
+import io.sluice.node.command.QueueReply;
 
 /** One message of a queue as its model has it. */
 final class Message {
@@ -73,14 +73,14 @@ final class Message {
     }
 
     /** Holds the rules by which it may be given now, as this, to anybody. */
-    void mayBeGiven(Reply.ReceivedOne one, long nowMillis) {
+    void mayBeGiven(QueueReply.ReceivedOne one, long nowMillis) {
         Rule.Q7_TIME.holds(!delayed(nowMillis), "visible before its delay is over: ", one);
         Rule.Q3_LEASE_EXCLUSION.holds(visible(nowMillis), "leased until ", visibleMillis, ", and again: ", one);
         Rule.Q6_COUNTING.holds(one.lease() == receives + 1, "received ", receives, " times: ", one);
     }
 
     /** Was given now, as this. */
-    void given(Reply.ReceivedOne one, long nowMillis) {
+    void given(QueueReply.ReceivedOne one, long nowMillis) {
         doubtful = false;
         receives++;
         if (receives == 1) {

@@ -15,6 +15,7 @@ import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyResult;
 import io.sluice.node.state.Tx;
@@ -49,8 +50,9 @@ enum MessageMutation implements Mistake {
     GIVES_ONE_MESSAGE_TWICE(Rule.Q3_LEASE_EXCLUSION) {
         @Override
         public Reply reply(Reply reply, Command asked) {
-            if (reply instanceof Reply.Received received && received.messages().size() == 2) {
-                return new Reply.Received(
+            if (reply instanceof QueueReply.Received received
+                    && received.messages().size() == 2) {
+                return new QueueReply.Received(
                         List.of(received.messages().get(0), received.messages().get(0)), received.reason());
             }
             return reply;
@@ -61,7 +63,7 @@ enum MessageMutation implements Mistake {
         public Reply filled(Reply reply) {
             return eachReceived(
                     reply,
-                    one -> new Reply.ReceivedOne(
+                    one -> new QueueReply.ReceivedOne(
                             one.sequence(), one.lease(), one.firstReceivedMillis(), one.sentMillis(), Bytes.EMPTY));
         }
     },
@@ -70,7 +72,7 @@ enum MessageMutation implements Mistake {
         public Reply reply(Reply reply, Command asked) {
             return eachReceived(
                     reply,
-                    one -> new Reply.ReceivedOne(
+                    one -> new QueueReply.ReceivedOne(
                             one.sequence(), 1, one.firstReceivedMillis(), one.sentMillis(), one.payload()));
         }
     },
@@ -127,7 +129,9 @@ enum MessageMutation implements Mistake {
 
         @Override
         public Reply reply(Reply reply, Command asked) {
-            return asked instanceof QueueCommand.Purge && reply instanceof Reply.Received ? Reply.Done.DONE : reply;
+            return asked instanceof QueueCommand.Purge && reply instanceof QueueReply.Received
+                    ? Reply.Done.DONE
+                    : reply;
         }
     },
     PURGES_WHAT_COMES_AFTER(Rule.Q9_PURGE_IS_A_POINT, Rule.F1_SEQUENCES_RISE, Rule.IDEMPOTENCY) {

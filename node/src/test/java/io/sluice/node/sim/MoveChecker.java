@@ -9,6 +9,8 @@ import io.sluice.node.command.MessageOrigin;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Receipt;
 import io.sluice.node.command.ReceiveFailure;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
@@ -124,7 +126,7 @@ final class MoveChecker {
     /** Whether an item was answered before, so that it did nothing now. */
     private boolean answered(Entry.Item item, Reply reply) {
         boolean kept = !(reply instanceof Reply.Rejected)
-                && !(reply instanceof Reply.Received received
+                && !(reply instanceof QueueReply.Received received
                         && received.messages().isEmpty());
         return kept && !seen.add(item.requestId());
     }
@@ -137,24 +139,25 @@ final class MoveChecker {
                 burying.add(create.queue());
             }
         } else if (item.command() instanceof QueueCommand.StartMove start
-                && reply instanceof Reply.MoveStarted started) {
+                && reply instanceof QueueReply.MoveStarted started) {
             redrives.begins(start, started.number(), before);
         } else if (item.command() instanceof QueueCommand.ChangeGroups change
-                && reply instanceof Reply.GroupChanged changed) {
+                && reply instanceof QueueReply.GroupChanged changed) {
             changed(change, changed);
-        } else if (item.command() instanceof QueueCommand.Send send && reply instanceof Reply.Sent sent) {
+        } else if (item.command() instanceof QueueCommand.Send send && reply instanceof QueueReply.Sent sent) {
             for (int i = 0; i < send.messages().size(); i++) {
                 String body = text(send.messages().get(i).payload());
-                long sequence = ((Reply.SentOne) sent.messages().get(i)).sequence();
+                long sequence = ((QueueReply.SentOne) sent.messages().get(i)).sequence();
                 live.add(body);
                 send.messages().get(i).ttlMillis().ifPresent(ttl -> endMillis.put(body, nowMillis + ttl));
                 identities.put(body, MessageOrigin.at(send.queue(), sequence));
                 groups.put(body, send.messages().get(i).groupId());
             }
-        } else if (item.command() instanceof QueueCommand.Receive receive && reply instanceof Reply.Received received) {
+        } else if (item.command() instanceof QueueCommand.Receive receive
+                && reply instanceof QueueReply.Received received) {
             received.messages().forEach(one -> delivered(receive.queue(), one));
         } else if (item.command() instanceof QueueCommand.Delete delete) {
-            for (QueueCommand.Receipt receipt : delete.receipts()) {
+            for (Receipt receipt : delete.receipts()) {
                 Keys.InResource key = new Keys.InResource(delete.queue(), receipt.sequence());
                 if (leases.getOrDefault(key, 0L) == receipt.lease()) {
                     before.map(rows -> rows.messages.get(key)).ifPresent(placed -> mayGo.add(placed.body()));
@@ -178,7 +181,7 @@ final class MoveChecker {
         }
     }
 
-    private void changed(QueueCommand.ChangeGroups change, Reply.GroupChanged reply) {
+    private void changed(QueueCommand.ChangeGroups change, QueueReply.GroupChanged reply) {
         reply.skipped().ifPresent(origin -> skips.add(List.of(origin.queue().value(), origin.sequence())));
         if (change.change() instanceof GroupChange.SetPolicy set) {
             skipsAfter.remove(change.queue());
@@ -208,7 +211,7 @@ final class MoveChecker {
         return new String(payload.array(), StandardCharsets.UTF_8);
     }
 
-    private void delivered(ResourceId queue, Reply.ReceivedOne one) {
+    private void delivered(ResourceId queue, QueueReply.ReceivedOne one) {
         String body = text(one.payload());
         Rule.Q4_DELETE_IS_FINAL.holds(!gone.contains(body), "what is gone is not given: ", body);
         Rule.Q2_NO_INVENTION.holds(live.contains(body), "only what was sent is given: ", body);

@@ -8,11 +8,13 @@ import static io.sluice.node.sim.MoveQueues.tablet;
 
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
-import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueCommand.Destination;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.RedriveId;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.Selection;
+import io.sluice.node.command.TabletQuery;
+import io.sluice.node.command.TabletReply;
 import io.sluice.node.fixture.StateDigest;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.model.RequestId;
@@ -134,16 +136,16 @@ final class MoveSimulation {
     }
 
     private void learn(ResourceId queue, Command command, Reply reply) {
-        if (reply instanceof Reply.MoveStarted started
+        if (reply instanceof QueueReply.MoveStarted started
                 && command instanceof QueueCommand.StartMove start
                 && start.picks().isPresent()) {
-            Selection.Redrive redrive = new Selection.Redrive(queue, started.number());
+            RedriveId redrive = new RedriveId(queue, started.number());
             tasks.after(
                     random.below(500),
                     () -> workload.undo(redrive, start.destination())
                             .forEach(undo -> ask(tablet(undo.queue()), undo, none -> {})));
         }
-        if (reply instanceof Reply.Received received) {
+        if (reply instanceof QueueReply.Received received) {
             workload.learn(queue, received);
         }
     }
@@ -162,7 +164,7 @@ final class MoveSimulation {
     private boolean isDue(ResourceId queue) {
         return cluster(tablet(queue))
                 .leader()
-                .map(leader -> (Reply.Unfinished) leader.query(new Query.Unfinished(), tasks.nowMillis()))
+                .map(leader -> (TabletReply.Unfinished) leader.query(new TabletQuery.Unfinished(), tasks.nowMillis()))
                 .filter(unfinished -> unfinished.moving().stream()
                         .anyMatch(one -> one.resource().equals(queue) && one.nextMillis() <= tasks.nowMillis()))
                 .isPresent();
@@ -214,9 +216,11 @@ final class MoveSimulation {
             SimulatedReplica leader = cluster.leader().orElseThrow();
             TabletRows rows = leader.store().read(TabletRows::read);
             Rule.Q10_MOVE_CONSERVATION.holds(rows.outbox.isEmpty(), "nothing is on its way for ever: ", rows.outbox);
-            Reply unfinished = leader.query(new Query.Unfinished(), tasks.nowMillis());
+            Reply unfinished = leader.query(new TabletQuery.Unfinished(), tasks.nowMillis());
             Rule.Q10_MOVE_CONSERVATION.holds(
-                    unfinished.equals(new Reply.Unfinished(List.of(), List.of(), List.of())), "all ends: ", unfinished);
+                    unfinished.equals(new TabletReply.Unfinished(List.of(), List.of(), List.of())),
+                    "all ends: ",
+                    unfinished);
             String digest = leader.store().read(StateDigest::of);
             cluster.replicas.forEach(replica -> Rule.C2_REPLICAS_EQUAL.holds(
                     replica.store().read(StateDigest::of).equals(digest), "a replica of ", tablet, " has other rows"));

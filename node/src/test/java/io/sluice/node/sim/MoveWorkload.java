@@ -10,11 +10,12 @@ import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.GroupChange;
 import io.sluice.node.command.GroupPolicy;
+import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueCommand.Destination;
-import io.sluice.node.command.QueueCommand.Outgoing;
-import io.sluice.node.command.QueueCommand.Receipt;
-import io.sluice.node.command.Reply;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Receipt;
+import io.sluice.node.command.RedriveId;
 import io.sluice.node.command.Selection;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.model.ResourceId;
@@ -116,7 +117,7 @@ final class MoveWorkload {
     }
 
     /** Takes back what a redrive out of a queue has brought, from a queue that it may have brought it to. */
-    List<QueueCommand> undo(Selection.Redrive redrive, Optional<Destination> to) {
+    List<QueueCommand> undo(RedriveId redrive, Optional<Destination> to) {
         List<ResourceId> targets = to.map(one -> List.of(one.queue()))
                 .orElseGet(() -> MoveQueues.creates().stream()
                         .filter(one -> one.redrive()
@@ -140,7 +141,7 @@ final class MoveWorkload {
     }
 
     /** A receive reached its client. */
-    void learn(ResourceId queue, Reply.Received received) {
+    void learn(ResourceId queue, QueueReply.Received received) {
         List<Receipt> known = receipts.computeIfAbsent(queue, any -> new ArrayList<>());
         received.messages().forEach(one -> known.add(new Receipt(one.sequence(), one.lease())));
         if (known.size() > RECEIPTS_MAX) {

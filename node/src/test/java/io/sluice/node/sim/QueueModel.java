@@ -1,5 +1,6 @@
 package io.sluice.node.sim;
 
+import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
@@ -89,7 +90,7 @@ final class QueueModel {
     }
 
     /** Whether a message may be sent with such a lifetime; judges the refusal if not. */
-    boolean livesTooLong(QueueCommand.Outgoing message, Reply result) {
+    boolean livesTooLong(Outgoing message, Reply result) {
         if (message.ttlMillis().orElse(0) <= retentionMillis()) {
             return false;
         }

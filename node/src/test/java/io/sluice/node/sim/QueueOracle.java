@@ -4,6 +4,8 @@ import io.sluice.node.command.Entry;
 import io.sluice.node.command.GroupChange;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.machine.ApplyResult;
@@ -110,7 +112,7 @@ final class QueueOracle implements ReplyChecker {
         kept.values().removeIf(one -> one.millis() < nowMillis - REPLY_KEPT_MILLIS);
         for (int i = 0; i < entry.items().size(); i++) {
             if (entry.items().get(i).command() instanceof QueueCommand.Receive receive
-                    && result.replies().get(i) instanceof Reply.Received raw) {
+                    && result.replies().get(i) instanceof QueueReply.Received raw) {
                 filled(receive.queue(), raw, filled.get(i));
             }
         }
@@ -128,7 +130,7 @@ final class QueueOracle implements ReplyChecker {
             new CommandChecker(queues, nowMillis, coverage).judge(queue, reply);
         }
         boolean nothingDone = reply instanceof Reply.Rejected
-                || (reply instanceof Reply.Received received
+                || (reply instanceof QueueReply.Received received
                         && received.messages().isEmpty());
         if (!item.requestId().equals(RequestId.NONE) && !nothingDone) {
             kept.put(item.requestId(), new Kept(nowMillis, reply));
@@ -148,14 +150,14 @@ final class QueueOracle implements ReplyChecker {
     }
 
     /** The leader's answer has what was sent, and leaves out only what is no more. */
-    private void filled(ResourceId id, Reply.Received raw, Reply answer) {
-        Rule.CONTRACT.holds(answer instanceof Reply.Received, "a receive is filled as one: ", answer);
-        Map<Long, Reply.ReceivedOne> answered = new HashMap<>();
-        ((Reply.Received) answer).messages().forEach(one -> answered.put(one.sequence(), one));
+    private void filled(ResourceId id, QueueReply.Received raw, Reply answer) {
+        Rule.CONTRACT.holds(answer instanceof QueueReply.Received, "a receive is filled as one: ", answer);
+        Map<Long, QueueReply.ReceivedOne> answered = new HashMap<>();
+        ((QueueReply.Received) answer).messages().forEach(one -> answered.put(one.sequence(), one));
         Optional<QueueModel> queue = Optional.ofNullable(queues.get(id));
-        for (Reply.ReceivedOne one : raw.messages()) {
+        for (QueueReply.ReceivedOne one : raw.messages()) {
             Optional<Message> message = queue.flatMap(is -> Optional.ofNullable(is.messages.get(one.sequence())));
-            Optional<Reply.ReceivedOne> found = Optional.ofNullable(answered.remove(one.sequence()));
+            Optional<QueueReply.ReceivedOne> found = Optional.ofNullable(answered.remove(one.sequence()));
             if (message.isEmpty()) {
                 queue.map(is -> is.forbids(one.sequence()))
                         .orElse(Rule.Q4_DELETE_IS_FINAL)
@@ -214,19 +216,19 @@ final class QueueOracle implements ReplyChecker {
     @Override
     public void asked(Query query, Reply reply, long clockMillis) {
         long atMillis = Math.max(nowMillis, clockMillis);
-        if (query instanceof Query.DescribeQueue describe) {
+        if (query instanceof QueueQuery.DescribeQueue describe) {
             QueueModel queue = queues.get(describe.queue());
             if (queue == null) {
                 Rule.CONTRACT.is(query, reply, CommandChecker.MISSING);
             } else {
-                new ReadinessChecker(queue, nowMillis).described((Reply.QueueDescribed) reply, atMillis);
+                new ReadinessChecker(queue, nowMillis).described((QueueReply.QueueDescribed) reply, atMillis);
             }
-        } else if (query instanceof Query.ListTags list) {
+        } else if (query instanceof QueueQuery.ListTags list) {
             Reply expected = Optional.ofNullable(queues.get(list.queue()))
                     .<Reply>map(queue -> new Reply.Tags(queue.tags))
                     .orElse(CommandChecker.MISSING);
             Rule.CONTRACT.is(query, reply, expected);
-        } else if (query instanceof Query.Peek peek && reply instanceof Reply.Readiness readiness) {
+        } else if (query instanceof QueueQuery.Peek peek && reply instanceof QueueReply.Readiness readiness) {
             Optional.ofNullable(queues.get(peek.resource()))
                     .ifPresentOrElse(
                             queue -> new ReadinessChecker(queue, nowMillis).peeked(readiness, atMillis),

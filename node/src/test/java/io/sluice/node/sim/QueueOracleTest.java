@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
+import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Receipt;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.machine.ApplyResult;
@@ -31,13 +34,13 @@ final class QueueOracleTest {
         SortedMap<String, String> attributes = new TreeMap<>();
         attributes.put("MessageRetentionPeriod", "60");
         says(0, new QueueCommand.Create(QUEUE, "q", attributes, new TreeMap<>()), Reply.Done.DONE);
-        says(1_000, send(OptionalLong.empty()), new Reply.Sent(List.of(new Reply.SentOne(1))));
+        says(1_000, send(OptionalLong.empty()), new QueueReply.Sent(List.of(new QueueReply.SentOne(1))));
     }
 
     @Test
     void aDeletedMessageMayNotComeBack() {
         says(2_000, receive(), received(1, 1, 2_000));
-        says(3_000, new QueueCommand.Delete(QUEUE, List.of(new QueueCommand.Receipt(1, 1))), settled());
+        says(3_000, new QueueCommand.Delete(QUEUE, List.of(new Receipt(1, 1))), settled());
 
         breaks(Rule.Q4_DELETE_IS_FINAL, 40_000, receive(), received(1, 2, 2_000));
     }
@@ -46,9 +49,9 @@ final class QueueOracleTest {
     void anOutdatedReceiptMayNotDelete() {
         says(2_000, visibleAtOnce(), received(1, 1, 2_000));
         says(3_000, visibleAtOnce(), received(1, 2, 2_000));
-        says(4_000, new QueueCommand.Delete(QUEUE, List.of(new QueueCommand.Receipt(1, 1))), settled());
+        says(4_000, new QueueCommand.Delete(QUEUE, List.of(new Receipt(1, 1))), settled());
 
-        breaks(Rule.Q1_NO_ACKED_LOSS, 5_000, receive(), new Reply.Received(List.of()));
+        breaks(Rule.Q1_NO_ACKED_LOSS, 5_000, receive(), new QueueReply.Received(List.of()));
     }
 
     @Test
@@ -60,8 +63,8 @@ final class QueueOracleTest {
 
     @Test
     void anExpiredMessageMayNotComeBackAndAnotherMayNotExpireEarly() {
-        breaks(Rule.Q1_NO_ACKED_LOSS, 60_999, receive(), new Reply.Received(List.of()));
-        says(61_000, receive(), new Reply.Received(List.of()));
+        breaks(Rule.Q1_NO_ACKED_LOSS, 60_999, receive(), new QueueReply.Received(List.of()));
+        says(61_000, receive(), new QueueReply.Received(List.of()));
         says(61_999, new TabletCommand.Sweep(QUEUE), Reply.Done.DONE);
         breaks(Rule.Q13_EXPIRY, 62_000, receive(), received(1, 1, 62_000));
     }
@@ -76,7 +79,7 @@ final class QueueOracleTest {
     @Test
     void aDelayedMessageMayNotBeVisible() {
         says(2_000, receive(), received(1, 1, 2_000));
-        says(2_000, send(OptionalLong.of(5_000)), new Reply.Sent(List.of(new Reply.SentOne(2))));
+        says(2_000, send(OptionalLong.of(5_000)), new QueueReply.Sent(List.of(new QueueReply.SentOne(2))));
 
         breaks(Rule.Q7_TIME, 6_999, receive(), received(2, 1, 6_999));
     }
@@ -84,12 +87,16 @@ final class QueueOracleTest {
     @Test
     void aMessageThatNobodySentMayNotBeGiven() {
         breaks(Rule.Q2_NO_INVENTION, 2_000, receive(), received(9, 1, 2_000));
-        breaks(Rule.Q2_NO_INVENTION, 2_000, send(OptionalLong.empty()), new Reply.Sent(List.of(new Reply.SentOne(1))));
+        breaks(
+                Rule.Q2_NO_INVENTION,
+                2_000,
+                send(OptionalLong.empty()),
+                new QueueReply.Sent(List.of(new QueueReply.SentOne(1))));
     }
 
     @Test
     void aVisibleMessageMustBeGiven() {
-        breaks(Rule.Q1_NO_ACKED_LOSS, 2_000, receive(), new Reply.Received(List.of()));
+        breaks(Rule.Q1_NO_ACKED_LOSS, 2_000, receive(), new QueueReply.Received(List.of()));
     }
 
     @Test
@@ -106,9 +113,9 @@ final class QueueOracleTest {
     }
 
     private void says(long atMillis, Command command, Reply reply) {
-        Reply filled = reply instanceof Reply.Received received
-                ? new Reply.Received(received.messages().stream()
-                        .map(one -> new Reply.ReceivedOne(
+        Reply filled = reply instanceof QueueReply.Received received
+                ? new QueueReply.Received(received.messages().stream()
+                        .map(one -> new QueueReply.ReceivedOne(
                                 one.sequence(), one.lease(), one.firstReceivedMillis(), sentMillis(one), BODY))
                         .toList())
                 : reply;
@@ -118,12 +125,12 @@ final class QueueOracleTest {
                 List.of(filled));
     }
 
-    private static long sentMillis(Reply.ReceivedOne one) {
+    private static long sentMillis(QueueReply.ReceivedOne one) {
         return one.sequence() * 1_000;
     }
 
     private static Command send(OptionalLong delayMillis) {
-        return new QueueCommand.Send(QUEUE, List.of(new QueueCommand.Outgoing(BODY, 1, delayMillis)));
+        return new QueueCommand.Send(QUEUE, List.of(new Outgoing(BODY, 1, delayMillis)));
     }
 
     private static Command receive() {
@@ -135,10 +142,11 @@ final class QueueOracleTest {
     }
 
     private static Reply received(long sequence, long lease, long firstMillis) {
-        return new Reply.Received(List.of(new Reply.ReceivedOne(sequence, lease, firstMillis, 0, Bytes.EMPTY)));
+        return new QueueReply.Received(
+                List.of(new QueueReply.ReceivedOne(sequence, lease, firstMillis, 0, Bytes.EMPTY)));
     }
 
     private static Reply settled() {
-        return new Reply.Settled(List.of(Reply.Done.DONE));
+        return new QueueReply.Settled(List.of(Reply.Done.DONE));
     }
 }

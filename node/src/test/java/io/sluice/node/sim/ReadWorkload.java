@@ -4,6 +4,7 @@ import io.sluice.node.command.BrowseCursor;
 import io.sluice.node.command.BrowseFilter;
 import io.sluice.node.command.BrowsedState;
 import io.sluice.node.command.Query;
+import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.Selection;
 import io.sluice.node.model.ResourceId;
 import java.util.List;
@@ -23,27 +24,27 @@ final class ReadWorkload {
     Query one(ResourceId queue) {
         int what = random.below(100);
         if (what < 30) {
-            return new Query.DescribeQueue(queue);
+            return new QueueQuery.DescribeQueue(queue);
         }
         if (what < 55) {
-            return new Query.Peek(queue);
+            return new QueueQuery.Peek(queue);
         }
         if (what < 75) {
             return browse(queue);
         }
         if (what < 80) {
-            return new Query.Trace(queue, queue, 1 + random.below(60));
+            return new QueueQuery.Trace(queue, queue, 1 + random.below(60));
         }
         if (what < 85) {
-            return new Query.ListGroups(queue, Optional.empty(), 0, 1 + random.below(10));
+            return new QueueQuery.ListGroups(queue, Optional.empty(), 0, 1 + random.below(10));
         }
         if (what < 90) {
-            return new Query.DescribeDelivery(queue);
+            return new QueueQuery.DescribeDelivery(queue);
         }
-        return what < 95 ? new Query.ListTags(queue) : new Query.CountDeadLetters(browse(queue));
+        return what < 95 ? new QueueQuery.ListTags(queue) : new QueueQuery.CountDeadLetters(browse(queue));
     }
 
-    private Query.Browse browse(ResourceId queue) {
+    private QueueQuery.Browse browse(ResourceId queue) {
         List<BrowsedState> states =
                 random.percent(50) ? List.of() : List.of(random.one(List.of(BrowsedState.values())));
         BrowseFilter filter = new BrowseFilter(
@@ -53,7 +54,7 @@ final class ReadWorkload {
                 Long.MAX_VALUE,
                 "",
                 random.percent(90) ? Optional.empty() : Optional.of(Selection.DEAD));
-        return new Query.Browse(
+        return new QueueQuery.Browse(
                 queue,
                 filter,
                 BrowseCursor.START,

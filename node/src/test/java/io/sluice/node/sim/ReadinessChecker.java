@@ -1,6 +1,6 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.Reply;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.machine.Effect;
 
 /** Judges what is said of a queue without asking its log: hints, counts, whether there is something. */
@@ -47,7 +47,7 @@ final class ReadinessChecker {
     }
 
     /** The counts that a leader gives at its clock. */
-    void described(Reply.QueueDescribed reply, long atMillis) {
+    void described(QueueReply.QueueDescribed reply, long atMillis) {
         boolean exact = queue.visible(atMillis).contains(reply.visible())
                 && queue.count(atMillis, one -> one.inFlight(atMillis)).contains(reply.inFlight())
                 && queue.count(atMillis, one -> one.delayed(atMillis)).contains(reply.delayed());
@@ -69,7 +69,7 @@ final class ReadinessChecker {
     }
 
     /** Whether a receive would find something, as a leader says at its clock. */
-    void peeked(Reply.Readiness reply, long atMillis) {
+    void peeked(QueueReply.Readiness reply, long atMillis) {
         QueueModel.Range visible = queue.visible(atMillis);
         Rule.Q7_TIME.holds(
                 reply.exists()

@@ -1,6 +1,7 @@
 package io.sluice.node.sim;
 
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.ThrottleReason;
@@ -38,14 +39,14 @@ final class ReceiveChecker {
                     reply);
             return;
         }
-        Rule.CONTRACT.holds(reply instanceof Reply.Received, "a receive is answered as one: ", reply);
-        Reply.Received received = (Reply.Received) reply;
+        Rule.CONTRACT.holds(reply instanceof QueueReply.Received, "a receive is answered as one: ", reply);
+        QueueReply.Received received = (QueueReply.Received) reply;
         Rule.CONTRACT.holds(
                 patient || queue.leftovers > 0 || allowed.least() == 0 || inFlight.least() < queue.inFlightMax(),
                 "a short poll at the limit is refused");
         order(received);
         Set<Long> sequences = new HashSet<>();
-        for (Reply.ReceivedOne one : received.messages()) {
+        for (QueueReply.ReceivedOne one : received.messages()) {
             Rule.Q3_LEASE_EXCLUSION.holds(sequences.add(one.sequence()), "once per receive: ", one);
             lease(receive, one);
         }
@@ -67,7 +68,7 @@ final class ReceiveChecker {
     }
 
     /** What is kept back is told why, and nothing is told without a cause. */
-    private void reasons(Reply.Received received, Range inFlight, Range visible, long available) {
+    private void reasons(QueueReply.Received received, Range inFlight, Range visible, long available) {
         int count = received.messages().size();
         boolean atLimit = inFlight.most() + count >= queue.inFlightMax();
         Rule.CONTRACT.holds(
@@ -86,11 +87,11 @@ final class ReceiveChecker {
     }
 
     /** Of those that are visible again, the first to be so are the first to be given. */
-    private void order(Reply.Received received) {
+    private void order(QueueReply.Received received) {
         Set<Long> given = new HashSet<>();
         received.messages().forEach(one -> given.add(one.sequence()));
         Map<String, Long> last = new HashMap<>();
-        for (Reply.ReceivedOne one : received.messages()) {
+        for (QueueReply.ReceivedOne one : received.messages()) {
             Message message = queue.messages.get(one.sequence());
             if (message != null) {
                 last.merge(message.backlog(), message.returnNumber, Math::max);
@@ -108,7 +109,7 @@ final class ReceiveChecker {
         }
     }
 
-    private void lease(QueueCommand.Receive receive, Reply.ReceivedOne one) {
+    private void lease(QueueCommand.Receive receive, QueueReply.ReceivedOne one) {
         Message message = queue.existing(one.sequence());
         queue.tenants.gives(message, nowMillis);
         message.mayBeGiven(one, nowMillis);

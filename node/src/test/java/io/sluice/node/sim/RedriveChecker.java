@@ -5,6 +5,7 @@ import io.sluice.node.command.MessageSnapshot;
 import io.sluice.node.command.MoveState;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.RedriveId;
 import io.sluice.node.command.RedriveSource;
 import io.sluice.node.command.Selection;
 import io.sluice.node.sim.TabletRows.Placed;
@@ -22,7 +23,7 @@ import java.util.Set;
  * for, and which messages were there when it began; how a redrive finds and moves them it does not know.
  */
 final class RedriveChecker {
-    private final Map<Selection.Redrive, Begun> begun = new HashMap<>();
+    private final Map<RedriveId, Begun> begun = new HashMap<>();
     private final Map<String, Placed> placed = new HashMap<>();
     private final Map<String, OutboxMessage.Message> sent = new HashMap<>();
     private final Map<List<Object>, Long> last = new HashMap<>();
@@ -45,7 +46,7 @@ final class RedriveChecker {
                 }
             }));
             begun.put(
-                    new Selection.Redrive(command.queue(), number),
+                    new RedriveId(command.queue(), number),
                     new Begun(filter.selection().orElseThrow(), there));
         });
     }
@@ -62,7 +63,7 @@ final class RedriveChecker {
             passes += was.filter(one -> beginsAgain(one, move)).isPresent() ? 1 : 0;
             if (move.state() == MoveState.COMPLETED
                     && was.filter(one -> one.state() == MoveState.COMPLETED).isEmpty()) {
-                ended(new Selection.Redrive(key.resource(), key.number()), move, after);
+                ended(new RedriveId(key.resource(), key.number()), move, after);
             }
         });
         after.messages.forEach((key, message) -> placed.put(message.body(), message));
@@ -80,7 +81,7 @@ final class RedriveChecker {
     }
 
     /** What a redrive has not passed over it has moved. */
-    private void ended(Selection.Redrive redrive, MoveRow move, TabletRows after) {
+    private void ended(RedriveId redrive, MoveRow move, TabletRows after) {
         Optional<Begun> known = Optional.ofNullable(begun.get(redrive));
         if (known.isEmpty() || move.selection().isEmpty()) {
             return;

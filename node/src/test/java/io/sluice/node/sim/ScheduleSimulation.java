@@ -3,14 +3,16 @@ package io.sluice.node.sim;
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
-import io.sluice.node.command.Query;
+import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Recurrence;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.ScheduleCommand;
 import io.sluice.node.command.ScheduleCommand.Following;
 import io.sluice.node.fixture.StateDigest;
-import io.sluice.node.leader.Recurrences;
+import io.sluice.node.leader.queue.Recurrences;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
@@ -123,7 +125,7 @@ final class ScheduleSimulation {
         return new ScheduleCommand.Schedule(
                 queue,
                 "s" + number,
-                new QueueCommand.Outgoing(
+                new Outgoing(
                         new Bytes(body),
                         body.length,
                         OptionalLong.empty(),
@@ -156,9 +158,9 @@ final class ScheduleSimulation {
         ResourceId queue = random.percent(50) ? ORDERS : STEPS;
         cluster.leader().ifPresent(leader -> {
             long asOfMillis = tasks.nowMillis() + leader.skewMillis;
-            Reply reply = leader.query(new Query.DueSchedules(queue), asOfMillis);
+            Reply reply = leader.query(new QueueQuery.DueSchedules(queue), asOfMillis);
             List<Following> following = new ArrayList<>();
-            if (reply instanceof Reply.Schedules due) {
+            if (reply instanceof QueueReply.Schedules due) {
                 due.entries()
                         .forEach(one -> following.add(new Following(
                                 one.number(),

@@ -1,6 +1,8 @@
 package io.sluice.node.sim;
 
 import io.sluice.node.command.Command;
+import io.sluice.node.command.IdempotencyKey;
+import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -14,12 +16,12 @@ final class SendFaultInjection {
     private SendFaultInjection() {}
 
     /** Changes what is sent to FIFO queues. */
-    static Command eachOutgoing(Command command, UnaryOperator<QueueCommand.Outgoing> change) {
+    static Command eachOutgoing(Command command, UnaryOperator<Outgoing> change) {
         return each(command, one -> one.deduplicationId().isEmpty() ? one : change.apply(one));
     }
 
     /** Changes what is sent to standard queues. */
-    static Command eachPlain(Command command, UnaryOperator<QueueCommand.Outgoing> change) {
+    static Command eachPlain(Command command, UnaryOperator<Outgoing> change) {
         return each(command, one -> one.deduplicationId().isEmpty() ? change.apply(one) : one);
     }
 
@@ -29,8 +31,7 @@ final class SendFaultInjection {
     }
 
     /** The command with other keys, or none. */
-    static Command withKeys(
-            Command command, Function<QueueCommand.IdempotencyKey, Optional<QueueCommand.IdempotencyKey>> change) {
+    static Command withKeys(Command command, Function<IdempotencyKey, Optional<IdempotencyKey>> change) {
         return each(
                 command,
                 one -> with(one, one.delayMillis(), one.ttlMillis(), one.key().flatMap(change)));
@@ -50,8 +51,8 @@ final class SendFaultInjection {
     }
 
     /** The same message with other marks. */
-    static QueueCommand.Outgoing with(QueueCommand.Outgoing one, String groupId, String deduplicationId, int priority) {
-        return new QueueCommand.Outgoing(
+    static Outgoing with(Outgoing one, String groupId, String deduplicationId, int priority) {
+        return new Outgoing(
                 one.payload(),
                 one.sizeBytes(),
                 one.delayMillis(),
@@ -63,19 +64,16 @@ final class SendFaultInjection {
                 priority);
     }
 
-    private static Command each(Command command, UnaryOperator<QueueCommand.Outgoing> change) {
+    private static Command each(Command command, UnaryOperator<Outgoing> change) {
         return command instanceof QueueCommand.Send send
                 ? new QueueCommand.Send(
                         send.queue(), send.messages().stream().map(change).toList())
                 : command;
     }
 
-    private static QueueCommand.Outgoing with(
-            QueueCommand.Outgoing one,
-            OptionalLong delayMillis,
-            OptionalLong ttlMillis,
-            Optional<QueueCommand.IdempotencyKey> key) {
-        return new QueueCommand.Outgoing(
+    private static Outgoing with(
+            Outgoing one, OptionalLong delayMillis, OptionalLong ttlMillis, Optional<IdempotencyKey> key) {
+        return new Outgoing(
                 one.payload(),
                 one.sizeBytes(),
                 delayMillis,

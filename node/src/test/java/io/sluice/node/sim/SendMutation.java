@@ -6,7 +6,9 @@ import static io.sluice.node.sim.SendFaultInjection.withLifetimes;
 
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
+import io.sluice.node.command.IdempotencyKey;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.state.Tx;
 import java.util.ArrayList;
@@ -36,11 +38,11 @@ enum SendMutation implements Mistake {
         @Override
         public Reply reply(Reply reply, Command asked) {
             if (asked instanceof QueueCommand.Send send
-                    && reply instanceof Reply.Sent sent
+                    && reply instanceof QueueReply.Sent sent
                     && sent.messages().size() < send.messages().size()) {
                 List<Reply> replies = new ArrayList<>(sent.messages());
-                replies.add(new Reply.SentOne(1_000_000_000L + asked.hashCode()));
-                return new Reply.Sent(replies);
+                replies.add(new QueueReply.SentOne(1_000_000_000L + asked.hashCode()));
+                return new QueueReply.Sent(replies);
             }
             return reply;
         }
@@ -85,8 +87,7 @@ enum SendMutation implements Mistake {
         @Override
         public Command command(Command command, Tx tx) {
             return withKeys(
-                    command,
-                    key -> Optional.of(new QueueCommand.IdempotencyKey(key.key(), key.windowMillis(), Bytes.EMPTY)));
+                    command, key -> Optional.of(new IdempotencyKey(key.key(), key.windowMillis(), Bytes.EMPTY)));
         }
     },
     REMEMBERS_KEYS_FOR_TOO_LONG(Rule.IDEMPOTENCY) {
@@ -94,8 +95,7 @@ enum SendMutation implements Mistake {
         public Command command(Command command, Tx tx) {
             return withKeys(
                     command,
-                    key -> Optional.of(new QueueCommand.IdempotencyKey(
-                            key.key(), OptionalLong.of(3 * 86_400_000L), key.content())));
+                    key -> Optional.of(new IdempotencyKey(key.key(), OptionalLong.of(3 * 86_400_000L), key.content())));
         }
     };
 

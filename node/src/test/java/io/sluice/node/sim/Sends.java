@@ -2,8 +2,9 @@ package io.sluice.node.sim;
 
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
+import io.sluice.node.command.IdempotencyKey;
+import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
-import io.sluice.node.command.QueueCommand.Outgoing;
 import io.sluice.node.model.ResourceId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -63,7 +64,7 @@ final class Sends {
                 message.deduplicationId(),
                 message.byContent(),
                 message.ttlMillis(),
-                Optional.of(new QueueCommand.IdempotencyKey("k" + random.below(8), windowMillis, content)),
+                Optional.of(new IdempotencyKey("k" + random.below(8), windowMillis, content)),
                 message.priority());
     }
 

@@ -2,13 +2,12 @@ package io.sluice.node.sim;
 
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Entry;
-import io.sluice.node.command.EntryCodec;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.fixture.StateDigest;
 import io.sluice.node.machine.ApplyResult;
 import io.sluice.node.sim.SimulatedLog.Slot;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -237,7 +236,7 @@ final class SimulatedCluster {
                 history.add("applied ", slot.index(), ": ", applied.filled());
                 lastFilled = applied.filled();
                 checker.applied(
-                        EntryCodec.decode(ByteBuffer.wrap(slot.bytes().array())),
+                        EntryCodec.decode(new Bytes(slot.bytes().array())),
                         applied.result(),
                         applied.filled(),
                         replica.store());

@@ -3,10 +3,11 @@ package io.sluice.node.sim;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.OutboxMessage;
-import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.TabletQuery;
+import io.sluice.node.command.TabletReply;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
@@ -68,9 +69,9 @@ final class SimulatedDispatcher {
         if (ended) {
             return;
         }
-        Optional<Reply.OutboxBatch> found = of(home).leader()
-                .map(leader -> (Reply.OutboxBatch)
-                        leader.query(new Query.Outbox(to, 1 + random.below(5), 1_000), tasks.nowMillis()))
+        Optional<TabletReply.OutboxBatch> found = of(home).leader()
+                .map(leader -> (TabletReply.OutboxBatch)
+                        leader.query(new TabletQuery.Outbox(to, 1 + random.below(5), 1_000), tasks.nowMillis()))
                 .filter(messages -> !messages.messages().isEmpty());
         if (found.isEmpty()) {
             idleMillis = Math.min(IDLE_MILLIS_MAX, 2 * idleMillis);
@@ -81,7 +82,7 @@ final class SimulatedDispatcher {
         }
     }
 
-    private void bring(Reply.OutboxBatch batch) {
+    private void bring(TabletReply.OutboxBatch batch) {
         if (to.equals(TabletId.CATALOG)) {
             // The catalog takes whatever it is told, and has no queues.
             List<Long> refused = new ArrayList<>();
@@ -90,14 +91,14 @@ final class SimulatedDispatcher {
                     refused.add(batch.first() + i);
                 }
             }
-            settle(batch, new Reply.Accepted(refused));
+            settle(batch, new TabletReply.Accepted(refused));
             return;
         }
         TabletCommand.Accept accept = new TabletCommand.Accept(home, batch.first(), batch.messages());
-        propose(to, accept, reply -> settle(batch, (Reply.Accepted) reply));
+        propose(to, accept, reply -> settle(batch, (TabletReply.Accepted) reply));
     }
 
-    private void settle(Reply.OutboxBatch batch, Reply.Accepted accepted) {
+    private void settle(TabletReply.OutboxBatch batch, TabletReply.Accepted accepted) {
         propose(
                 home,
                 new TabletCommand.Settle(
@@ -109,7 +110,7 @@ final class SimulatedDispatcher {
                 reply -> read());
     }
 
-    private List<TabletCommand.Replacement> replacements(Reply.OutboxBatch batch, List<Long> refused) {
+    private List<TabletCommand.Replacement> replacements(TabletReply.OutboxBatch batch, List<Long> refused) {
         List<TabletCommand.Replacement> found = new ArrayList<>();
         for (long sequence : refused) {
             OutboxMessage.Message message =

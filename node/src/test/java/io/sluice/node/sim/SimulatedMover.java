@@ -4,8 +4,8 @@ import io.sluice.node.command.BrowseEntry;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
-import io.sluice.node.command.Reply;
-import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
@@ -26,8 +26,8 @@ final class SimulatedMover {
 
     /** Goes a step on, if one is due. */
     void goOn(SimulatedCluster cluster, ResourceId queue) {
-        cluster.propose(new Entry.Item(RequestId.NONE, new TabletCommand.ContinueMove(queue)), reply -> {
-            if (reply instanceof Reply.SelectiveMoveStep pick) {
+        cluster.propose(new Entry.Item(RequestId.NONE, new QueueCommand.ContinueMove(queue)), reply -> {
+            if (reply instanceof QueueReply.SelectiveMoveStep pick) {
                 tasks.after(soon(), () -> read(cluster, queue, pick));
             }
         });
@@ -37,8 +37,8 @@ final class SimulatedMover {
         return random.percent(10) ? random.below(2_000) : random.below(30);
     }
 
-    private void read(SimulatedCluster cluster, ResourceId queue, Reply.SelectiveMoveStep pick) {
-        Query read = new Query.Browse(
+    private void read(SimulatedCluster cluster, ResourceId queue, QueueReply.SelectiveMoveStep pick) {
+        Query read = new QueueQuery.Browse(
                 queue,
                 pick.selection().filter(),
                 pick.selection().cursor(),
@@ -48,12 +48,13 @@ final class SimulatedMover {
                 1 + random.below(20));
         cluster.leader()
                 .map(leader -> leader.query(read, tasks.nowMillis()))
-                .filter(Reply.Browsed.class::isInstance)
-                .map(Reply.Browsed.class::cast)
+                .filter(QueueReply.Browsed.class::isInstance)
+                .map(QueueReply.Browsed.class::cast)
                 .ifPresent(seen -> tasks.after(soon(), () -> picked(cluster, queue, pick, seen)));
     }
 
-    private void picked(SimulatedCluster cluster, ResourceId queue, Reply.SelectiveMoveStep pick, Reply.Browsed seen) {
+    private void picked(
+            SimulatedCluster cluster, ResourceId queue, QueueReply.SelectiveMoveStep pick, QueueReply.Browsed seen) {
         Entry.Item item = new Entry.Item(
                 RequestId.NONE,
                 new QueueCommand.MoveSelected(

@@ -1,14 +1,14 @@
 package io.sluice.node.sim;
 
+import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Entry;
-import io.sluice.node.command.EntryCodec;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.machine.ApplyResult;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.sim.SimulatedLog.Slot;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -59,7 +59,7 @@ final class SimulatedReplica {
     }
 
     Applied apply(Slot slot) {
-        Entry entry = EntryCodec.decode(ByteBuffer.wrap(slot.bytes().array()));
+        Entry entry = EntryCodec.decode(new Bytes(slot.bytes().array()));
         ApplyResult result = store.write(tx -> machine.apply(tx, slot.term(), slot.index(), entry));
         List<Reply> filled = store.read(view -> {
             List<Reply> replies = new ArrayList<>();
@@ -79,7 +79,11 @@ final class SimulatedReplica {
     List<Effect.Level> levels(long clockMillis) {
         List<Effect.Level> levels = new ArrayList<>();
         store.read(view -> {
-            machine.levels(view, clockMillis, levels::add);
+            machine.hints(view, clockMillis, hint -> {
+                if (hint instanceof Effect.Level level) {
+                    levels.add(level);
+                }
+            });
             return true;
         });
         return levels;

@@ -4,8 +4,10 @@ import io.sluice.node.command.DeliveryLimits;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.GroupChange;
 import io.sluice.node.command.GroupPolicy;
-import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Receipt;
 import io.sluice.node.command.Reply;
 import io.sluice.node.fixture.StateDigest;
 import io.sluice.node.machine.Machine;
@@ -170,7 +172,7 @@ final class Simulation {
             for (int i = 0; ; i++) {
                 Rule.Q1_NO_ACKED_LOSS.holds(i < DRAIN_MAX, "a drain ends");
                 Reply reply = commit(new QueueCommand.Receive(queue, 100, OptionalLong.of(3_600_000), true));
-                List<Reply.ReceivedOne> messages = ((Reply.Received) reply).messages();
+                List<QueueReply.ReceivedOne> messages = ((QueueReply.Received) reply).messages();
                 boolean leftovers = Optional.ofNullable(oracle.queues().get(queue))
                         .filter(is -> is.leftovers > 0)
                         .isPresent();
@@ -185,11 +187,11 @@ final class Simulation {
                 commit(new QueueCommand.Delete(
                         queue,
                         messages.stream()
-                                .map(one -> new QueueCommand.Receipt(one.sequence(), one.lease()))
+                                .map(one -> new Receipt(one.sequence(), one.lease()))
                                 .toList()));
             }
             history.add("drained ", received, " from ", queue);
-            cluster.ask(new Query.DescribeQueue(queue));
+            cluster.ask(new QueueQuery.DescribeQueue(queue));
             long nowMillis = oracle.nowMillis();
             Rule.Q1_NO_ACKED_LOSS.holds(
                     Optional.ofNullable(oracle.queues().get(queue))

@@ -1,6 +1,9 @@
 package io.sluice.node.sim;
 
+import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Receipt;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import java.util.List;
@@ -18,7 +21,7 @@ final class StandardChecker {
     void send(QueueCommand.Send send, Reply reply) {
         List<Reply> results = results(send, reply);
         for (int i = 0; i < send.messages().size(); i++) {
-            QueueCommand.Outgoing message = send.messages().get(i);
+            Outgoing message = send.messages().get(i);
             Reply result = results.get(i);
             if (queue.keys.judge(message, result, nowMillis)) {
                 continue;
@@ -30,9 +33,10 @@ final class StandardChecker {
                     && !queue.attribute("MessagePriorities").equals("true")) {
                 Rule.CONTRACT.is(send, result, new Reply.Rejected(RejectionCode.NO_PRIORITIES, ""));
             } else if (!queue.livesTooLong(message, result)) {
-                Rule.CONTRACT.holds(result instanceof Reply.SentOne, "a message of allowed size is sent: ", result);
+                Rule.CONTRACT.holds(
+                        result instanceof QueueReply.SentOne, "a message of allowed size is sent: ", result);
                 Message sent = new Message(
-                        ((Reply.SentOne) result).sequence(),
+                        ((QueueReply.SentOne) result).sequence(),
                         nowMillis,
                         message.payload(),
                         nowMillis + message.delayMillis().orElse(queue.delayMillis()));
@@ -40,7 +44,7 @@ final class StandardChecker {
                 sent.tenant = message.groupId();
                 sent.priority = message.priority();
                 queue.send(sent);
-                queue.keys.sent(message, ((Reply.SentOne) result).sequence(), nowMillis);
+                queue.keys.sent(message, ((QueueReply.SentOne) result).sequence(), nowMillis);
                 if (!sent.isPlain() && sent.visible(nowMillis)) {
                     queue.giveBack(sent);
                 }
@@ -51,15 +55,15 @@ final class StandardChecker {
     /** What is answered to each message of a send. */
     static List<Reply> results(QueueCommand.Send send, Reply reply) {
         Rule.CONTRACT.holds(
-                reply instanceof Reply.Sent sent
+                reply instanceof QueueReply.Sent sent
                         && sent.messages().size() == send.messages().size(),
                 "one result per message: ",
                 reply);
-        return ((Reply.Sent) reply).messages();
+        return ((QueueReply.Sent) reply).messages();
     }
 
     /** An outdated receipt deletes nothing, and is told nothing of that. */
-    void delete(QueueCommand.Receipt receipt, Reply result) {
+    void delete(Receipt receipt, Reply result) {
         Rule.CONTRACT.is(receipt, result, Reply.Done.DONE);
         Message message = queue.messages.get(receipt.sequence());
         if (message != null && message.receives == receipt.lease()) {

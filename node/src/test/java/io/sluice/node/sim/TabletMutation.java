@@ -6,6 +6,8 @@ import static io.sluice.node.sim.RowFaultInjection.withLeased;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.RequestId;
@@ -90,15 +92,15 @@ enum TabletMutation implements Mistake {
     SAYS_THAT_NOTHING_IS_READY(Rule.Q7_TIME) {
         @Override
         public Reply answer(Query query, Reply reply, View view) {
-            return reply instanceof Reply.Readiness readiness
-                    ? new Reply.Readiness(readiness.exists(), false, Long.MAX_VALUE, readiness.waitMillis())
+            return reply instanceof QueueReply.Readiness readiness
+                    ? new QueueReply.Readiness(readiness.exists(), false, Long.MAX_VALUE, readiness.waitMillis())
                     : reply;
         }
     },
     COUNTS_A_LOOK_AS_A_RECEIVE(Rule.Q11_BROWSE_NEUTRALITY) {
         @Override
         public Reply answer(Query query, Reply reply, View view) {
-            if (query instanceof Query.Browse && view instanceof Tx tx) {
+            if (query instanceof QueueQuery.Browse && view instanceof Tx tx) {
                 forEachState(tx, row -> withLeased(row, row.leased() + 1));
             }
             return reply;
@@ -107,7 +109,7 @@ enum TabletMutation implements Mistake {
     NOTES_WHO_ASKED_FOR_A_TRACE(Rule.Q11_BROWSE_NEUTRALITY) {
         @Override
         public Reply answer(Query query, Reply reply, View view) {
-            if (query instanceof Query.Trace trace && view instanceof Tx tx) {
+            if (query instanceof QueueQuery.Trace trace && view instanceof Tx tx) {
                 tx.put(TraceTables.ARRIVALS, new Keys.TextIn(trace.queue(), "?"), new TraceArrivalRow(1));
             }
             return reply;

@@ -6,9 +6,10 @@ import io.sluice.node.command.GroupChange;
 import io.sluice.node.command.GroupPolicy;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
-import io.sluice.node.command.QueueCommand.Receipt;
 import io.sluice.node.command.QueueCommand.VisibilityChange;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Rate;
+import io.sluice.node.command.Receipt;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.WaitMode;
@@ -125,7 +126,7 @@ final class Workload {
 
     /** A reply reached its client. */
     void learn(Command command, Reply reply) {
-        if (command instanceof QueueCommand.Receive receive && reply instanceof Reply.Received received) {
+        if (command instanceof QueueCommand.Receive receive && reply instanceof QueueReply.Received received) {
             List<Receipt> known = receipts.computeIfAbsent(receive.queue(), unused -> new ArrayList<>());
             received.messages().forEach(one -> known.add(new Receipt(one.sequence(), one.lease())));
             received.messages().stream()

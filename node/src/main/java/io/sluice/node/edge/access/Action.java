@@ -1,5 +1,6 @@
 package io.sluice.node.edge.access;
 
+import io.sluice.node.model.ResourceKind;
 import java.util.Locale;
 import java.util.Set;
 
@@ -10,7 +11,7 @@ import java.util.Set;
  * @param comparable the name in lower case, because action names are case-insensitive
  */
 public record Action(String name, String comparable) {
-    private static final String QUEUES = "sqs:";
+
     private static final String ADMINISTRATION = "sluice:";
     private static final String BATCH = "Batch";
 
@@ -44,10 +45,11 @@ public record Action(String name, String comparable) {
         this(name, name.toLowerCase(Locale.ROOT));
     }
 
-    /** The action of an operation on queues. A batch operation has the action of the single one, as on AWS. */
-    public static Action ofQueues(String operation) {
+    /** The action of an operation on a resource. A batch operation has the action of the single one, as on AWS. */
+    public static Action of(ResourceKind kind, String operation) {
         boolean batch = operation.endsWith(BATCH);
-        return new Action(QUEUES + (batch ? operation.substring(0, operation.length() - BATCH.length()) : operation));
+        return new Action(kind.service() + ":"
+                + (batch ? operation.substring(0, operation.length() - BATCH.length()) : operation));
     }
 
     /** The action of an operation on the cluster. */

@@ -29,7 +29,8 @@ record Condition(String operator, boolean ifExists, String key, List<String> val
                 .properties()
                 .forEach(operator -> operator.getValue()
                         .properties()
-                        .forEach(key -> all.add(of(operator.getKey(), key.getKey(), Policy.texts(key.getValue())))));
+                        .forEach(key ->
+                                all.add(of(operator.getKey(), key.getKey(), PolicyValues.texts(key.getValue())))));
         return all;
     }
 

@@ -64,15 +64,4 @@ public final class Policy {
         }
         return finding;
     }
-
-    /** Reads a JSON member that is either one string or an array of strings. */
-    static List<String> texts(JsonNode member) {
-        List<String> texts = new ArrayList<>();
-        if (member.isArray()) {
-            member.forEach(one -> texts.add(one.asText()));
-        } else if (!member.isMissingNode() && !member.isNull()) {
-            texts.add(member.asText());
-        }
-        return texts;
-    }
 }

@@ -32,7 +32,7 @@ record Principals(boolean everybody, List<String> names) {
         if (principal.isTextual()) {
             return new Principals(principal.asText().equals(EVERYBODY), List.of());
         }
-        List<String> names = Policy.texts(principal.path("AWS"));
+        List<String> names = PolicyValues.texts(principal.path("AWS"));
         return new Principals(names.contains(EVERYBODY), names);
     }
 

@@ -39,9 +39,9 @@ record Statement(
                 !node.path("Effect").asText().equals("Allow"),
                 Principals.of(node.path(butThem ? "NotPrincipal" : "Principal")),
                 butThem,
-                Policy.texts(node.path(butActions ? "NotAction" : "Action")),
+                PolicyValues.texts(node.path(butActions ? "NotAction" : "Action")),
                 butActions,
-                Policy.texts(node.path(butResources ? "NotResource" : "Resource")),
+                PolicyValues.texts(node.path(butResources ? "NotResource" : "Resource")),
                 butResources,
                 Condition.all(node.path("Condition")));
     }

@@ -10,6 +10,8 @@ import io.sluice.api.v1.ListAccessKeysResponse;
 import io.sluice.node.cluster.Router;
 import io.sluice.node.command.AccessKey;
 import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.RejectionCode;
@@ -61,7 +63,7 @@ public final class AccessKeyOperations {
         return checked(account, request)
                 .then(good -> ids.of(request.getRequestId(), ApiOperation.CREATE_ACCESS_KEY))
                 .compose(id -> execute(call, id.only(), new CatalogCommand.PutKey(made(account, request))))
-                .thenApply(reply -> created(((Reply.Keys) reply).keys().get(0)));
+                .thenApply(reply -> created(((CatalogReply.Keys) reply).keys().get(0)));
     }
 
     private static Validated<String> checked(String account, CreateAccessKeyRequest request) {
@@ -126,10 +128,10 @@ public final class AccessKeyOperations {
             return AccessKeyOperations.<ListAccessKeysResponse>bad("next_token", "It is none.")
                     .compose(CompletableFuture::completedFuture);
         }
-        Query query = new Query.ListKeys(request.getNextToken(), most);
+        Query query = new CatalogQuery.ListKeys(request.getNextToken(), most);
         return call.await(router.query(TabletId.CATALOG, query, call.deadlineNanos()))
                 .thenApply(reply -> {
-                    Reply.Keys page = (Reply.Keys) reply;
+                    CatalogReply.Keys page = (CatalogReply.Keys) reply;
                     ListAccessKeysResponse.Builder response = ListAccessKeysResponse.newBuilder();
                     page.keys().forEach(key -> response.addKeys(show(key)));
                     if (page.more()) {

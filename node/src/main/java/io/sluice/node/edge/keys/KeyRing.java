@@ -4,8 +4,8 @@ import io.sluice.node.cluster.CatalogCache;
 import io.sluice.node.cluster.Router;
 import io.sluice.node.command.AccessKey;
 import io.sluice.node.command.CatalogCommand;
-import io.sluice.node.command.Query;
-import io.sluice.node.command.Reply;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.access.Identity;
 import io.sluice.node.edge.access.Scope;
 import io.sluice.node.model.RequestId;
@@ -114,10 +114,10 @@ public final class KeyRing {
             return CompletableFuture.failedFuture(
                     ProposeFailure.overloaded("too many unknown access keys are asked for"));
         }
-        return router.query(TabletId.CATALOG, new Query.FindKey(id), System.nanoTime() + QUESTION_NANOS)
+        return router.query(TabletId.CATALOG, new CatalogQuery.FindKey(id), System.nanoTime() + QUESTION_NANOS)
                 .whenComplete((reply, thrown) -> questions.release())
-                .thenCompose(
-                        reply -> keep(id, ((Reply.Keys) reply).keys().stream().findFirst(), now));
+                .thenCompose(reply ->
+                        keep(id, ((CatalogReply.Keys) reply).keys().stream().findFirst(), now));
     }
 
     private CompletableFuture<Optional<CachedKey>> keep(String id, Optional<AccessKey> stored, long now) {

@@ -6,8 +6,9 @@ import io.sluice.api.v1.GetDeliveryResponse;
 import io.sluice.api.v1.SetDeliveryRequest;
 import io.sluice.api.v1.SetDeliveryResponse;
 import io.sluice.node.command.DeliveryLimits;
-import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Rate;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.call.ApiCall;
@@ -15,6 +16,8 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.Validated;
+import io.sluice.node.edge.queue.routing.QueueErrors;
+import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.model.Limits;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,10 +41,7 @@ final class DeliveryOperations {
             return limits(request)
                     .compose(limits -> ids.of(request.getRequestId(), ApiOperation.SET_DELIVERY, queue.name())
                             .compose(id -> routing.execute(
-                                    call,
-                                    queue,
-                                    id.only(),
-                                    new QueueCommand.SetDelivery(queue.queue(), paused, limits))))
+                                    call, queue, id.only(), new QueueCommand.SetDelivery(queue.id(), paused, limits))))
                     .thenApply(reply -> QueueRouting.expect(Reply.class, reply, queue.name()))
                     .thenApply(done -> SetDeliveryResponse.getDefaultInstance());
         });
@@ -86,12 +86,12 @@ final class DeliveryOperations {
 
     CompletableFuture<GetDeliveryResponse> get(ApiCall call, GetDeliveryRequest request) {
         return routing.locate(call, request.getQueueUrl())
-                .thenCompose(queue -> routing.query(call, queue.tablet(), new Query.DescribeDelivery(queue.queue()))
+                .thenCompose(queue -> routing.query(call, queue.tablet(), new QueueQuery.DescribeDelivery(queue.id()))
                         .thenApply(reply ->
-                                shown(QueueRouting.expect(Reply.DeliveryDescribed.class, reply, queue.name()))));
+                                shown(QueueRouting.expect(QueueReply.DeliveryDescribed.class, reply, queue.name()))));
     }
 
-    private static GetDeliveryResponse shown(Reply.DeliveryDescribed reply) {
+    private static GetDeliveryResponse shown(QueueReply.DeliveryDescribed reply) {
         DeliveryLimits limits = reply.delivery().limits();
         GetDeliveryResponse.Builder shown = GetDeliveryResponse.newBuilder()
                 .setPaused(reply.delivery().pausedMillis() != 0)

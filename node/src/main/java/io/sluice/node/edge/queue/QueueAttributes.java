@@ -1,10 +1,16 @@
 package io.sluice.node.edge.queue;
 
-import static io.sluice.node.edge.queue.QueueAttribute.KMS_MASTER_KEY_ID;
-import static io.sluice.node.edge.queue.QueueAttribute.SQS_MANAGED_SSE_ENABLED;
+import static io.sluice.node.model.QueueAttribute.KMS_MASTER_KEY_ID;
+import static io.sluice.node.model.QueueAttribute.SQS_MANAGED_SSE_ENABLED;
 
 import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.Validated;
+import io.sluice.node.edge.queue.policy.QueueDocuments;
+import io.sluice.node.edge.queue.policy.RedrivePolicy;
+import io.sluice.node.edge.queue.routing.QueueErrors;
+import io.sluice.node.edge.resource.CanonicalPolicy;
+import io.sluice.node.edge.resource.MessageText;
+import io.sluice.node.model.QueueAttribute;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -121,7 +127,7 @@ final class QueueAttributes {
     /** Normalizes a validated JSON document to the form that AWS returns. Other texts stay as they are. */
     private static String document(QueueAttribute attribute, String value) {
         return switch (attribute) {
-            case POLICY -> PolicyDocument.canonical(value);
+            case POLICY -> CanonicalPolicy.of(value);
             case REDRIVE_ALLOW_POLICY -> QueueDocuments.redriveAllowPolicyCanonical(value);
             case REDRIVE_POLICY -> RedrivePolicy.parse(value).match(RedrivePolicy::text, error -> value);
             default -> value;

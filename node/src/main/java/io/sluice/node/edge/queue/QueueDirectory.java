@@ -4,12 +4,17 @@ import io.sluice.api.v1.GetQueueUrlRequest;
 import io.sluice.api.v1.GetQueueUrlResponse;
 import io.sluice.api.v1.ListQueuesRequest;
 import io.sluice.api.v1.ListQueuesResponse;
-import io.sluice.node.command.Query;
-import io.sluice.node.command.Reply;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.Validated;
+import io.sluice.node.edge.queue.routing.QueueAddresses;
+import io.sluice.node.edge.queue.routing.QueueErrors;
+import io.sluice.node.edge.queue.routing.QueuePages;
+import io.sluice.node.edge.queue.routing.QueueRouting;
+import io.sluice.node.edge.resource.PageTokens;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
@@ -47,26 +52,26 @@ final class QueueDirectory {
     /** Returns a next token only if the request set a page size (AWS: the same). */
     CompletableFuture<ListQueuesResponse> list(ApiCall call, ListQueuesRequest request) {
         int namesMax = request.hasMaxResults() ? request.getMaxResults() : Limits.PAGE_MAX;
-        ApiError problem = PageTokens.lengthProblem(namesMax, Limits.PAGE_MAX);
+        ApiError problem = QueuePages.lengthProblem(namesMax, Limits.PAGE_MAX);
         if (problem != null) {
             return ApiFailure.future(problem);
         }
         ResourceName any = new ResourceName(ResourceKind.QUEUE, call.account(), ANY);
         return routing.permit(call, any)
-                .thenCompose(allowed -> PageTokens.after(request.getNextToken())
+                .thenCompose(allowed -> QueuePages.after(request.getNextToken())
                         .compose(after -> routing.query(
                                 call,
                                 TabletId.CATALOG,
-                                new Query.ListNames(
+                                new CatalogQuery.ListNames(
                                         ResourceKind.QUEUE,
                                         call.account(),
                                         request.getQueueNamePrefix(),
                                         after,
                                         namesMax))))
-                .thenApply(reply -> page(call, (Reply.Names) reply, request.hasMaxResults()));
+                .thenApply(reply -> page(call, (CatalogReply.Names) reply, request.hasMaxResults()));
     }
 
-    private ListQueuesResponse page(ApiCall call, Reply.Names names, boolean paged) {
+    private ListQueuesResponse page(ApiCall call, CatalogReply.Names names, boolean paged) {
         ListQueuesResponse.Builder page = ListQueuesResponse.newBuilder();
         for (ResourceName name : names.names()) {
             page.addQueueUrls(addresses.url(call, name));

@@ -1,7 +1,5 @@
 package io.sluice.node.edge.queue;
 
-import io.grpc.BindableService;
-import io.grpc.MethodDescriptor;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCalls;
@@ -9,24 +7,45 @@ import io.sluice.api.v1.ConsumeRequest;
 import io.sluice.api.v1.ConsumeResponse;
 import io.sluice.api.v1.QueueServiceGrpc;
 import io.sluice.node.cluster.Router;
-import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.LeaderAddresses;
-import io.sluice.node.edge.call.UnaryCalls;
-import io.sluice.node.edge.call.UnaryCalls.Operation;
+import io.sluice.node.edge.queue.browse.BrowseOperations;
+import io.sluice.node.edge.queue.consume.ConsumeServices;
+import io.sluice.node.edge.queue.consume.ConsumerStreams;
+import io.sluice.node.edge.queue.message.MessageGroupOperations;
+import io.sluice.node.edge.queue.message.MessageValidator;
+import io.sluice.node.edge.queue.message.MessageView;
+import io.sluice.node.edge.queue.message.Receipts;
+import io.sluice.node.edge.queue.message.ReceiveOperations;
+import io.sluice.node.edge.queue.message.SendOperations;
+import io.sluice.node.edge.queue.message.SettleOperations;
+import io.sluice.node.edge.queue.message.TraceOperations;
+import io.sluice.node.edge.queue.policy.PermissionOperations;
+import io.sluice.node.edge.queue.redrive.DeadLetterSources;
+import io.sluice.node.edge.queue.redrive.DeadLetterTargets;
+import io.sluice.node.edge.queue.redrive.MoveOperations;
+import io.sluice.node.edge.queue.redrive.RedriveOperations;
+import io.sluice.node.edge.queue.routing.QueueAddresses;
+import io.sluice.node.edge.queue.routing.QueueRouting;
+import io.sluice.node.edge.queue.schedule.ScheduleOperations;
+import io.sluice.node.edge.queue.schedule.ScheduleTimes;
+import io.sluice.node.edge.resource.Digests;
+import io.sluice.node.edge.resource.ResourceAuthorizer;
+import io.sluice.node.edge.resource.ServiceBinder;
+import io.sluice.node.edge.resource.ServiceEndpoint;
 import io.sluice.node.model.NodeId;
+import io.sluice.node.model.ResourceKind;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 
 /** Serves {@code QueueService}: the unary operations of AWS, our own, and {@code Consume}. Never blocks. */
-public final class QueueEndpoint implements BindableService {
+public final class QueueEndpoint implements ServiceEndpoint {
     private final Authenticator callers;
     private final CallDeadlines times;
     private final LeaderAddresses leaders;
@@ -71,8 +90,8 @@ public final class QueueEndpoint implements BindableService {
             LongSupplier clockMillis) {}
 
     public QueueEndpoint(Parts parts) {
-        QueueAuthorizer authorizer =
-                new QueueAuthorizer(parts.router(), parts.addresses(), parts.timer(), parts.clockMillis());
+        ResourceAuthorizer authorizer = new ResourceAuthorizer(
+                parts.router(), parts.addresses().region(), QueueRouting.POLICIES, parts.timer(), parts.clockMillis());
         this.routing = new QueueRouting(parts.router(), parts.addresses(), authorizer);
         Digests digests = new Digests();
         CallIds ids = parts.ids();
@@ -99,10 +118,11 @@ public final class QueueEndpoint implements BindableService {
         this.settling = new SettleOperations(routing, ids, parts.receipts());
         this.groups = new MessageGroupOperations(routing, ids, parts.receipts());
         this.delivery = new DeliveryOperations(routing, ids);
-        this.sessions = new ConsumerStreams(parts.router(), routing, ids, views, parts.node(), parts.timer());
+        this.sessions = new ConsumerStreams(
+                new ConsumeServices(parts.router(), routing, ids, views, parts.node(), parts.timer()));
     }
 
-    /** Ends all streams and answers waiting long polls, so that clients reconnect to other nodes. */
+    @Override
     public void stopWaiting() {
         sessions.stop();
         routing.endPolls();
@@ -110,55 +130,54 @@ public final class QueueEndpoint implements BindableService {
 
     @Override
     public ServerServiceDefinition bindService() {
-        ServerServiceDefinition.Builder service =
-                ServerServiceDefinition.builder(QueueServiceGrpc.getServiceDescriptor());
-        unary(service, QueueServiceGrpc.getCreateQueueMethod(), lifecycle::create);
-        unary(service, QueueServiceGrpc.getDeleteQueueMethod(), lifecycle::delete);
-        unary(service, QueueServiceGrpc.getPurgeQueueMethod(), lifecycle::purge);
-        unary(service, QueueServiceGrpc.getGetQueueUrlMethod(), directory::url);
-        unary(service, QueueServiceGrpc.getListQueuesMethod(), directory::list);
-        unary(service, QueueServiceGrpc.getGetQueueAttributesMethod(), settings::get);
-        unary(service, QueueServiceGrpc.getSetQueueAttributesMethod(), settings::set);
-        unary(service, QueueServiceGrpc.getTagQueueMethod(), tags::tag);
-        unary(service, QueueServiceGrpc.getUntagQueueMethod(), tags::untag);
-        unary(service, QueueServiceGrpc.getListQueueTagsMethod(), tags::list);
-        unary(service, QueueServiceGrpc.getAddPermissionMethod(), permissions::add);
-        unary(service, QueueServiceGrpc.getRemovePermissionMethod(), permissions::remove);
-        unary(service, QueueServiceGrpc.getSendMessageMethod(), sends::send);
-        unary(service, QueueServiceGrpc.getSendMessageBatchMethod(), sends::sendBatch);
-        unary(
-                service,
+        ServiceBinder service =
+                new ServiceBinder(QueueServiceGrpc.getServiceDescriptor(), ResourceKind.QUEUE, callers, times, leaders);
+        service.unary(QueueServiceGrpc.getCreateQueueMethod(), lifecycle::create);
+        service.unary(QueueServiceGrpc.getDeleteQueueMethod(), lifecycle::delete);
+        service.unary(QueueServiceGrpc.getPurgeQueueMethod(), lifecycle::purge);
+        service.unary(QueueServiceGrpc.getGetQueueUrlMethod(), directory::url);
+        service.unary(QueueServiceGrpc.getListQueuesMethod(), directory::list);
+        service.unary(QueueServiceGrpc.getGetQueueAttributesMethod(), settings::get);
+        service.unary(QueueServiceGrpc.getSetQueueAttributesMethod(), settings::set);
+        service.unary(QueueServiceGrpc.getTagQueueMethod(), tags::tag);
+        service.unary(QueueServiceGrpc.getUntagQueueMethod(), tags::untag);
+        service.unary(QueueServiceGrpc.getListQueueTagsMethod(), tags::list);
+        service.unary(QueueServiceGrpc.getAddPermissionMethod(), permissions::add);
+        service.unary(QueueServiceGrpc.getRemovePermissionMethod(), permissions::remove);
+        service.unary(QueueServiceGrpc.getSendMessageMethod(), sends::send);
+        service.unary(QueueServiceGrpc.getSendMessageBatchMethod(), sends::sendBatch);
+        service.unary(
                 QueueServiceGrpc.getReceiveMessageMethod(),
                 request -> times.deadlineNanos(ReceiveOperations.waitMillisMax(request)),
                 receives::receive);
-        unary(service, QueueServiceGrpc.getDeleteMessageMethod(), settling::delete);
-        unary(service, QueueServiceGrpc.getDeleteMessageBatchMethod(), settling::deleteBatch);
-        unary(service, QueueServiceGrpc.getChangeMessageVisibilityMethod(), settling::hide);
-        unary(service, QueueServiceGrpc.getChangeMessageVisibilityBatchMethod(), settling::hideBatch);
-        unary(service, QueueServiceGrpc.getListDeadLetterSourceQueuesMethod(), sources::list);
-        unary(service, QueueServiceGrpc.getStartMessageMoveTaskMethod(), moves::start);
-        unary(service, QueueServiceGrpc.getListMessageMoveTasksMethod(), moves::list);
-        unary(service, QueueServiceGrpc.getCancelMessageMoveTaskMethod(), moves::cancel);
-        unary(service, QueueServiceGrpc.getListDeadLetterGroupsMethod(), redrives::groups);
-        unary(service, QueueServiceGrpc.getRedriveDeadLettersMethod(), redrives::redrive);
-        unary(service, QueueServiceGrpc.getUndoRedriveMethod(), redrives::undo);
-        unary(service, QueueServiceGrpc.getScheduleMessageMethod(), schedules::schedule);
-        unary(service, QueueServiceGrpc.getCancelScheduleMethod(), schedules::cancel);
-        unary(service, QueueServiceGrpc.getRescheduleMessageMethod(), schedules::reschedule);
-        unary(service, QueueServiceGrpc.getGetScheduleMethod(), schedules::get);
-        unary(service, QueueServiceGrpc.getListSchedulesMethod(), schedules::list);
-        unary(service, QueueServiceGrpc.getTraceMessageMethod(), traces::trace);
-        unary(service, QueueServiceGrpc.getBrowseMessagesMethod(), browse::browse);
-        unary(service, QueueServiceGrpc.getSearchMessagesMethod(), browse::search);
-        unary(service, QueueServiceGrpc.getSetGroupPolicyMethod(), groups::setPolicy);
-        unary(service, QueueServiceGrpc.getListMessageGroupsMethod(), groups::list);
-        unary(service, QueueServiceGrpc.getSkipMessageGroupHeadMethod(), groups::skip);
-        unary(service, QueueServiceGrpc.getParkMessageGroupMethod(), groups::park);
-        unary(service, QueueServiceGrpc.getResumeMessageGroupMethod(), groups::resume);
-        unary(service, QueueServiceGrpc.getReleaseMessageGroupMethod(), groups::release);
-        unary(service, QueueServiceGrpc.getSetDeliveryMethod(), delivery::set);
-        unary(service, QueueServiceGrpc.getGetDeliveryMethod(), delivery::get);
-        return service.addMethod(QueueServiceGrpc.getConsumeMethod(), consume()).build();
+        service.unary(QueueServiceGrpc.getDeleteMessageMethod(), settling::delete);
+        service.unary(QueueServiceGrpc.getDeleteMessageBatchMethod(), settling::deleteBatch);
+        service.unary(QueueServiceGrpc.getChangeMessageVisibilityMethod(), settling::hide);
+        service.unary(QueueServiceGrpc.getChangeMessageVisibilityBatchMethod(), settling::hideBatch);
+        service.unary(QueueServiceGrpc.getListDeadLetterSourceQueuesMethod(), sources::list);
+        service.unary(QueueServiceGrpc.getStartMessageMoveTaskMethod(), moves::start);
+        service.unary(QueueServiceGrpc.getListMessageMoveTasksMethod(), moves::list);
+        service.unary(QueueServiceGrpc.getCancelMessageMoveTaskMethod(), moves::cancel);
+        service.unary(QueueServiceGrpc.getListDeadLetterGroupsMethod(), redrives::groups);
+        service.unary(QueueServiceGrpc.getRedriveDeadLettersMethod(), redrives::redrive);
+        service.unary(QueueServiceGrpc.getUndoRedriveMethod(), redrives::undo);
+        service.unary(QueueServiceGrpc.getScheduleMessageMethod(), schedules::schedule);
+        service.unary(QueueServiceGrpc.getCancelScheduleMethod(), schedules::cancel);
+        service.unary(QueueServiceGrpc.getRescheduleMessageMethod(), schedules::reschedule);
+        service.unary(QueueServiceGrpc.getGetScheduleMethod(), schedules::get);
+        service.unary(QueueServiceGrpc.getListSchedulesMethod(), schedules::list);
+        service.unary(QueueServiceGrpc.getTraceMessageMethod(), traces::trace);
+        service.unary(QueueServiceGrpc.getBrowseMessagesMethod(), browse::browse);
+        service.unary(QueueServiceGrpc.getSearchMessagesMethod(), browse::search);
+        service.unary(QueueServiceGrpc.getSetGroupPolicyMethod(), groups::setPolicy);
+        service.unary(QueueServiceGrpc.getListMessageGroupsMethod(), groups::list);
+        service.unary(QueueServiceGrpc.getSkipMessageGroupHeadMethod(), groups::skip);
+        service.unary(QueueServiceGrpc.getParkMessageGroupMethod(), groups::park);
+        service.unary(QueueServiceGrpc.getResumeMessageGroupMethod(), groups::resume);
+        service.unary(QueueServiceGrpc.getReleaseMessageGroupMethod(), groups::release);
+        service.unary(QueueServiceGrpc.getSetDeliveryMethod(), delivery::set);
+        service.unary(QueueServiceGrpc.getGetDeliveryMethod(), delivery::get);
+        return service.streaming(QueueServiceGrpc.getConsumeMethod(), consume()).build();
     }
 
     private ServerCallHandler<ConsumeRequest, ConsumeResponse> consume() {
@@ -169,25 +188,5 @@ public final class QueueEndpoint implements BindableService {
                             responses -> sessions.open(caller, responses))
                     .startCall(call, headers);
         };
-    }
-
-    private <Q, R> void unary(
-            ServerServiceDefinition.Builder service, MethodDescriptor<Q, R> method, Operation<Q, R> operation) {
-        unary(service, method, request -> times.deadlineNanos(), operation);
-    }
-
-    private <Q, R> void unary(
-            ServerServiceDefinition.Builder service,
-            MethodDescriptor<Q, R> method,
-            ToLongFunction<Q> deadlineNanos,
-            Operation<Q, R> operation) {
-        service.addMethod(
-                method,
-                new UnaryCalls<>(
-                        callers,
-                        Action.ofQueues(String.valueOf(method.getBareMethodName())),
-                        deadlineNanos,
-                        leaders,
-                        operation));
     }
 }

@@ -7,31 +7,36 @@ import io.sluice.api.v1.DeleteQueueResponse;
 import io.sluice.api.v1.PurgeQueueRequest;
 import io.sluice.api.v1.PurgeQueueResponse;
 import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.TabletCommand;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.Validated;
+import io.sluice.node.edge.queue.policy.RedrivePolicy;
+import io.sluice.node.edge.queue.redrive.DeadLetterTargets;
+import io.sluice.node.edge.queue.routing.QueueAddresses;
+import io.sluice.node.edge.queue.routing.QueueErrors;
+import io.sluice.node.edge.queue.routing.QueueRouting;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.resource.Names;
 import io.sluice.node.model.Format;
+import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Creates, deletes and purges queues. Creating and deleting take several commands on two tablets. Each command's
  * request id is derived from that of the call, so a retry repeats the same steps and nothing is executed twice.
  */
 final class QueueLifecycle {
-    private static final Logger LOG = LoggerFactory.getLogger(QueueLifecycle.class);
     private static final int FIRST = 0;
     private static final int SECOND = 1;
     private static final int THIRD = 2;
@@ -69,7 +74,7 @@ final class QueueLifecycle {
 
     private Validated<Plan> plan(ApiCall call, CreateQueueRequest request) {
         return name(call.account(), request)
-                .then(name -> QueueAttributes.forCreate(request.getAttributesMap(), QueueAddresses.isFifo(name.name()))
+                .then(name -> QueueAttributes.forCreate(request.getAttributesMap(), Names.isFifo(name.name()))
                         .then(attributes -> QueueTags.check(request.getTagsMap(), name)
                                 .then(tags -> ids.of(request.getRequestId(), ApiOperation.CREATE_QUEUE, name)
                                         .then(id -> Validated.good(new Plan(name, attributes, tags, id))))));
@@ -84,11 +89,11 @@ final class QueueLifecycle {
         return wanted ? addresses.creatableFifo(account, name) : addresses.creatable(account, name);
     }
 
-    private CompletableFuture<Reply.Placed> reserve(ApiCall call, Plan plan) {
+    private CompletableFuture<CatalogReply.Placed> reserve(ApiCall call, Plan plan) {
         boolean early = !pauses.afterDeletion() && routing.format(TabletId.CATALOG) >= Format.SECOND;
         var reserve = new CatalogCommand.Reserve(plan.name(), early);
         return routing.execute(call, TabletId.CATALOG, plan.id().step(FIRST), reserve)
-                .thenApply(reply -> QueueRouting.expect(Reply.Placed.class, reply, plan.name()));
+                .thenApply(reply -> QueueRouting.expect(CatalogReply.Placed.class, reply, plan.name()));
     }
 
     /**
@@ -96,7 +101,7 @@ final class QueueLifecycle {
      * does not exist yet.
      */
     private CompletableFuture<Reply> make(
-            ApiCall call, Plan plan, Reply.Placed placed, Optional<QueueCommand.Redrive> redrive) {
+            ApiCall call, Plan plan, CatalogReply.Placed placed, Optional<QueueCommand.Redrive> redrive) {
         call.concerns(placed.tablet());
         CompletableFuture<Reply> made = create(call, plan, placed, plan.attributes(), redrive)
                 .thenCompose(reply -> differsByRedrivePolicy(reply)
@@ -117,7 +122,7 @@ final class QueueLifecycle {
      * Makes the queue visible, even if its attributes differ; otherwise nobody could delete it, and its name would be
      * blocked forever.
      */
-    private CompletableFuture<Reply> activate(ApiCall call, Plan plan, Reply.Placed placed, Reply made) {
+    private CompletableFuture<Reply> activate(ApiCall call, Plan plan, CatalogReply.Placed placed, Reply made) {
         return routing.execute(
                         call, TabletId.CATALOG, plan.id().step(THIRD), new CatalogCommand.Activate(placed.resource()))
                 .thenApply(reply -> {
@@ -129,7 +134,7 @@ final class QueueLifecycle {
     private CompletableFuture<Reply> create(
             ApiCall call,
             Plan plan,
-            Reply.Placed placed,
+            CatalogReply.Placed placed,
             SortedMap<String, String> attributes,
             Optional<QueueCommand.Redrive> redrive) {
         var create = new QueueCommand.Create(placed.resource(), plan.name().name(), attributes, plan.tags(), redrive);
@@ -156,29 +161,11 @@ final class QueueLifecycle {
     CompletableFuture<DeleteQueueResponse> delete(ApiCall call, DeleteQueueRequest request) {
         return routing.locate(call, request.getQueueUrl())
                 .thenCompose(queue -> ids.of(request.getRequestId(), ApiOperation.DELETE_QUEUE, queue.name())
-                        .compose(id -> end(call, queue, id)));
-    }
-
-    private CompletableFuture<DeleteQueueResponse> end(ApiCall call, LocatedQueue queue, CallId id) {
-        return routing.execute(call, TabletId.CATALOG, id.step(FIRST), new CatalogCommand.Retire(queue.queue()))
-                .thenApply(reply -> QueueRouting.expect(Reply.class, reply, queue.name()))
-                .thenCompose(retired -> drop(call, queue, id));
-    }
-
-    /** Deletes the rows of a queue that is no longer visible. If that fails now, a duty of the leader does it later. */
-    private CompletableFuture<DeleteQueueResponse> drop(ApiCall call, LocatedQueue queue, CallId id) {
-        return routing.execute(call, queue, id.step(SECOND), new TabletCommand.DropResource(queue.queue()))
-                .thenCompose(dropped -> routing.execute(
-                        call, TabletId.CATALOG, id.step(THIRD), new CatalogCommand.Forget(queue.queue())))
-                .handle((forgotten, thrown) -> {
-                    if (thrown != null) {
-                        LOG.debug(
-                                "cannot delete the rows of a deleted queue now, will retry queue={}",
-                                queue.queue(),
-                                thrown);
-                    }
-                    return DeleteQueueResponse.getDefaultInstance();
-                });
+                        .compose(id -> routing.delete(call, queue, id))
+                        .thenApply(reply -> {
+                            QueueRouting.expect(Reply.class, reply, queue.name());
+                            return DeleteQueueResponse.getDefaultInstance();
+                        }));
     }
 
     CompletableFuture<PurgeQueueResponse> purge(ApiCall call, PurgeQueueRequest request) {
@@ -191,8 +178,8 @@ final class QueueLifecycle {
                         }));
     }
 
-    private QueueCommand purge(LocatedQueue queue) {
+    private QueueCommand purge(LocatedResource queue) {
         boolean early = !pauses.afterPurge() && routing.format(queue.tablet()) >= Format.SECOND;
-        return new QueueCommand.Purge(queue.queue(), early);
+        return new QueueCommand.Purge(queue.id(), early);
     }
 }

@@ -4,8 +4,9 @@ import io.sluice.api.v1.GetQueueAttributesRequest;
 import io.sluice.api.v1.GetQueueAttributesResponse;
 import io.sluice.api.v1.SetQueueAttributesRequest;
 import io.sluice.api.v1.SetQueueAttributesResponse;
-import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiError;
@@ -13,6 +14,13 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.CallIds;
+import io.sluice.node.edge.queue.policy.RedrivePolicy;
+import io.sluice.node.edge.queue.redrive.DeadLetterTargets;
+import io.sluice.node.edge.queue.routing.QueueAddresses;
+import io.sluice.node.edge.queue.routing.QueueErrors;
+import io.sluice.node.edge.queue.routing.QueueRouting;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.model.QueueAttribute;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and changes the attributes of queues. */
 final class QueueSettings {
-    private static final String REUSE_PERIOD_DEFAULT = "300";
     private static final long MILLIS_PER_SECOND = 1000;
 
     private final QueueRouting routing;
@@ -53,7 +60,7 @@ final class QueueSettings {
 
     private CompletableFuture<SetQueueAttributesResponse> set(
             ApiCall call,
-            LocatedQueue locatedQueue,
+            LocatedResource locatedQueue,
             CallId id,
             SortedMap<String, String> attributes,
             Optional<QueueCommand.Redrive> redrive) {
@@ -62,7 +69,7 @@ final class QueueSettings {
                         call,
                         locatedQueue,
                         id.only(),
-                        new QueueCommand.Configure(locatedQueue.queue(), attributes, redrive))
+                        new QueueCommand.Configure(locatedQueue.id(), attributes, redrive))
                 .thenApply(reply -> QueueRouting.expect(Reply.class, reply, locatedQueue.name()))
                 .thenCompose(done -> targets.awaitCatalog(call, redrive, locatedQueue.name()))
                 .thenApply(known -> SetQueueAttributesResponse.getDefaultInstance());
@@ -78,11 +85,11 @@ final class QueueSettings {
             if (asked.isEmpty()) {
                 return CompletableFuture.completedFuture(GetQueueAttributesResponse.getDefaultInstance());
             }
-            return routing.query(call, locatedQueue.tablet(), new Query.DescribeQueue(locatedQueue.queue()))
+            return routing.query(call, locatedQueue.tablet(), new QueueQuery.DescribeQueue(locatedQueue.id()))
                     .thenApply(reply -> answer(
                             asked,
                             locatedQueue,
-                            QueueRouting.expect(Reply.QueueDescribed.class, reply, locatedQueue.name())));
+                            QueueRouting.expect(QueueReply.QueueDescribed.class, reply, locatedQueue.name())));
         });
     }
 
@@ -96,7 +103,7 @@ final class QueueSettings {
     }
 
     private GetQueueAttributesResponse answer(
-            List<String> asked, LocatedQueue locatedQueue, Reply.QueueDescribed queue) {
+            List<String> asked, LocatedResource locatedQueue, QueueReply.QueueDescribed queue) {
         Map<String, String> all = all(locatedQueue, queue);
         GetQueueAttributesResponse.Builder answer = GetQueueAttributesResponse.newBuilder();
         if (asked.contains(QueueAttribute.ALL)) {
@@ -112,13 +119,11 @@ final class QueueSettings {
     }
 
     /** The stored and computed attributes, and the defaults of those that were never set. */
-    private Map<String, String> all(LocatedQueue locatedQueue, Reply.QueueDescribed queue) {
+    private Map<String, String> all(LocatedResource locatedQueue, QueueReply.QueueDescribed queue) {
         Map<String, String> all = new TreeMap<>();
         for (QueueAttribute attribute : QueueAttribute.values()) {
             String value = value(attribute, locatedQueue, queue);
-            boolean hidden = (attribute == QueueAttribute.KMS_DATA_KEY_REUSE_PERIOD_SECONDS
-                            && value.equals(REUSE_PERIOD_DEFAULT))
-                    || (attribute.isOnlyForFifo() && !locatedQueue.isFifo());
+            boolean hidden = attribute.isOnlyForFifo() && !locatedQueue.isFifo();
             if (!value.isEmpty() && !hidden) {
                 all.put(attribute.awsName(), value);
             }
@@ -126,7 +131,7 @@ final class QueueSettings {
         return all;
     }
 
-    private String value(QueueAttribute attribute, LocatedQueue locatedQueue, Reply.QueueDescribed queue) {
+    private String value(QueueAttribute attribute, LocatedResource locatedQueue, QueueReply.QueueDescribed queue) {
         return switch (attribute) {
             case QUEUE_ARN -> addresses.arn(locatedQueue.name());
             case CREATED_TIMESTAMP -> Long.toString(queue.createdMillis() / MILLIS_PER_SECOND);
@@ -135,7 +140,7 @@ final class QueueSettings {
             case APPROXIMATE_NUMBER_OF_MESSAGES -> Long.toString(queue.visible());
             case APPROXIMATE_NUMBER_OF_MESSAGES_NOT_VISIBLE -> Long.toString(queue.inFlight());
             case APPROXIMATE_NUMBER_OF_MESSAGES_DELAYED -> Long.toString(queue.delayed());
-            default -> queue.attributes().getOrDefault(attribute.awsName(), attribute.byDefault());
+            default -> attribute.shownIn(queue.attributes());
         };
     }
 }

@@ -6,12 +6,13 @@ import io.sluice.api.v1.TagQueueRequest;
 import io.sluice.api.v1.TagQueueResponse;
 import io.sluice.api.v1.UntagQueueRequest;
 import io.sluice.api.v1.UntagQueueResponse;
-import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallIds;
+import io.sluice.node.edge.queue.routing.QueueRouting;
 import java.util.concurrent.CompletableFuture;
 
 /** Adds, removes and lists the tags of queues. */
@@ -29,7 +30,7 @@ final class TagOperations {
                 .thenCompose(queue -> QueueTags.given(request.getTagsMap(), queue.name())
                         .compose(tags -> ids.of(request.getRequestId(), ApiOperation.TAG_QUEUE, queue.name())
                                 .compose(id -> routing.execute(
-                                        call, queue, id.only(), new QueueCommand.Tag(queue.queue(), tags))))
+                                        call, queue, id.only(), new QueueCommand.Tag(queue.id(), tags))))
                         .thenApply(reply -> {
                             QueueRouting.expect(Reply.class, reply, queue.name());
                             return TagQueueResponse.getDefaultInstance();
@@ -41,7 +42,7 @@ final class TagOperations {
                 .thenCompose(queue -> QueueTags.keys(request.getTagKeysList())
                         .compose(keys -> ids.of(request.getRequestId(), ApiOperation.UNTAG_QUEUE, queue.name())
                                 .compose(id -> routing.execute(
-                                        call, queue, id.only(), new QueueCommand.Untag(queue.queue(), keys))))
+                                        call, queue, id.only(), new QueueCommand.Untag(queue.id(), keys))))
                         .thenApply(reply -> {
                             QueueRouting.expect(Reply.class, reply, queue.name());
                             return UntagQueueResponse.getDefaultInstance();
@@ -50,7 +51,7 @@ final class TagOperations {
 
     CompletableFuture<ListQueueTagsResponse> list(ApiCall call, ListQueueTagsRequest request) {
         return routing.locate(call, request.getQueueUrl())
-                .thenCompose(queue -> routing.query(call, queue.tablet(), new Query.ListTags(queue.queue()))
+                .thenCompose(queue -> routing.query(call, queue.tablet(), new QueueQuery.ListTags(queue.id()))
                         .thenApply(reply -> ListQueueTagsResponse.newBuilder()
                                 .putAllTags(QueueRouting.expect(Reply.Tags.class, reply, queue.name())
                                         .tags())

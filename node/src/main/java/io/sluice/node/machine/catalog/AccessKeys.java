@@ -2,7 +2,8 @@ package io.sluice.node.machine.catalog;
 
 import io.sluice.node.command.AccessKey;
 import io.sluice.node.command.CatalogCommand;
-import io.sluice.node.command.Query;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
@@ -32,7 +33,7 @@ final class AccessKeys {
         AccessKey made = command.key().createdAt(context.nowMillis());
         context.tx().put(CatalogTables.ACCESS_KEYS, id, made);
         context.catalogChanged();
-        return new Reply.Keys(List.of(made), false);
+        return new CatalogReply.Keys(List.of(made), false);
     }
 
     static Reply drop(CatalogCommand.DropKey command, ApplyContext context) {
@@ -56,16 +57,16 @@ final class AccessKeys {
         return Reply.Done.DONE;
     }
 
-    static Reply find(Query.FindKey query, View view) {
+    static Reply find(CatalogQuery.FindKey query, View view) {
         Optional<AccessKey> key = view.get(CatalogTables.ACCESS_KEYS, new Keys.Text(query.id()));
-        return new Reply.Keys(key.map(List::of).orElse(List.of()), false);
+        return new CatalogReply.Keys(key.map(List::of).orElse(List.of()), false);
     }
 
-    static Reply list(Query.ListKeys query, View view) {
+    static Reply list(CatalogQuery.ListKeys query, View view) {
         return page(view, query.after(), query.keysMax());
     }
 
-    private static Reply.Keys page(View view, String after, int keysMax) {
+    private static CatalogReply.Keys page(View view, String after, int keysMax) {
         List<AccessKey> keys = new ArrayList<>();
         boolean[] more = {false};
         view.scan(CatalogTables.ACCESS_KEYS, new Keys.Text(after), new Keys.Text(AFTER_ALL), (id, key) -> {
@@ -79,6 +80,6 @@ final class AccessKeys {
             keys.add(key);
             return true;
         });
-        return new Reply.Keys(keys, more[0]);
+        return new CatalogReply.Keys(keys, more[0]);
     }
 }

@@ -1,9 +1,15 @@
 package io.sluice.node.machine.catalog;
 
 import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
+import io.sluice.node.command.Command;
+import io.sluice.node.command.Query;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.machine.KindRules;
+import io.sluice.node.machine.ReadContext;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
@@ -23,11 +29,23 @@ import java.util.List;
 import java.util.Optional;
 
 /** The rules of the catalog: names, ids and placement of resources, and the limits on creating them. */
-public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, Reply> {
+public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, Reply>, KindRules {
     private static final Keys.Only ONLY = new Keys.Only();
     private static final ResourceId NOBODY = new ResourceId(0);
     private static final Reply TOO_MANY_TABLETS =
             new Reply.Rejected(RejectionCode.TOO_MANY, "tablets: " + Limits.TABLETS_MAX);
+
+    private final CatalogQueries queries = new CatalogQueries();
+
+    @Override
+    public Optional<Reply> apply(Command command, ApplyContext context) {
+        return command instanceof CatalogCommand own ? Optional.of(own.accept(this, context)) : Optional.empty();
+    }
+
+    @Override
+    public Optional<Reply> query(Query query, ReadContext context) {
+        return query instanceof CatalogQuery own ? Optional.of(own.accept(queries, context)) : Optional.empty();
+    }
 
     @Override
     public Reply form(CatalogCommand.Form command, ApplyContext context) {
@@ -64,7 +82,7 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
         Optional<NameRow> name = tx.get(CatalogTables.NAMES, nameKey);
         if (name.isPresent() && !name.get().resource().equals(NOBODY)) {
             ResourceRow row = resource(tx, name.get().resource()).orElseThrow();
-            return new Reply.Placed(name.get().resource(), row.tablet(), row.state() == State.ACTIVE);
+            return new CatalogReply.Placed(name.get().resource(), row.tablet(), row.state() == State.ACTIVE);
         }
         if (name.isPresent() && name.get().blockedUntilMillis() > context.nowMillis() && !command.early()) {
             return new Reply.Rejected(
@@ -89,7 +107,7 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
                 new ResourceRow(command.name(), tablet.get(), State.RESERVED));
         count(tx, tablet.get(), 1);
         context.catalogChanged();
-        return new Reply.Placed(resource, tablet.get(), false);
+        return new CatalogReply.Placed(resource, tablet.get(), false);
     }
 
     @Override
@@ -146,7 +164,7 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
         }
         tx.put(CatalogTables.CLUSTER, ONLY, cluster.get().withNextTablet(next));
         context.catalogChanged();
-        return new Reply.TabletsAdded(added);
+        return new CatalogReply.TabletsAdded(added);
     }
 
     @Override
@@ -231,7 +249,7 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
                         CatalogTables.RESOURCES,
                         new Keys.OfResource(resource),
                         new ResourceRow(row.get().name(), row.get().tablet(), to));
-        context.catalogChanged();
+        context.catalogChanged(row.get().name());
         return Reply.Done.DONE;
     }
 

@@ -1,7 +1,8 @@
 package io.sluice.node.machine.catalog;
 
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.KnownTablet;
-import io.sluice.node.command.Query;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ReadContext;
@@ -20,25 +21,27 @@ import java.util.List;
 import java.util.Optional;
 
 /** Answers queries about the catalog. */
-public final class CatalogQueries {
+final class CatalogQueries implements CatalogQuery.Rules<ReadContext, Reply> {
     /** Sorts after every ASCII character that a name can have. */
     private static final String AFTER_ALL = "\u007f";
 
     private static final int RETIRED_MAX = 100;
 
     /** Finds the tablet of an active resource. */
-    public Reply locate(Query.Locate query, ReadContext context) {
+    @Override
+    public Reply locate(CatalogQuery.Locate query, ReadContext context) {
         return context.view()
                 .get(CatalogTables.NAMES, CatalogTables.nameKey(query.name()))
                 .flatMap(name -> resource(context.view(), name.resource())
                         .filter(row -> row.state() == State.ACTIVE)
-                        .<Reply>map(row -> new Reply.Placed(name.resource(), row.tablet(), true)))
+                        .<Reply>map(row -> new CatalogReply.Placed(name.resource(), row.tablet(), true)))
                 .orElseGet(() -> new Reply.Rejected(
                         RejectionCode.RESOURCE_MISSING, query.name().name()));
     }
 
     /** A page of active names. */
-    public Reply listNames(Query.ListNames query, ReadContext context) {
+    @Override
+    public Reply listNames(CatalogQuery.ListNames query, ReadContext context) {
         List<ResourceName> names = new ArrayList<>();
         boolean[] more = {false};
         String from = query.after().compareTo(query.prefix()) > 0 ? query.after() : query.prefix();
@@ -57,11 +60,12 @@ public final class CatalogQueries {
             active.ifPresent(names::add);
             return true;
         });
-        return new Reply.Names(names, more[0]);
+        return new CatalogReply.Names(names, more[0]);
     }
 
     /** A page of the active resources that send their dead letters to another one. */
-    public Reply listSources(Query.ListSources query, ReadContext context) {
+    @Override
+    public Reply listSources(CatalogQuery.ListSources query, ReadContext context) {
         Optional<ResourceRow> target = resource(context.view(), query.target());
         if (target.isEmpty()) {
             return new Reply.Rejected(RejectionCode.RESOURCE_MISSING, "");
@@ -93,32 +97,36 @@ public final class CatalogQueries {
                             active.ifPresent(names::add);
                             return true;
                         });
-        return new Reply.Names(names, more[0]);
+        return new CatalogReply.Names(names, more[0]);
     }
 
     /** Finds the active resource that has a name now, in the account of another resource. */
-    public Reply findReplacement(Query.FindReplacement query, ReadContext context) {
+    @Override
+    public Reply findReplacement(CatalogQuery.FindReplacement query, ReadContext context) {
         return resource(context.view(), query.neighbour())
                 .map(ResourceRow::name)
                 .map(near -> new ResourceName(near.kind(), near.account(), query.name()))
-                .map(name -> locate(new Query.Locate(name), context))
+                .map(name -> locate(new CatalogQuery.Locate(name), context))
                 .orElseGet(() -> new Reply.Rejected(RejectionCode.RESOURCE_MISSING, query.name()));
     }
 
-    public Reply findKey(Query.FindKey query, ReadContext context) {
+    @Override
+    public Reply findKey(CatalogQuery.FindKey query, ReadContext context) {
         return AccessKeys.find(query, context.view());
     }
 
-    public Reply listKeys(Query.ListKeys query, ReadContext context) {
+    @Override
+    public Reply listKeys(CatalogQuery.ListKeys query, ReadContext context) {
         return AccessKeys.list(query, context.view());
     }
 
-    public Reply describeCluster(Query.DescribeCluster query, ReadContext context) {
+    @Override
+    public Reply describeCluster(CatalogQuery.DescribeCluster query, ReadContext context) {
         View view = context.view();
         Optional<ClusterRow> cluster = view.get(CatalogTables.CLUSTER, new Keys.Only());
-        List<Reply.Member> members = new ArrayList<>();
+        List<CatalogReply.Member> members = new ArrayList<>();
         view.scan(CatalogTables.NODES, new Keys.Text(""), new Keys.Text(AFTER_ALL), (key, row) -> {
-            members.add(new Reply.Member(new NodeId(key.value()), row.draining()));
+            members.add(new CatalogReply.Member(new NodeId(key.value()), row.draining()));
             return true;
         });
         List<KnownTablet> tablets = new ArrayList<>();
@@ -127,7 +135,7 @@ public final class CatalogQueries {
                     new KnownTablet(new TabletId((int) key.value()), row.ready(), row.confirmed(), row.resources()));
             return true;
         });
-        return new Reply.Cluster(
+        return new CatalogReply.Cluster(
                 cluster.map(ClusterRow::clusterId).orElse(""),
                 cluster.map(ClusterRow::secret).orElse(""),
                 members,
@@ -137,8 +145,8 @@ public final class CatalogQueries {
     }
 
     /** Retired resources, a bounded number; the duty that drops them asks again. */
-    private static List<Reply.Retired> retired(View view) {
-        List<Reply.Retired> retired = new ArrayList<>();
+    private static List<CatalogReply.Retired> retired(View view) {
+        List<CatalogReply.Retired> retired = new ArrayList<>();
         view.scan(
                 CatalogTables.RETIRED,
                 new Keys.OfResource(new ResourceId(0)),
@@ -146,7 +154,7 @@ public final class CatalogQueries {
                 (key, empty) -> {
                     TabletId tablet =
                             resource(view, key.resource()).orElseThrow().tablet();
-                    retired.add(new Reply.Retired(key.resource(), tablet));
+                    retired.add(new CatalogReply.Retired(key.resource(), tablet));
                     return retired.size() < RETIRED_MAX;
                 });
         return retired;

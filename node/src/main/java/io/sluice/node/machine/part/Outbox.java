@@ -1,8 +1,8 @@
 package io.sluice.node.machine.part;
 
 import io.sluice.node.command.OutboxMessage;
-import io.sluice.node.command.Query;
-import io.sluice.node.command.Reply;
+import io.sluice.node.command.TabletQuery;
+import io.sluice.node.command.TabletReply;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
@@ -60,7 +60,7 @@ public final class Outbox {
     public record Settled(long sequence, OutboxMessage message) {}
 
     /** The messages at the front of a channel, within the limits of the query. */
-    public static Reply.OutboxBatch front(View view, Query.Outbox query) {
+    public static TabletReply.OutboxBatch front(View view, TabletQuery.Outbox query) {
         OutboxChannelRow channel = channel(view, query.to());
         List<OutboxMessage> messages = new ArrayList<>();
         long[] bytes = {0};
@@ -76,7 +76,7 @@ public final class Outbox {
                     messages.add(row.message());
                     return messages.size() < query.messagesMax();
                 });
-        return new Reply.OutboxBatch(channel.first(), messages);
+        return new TabletReply.OutboxBatch(channel.first(), messages);
     }
 
     /** Tablets that messages wait for; there are at most as many channels as tablets. */

@@ -2,12 +2,16 @@ package io.sluice.node.machine.queue;
 
 import io.sluice.node.command.DeliveryLimits;
 import io.sluice.node.command.DeliverySettings;
-import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.ThrottleReason;
 import io.sluice.node.machine.ReadContext;
+import io.sluice.node.machine.queue.fifo.FifoLedger;
+import io.sluice.node.machine.queue.ledger.DeliveryQuota;
+import io.sluice.node.machine.queue.ledger.QueueLedger;
 
 /**
  * Changes and describes how a queue delivers its messages: pause, rate and in-flight limits. AWS has no counterpart.
@@ -21,15 +25,15 @@ final class DeliveryRules {
      * @param reviewGroups re-checks the message groups that the old limits throttled
      */
     static Reply set(QueueCommand.SetDelivery command, QueueLedger ledger, Runnable reviewGroups, long nowMillis) {
-        DeliverySettings now = ledger.delivery;
+        DeliverySettings now = ledger.delivery();
         long pausedMillis = command.paused()
                 .map(paused -> !paused ? 0 : now.pausedMillis() == 0 ? nowMillis : now.pausedMillis())
                 .orElse(now.pausedMillis());
         DeliveryLimits limits = command.limits().orElse(now.limits());
         boolean review = !limits.groupRate().equals(now.limits().groupRate())
                 || limits.groupInFlightMax() != now.limits().groupInFlightMax();
-        ledger.delivery =
-                new DeliverySettings(pausedMillis, limits, limits.equals(now.limits()) ? now.paidMicros() : 0);
+        ledger.setDelivery(
+                new DeliverySettings(pausedMillis, limits, limits.equals(now.limits()) ? now.paidMicros() : 0));
         if (review) {
             reviewGroups.run();
         }
@@ -42,18 +46,18 @@ final class DeliveryRules {
             return quota.reason();
         }
         ThrottleReason all =
-                QueueMachine.level(context.view(), ledger, context.nowMillis()).reason();
-        return all == ThrottleReason.NOTHING && ledger.shut > 0 ? ThrottleReason.GROUPS : all;
+                FifoLedger.levelOf(context.view(), ledger, context.nowMillis()).reason();
+        return all == ThrottleReason.NOTHING && ledger.shut() > 0 ? ThrottleReason.GROUPS : all;
     }
 
-    static Reply describe(Query.DescribeDelivery query, ReadContext context) {
+    static Reply describe(QueueQuery.DescribeDelivery query, ReadContext context) {
         return QueueLedger.of(context.view(), query.queue())
                 .<Reply>map(ledger -> {
                     DeliveryQuota quota = ledger.allowance(context.nowMillis());
-                    long nextMillis = DeliveryQuota.nextMillis(ledger.delivery);
+                    long nextMillis = DeliveryQuota.nextMillis(ledger.delivery());
                     boolean later = nextMillis != Long.MAX_VALUE && nextMillis > context.nowMillis();
-                    return new Reply.DeliveryDescribed(
-                            ledger.delivery, withheld(ledger, quota, context), later ? nextMillis : 0);
+                    return new QueueReply.DeliveryDescribed(
+                            ledger.delivery(), withheld(ledger, quota, context), later ? nextMillis : 0);
                 })
                 .orElseGet(() -> new Reply.Rejected(RejectionCode.RESOURCE_MISSING, ""));
     }

@@ -3,6 +3,15 @@ package io.sluice.node.machine.queue;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.machine.queue.departure.MessageRemoval;
+import io.sluice.node.machine.queue.fifo.FifoMessageRemoval;
+import io.sluice.node.machine.queue.fifo.FifoQueue;
+import io.sluice.node.machine.queue.fifo.FifoRules;
+import io.sluice.node.machine.queue.ledger.QueueLedger;
+import io.sluice.node.machine.queue.move.MoveStep;
+import io.sluice.node.machine.queue.move.Moves;
+import io.sluice.node.machine.queue.move.SelectiveMoveStep;
+import io.sluice.node.machine.queue.standard.StandardMessageRemoval;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.state.queue.MoveRow;
 import java.util.ArrayList;
@@ -17,8 +26,8 @@ final class MoveRules {
 
     static Reply start(QueueCommand.StartMove command, ApplyContext context) {
         Function<FifoQueue, Reply> inFifo = fifo -> {
-            fifo.settle();
-            return Moves.start(command, fifo.ledger().base, context);
+            FifoRules.settle(fifo);
+            return Moves.start(command, fifo.ledger().base(), context);
         };
         return QueueRuleRunner.run(command, context, inFifo, (ledger, held) -> {
             QueueRuleRunner.expire(ledger, held, context);
@@ -78,8 +87,8 @@ final class MoveRules {
     private static void onDepartures(
             ResourceId resource, ApplyContext context, BiConsumer<QueueLedger, MessageRemoval> leave) {
         Function<FifoQueue, Reply> inFifo = fifo -> {
-            if (fifo.settle()) {
-                leave.accept(fifo.ledger().base, new FifoMessageRemoval(fifo, context.tx()));
+            if (FifoRules.settle(fifo)) {
+                leave.accept(fifo.ledger().base(), new FifoMessageRemoval(fifo, context.tx()));
             }
             return Reply.Done.DONE;
         };

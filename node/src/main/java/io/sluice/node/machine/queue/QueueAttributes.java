@@ -1,6 +1,6 @@
 package io.sluice.node.machine.queue;
 
-import io.sluice.node.model.Limits;
+import io.sluice.node.model.QueueAttribute;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -8,8 +8,6 @@ import java.util.TreeMap;
 
 /** Merges, compares and validates attributes of queues. */
 final class QueueAttributes {
-    /** Whether messages may have priorities; not an attribute of AWS. */
-    static final String PRIORITIES = "MessagePriorities";
 
     private QueueAttributes() {}
 
@@ -29,7 +27,9 @@ final class QueueAttributes {
     /** The first given attribute that differs from its stored value or default. */
     static Optional<String> firstDifference(SortedMap<String, String> stored, SortedMap<String, String> given) {
         for (Map.Entry<String, String> one : given.entrySet()) {
-            String value = stored.getOrDefault(one.getKey(), byDefault(one.getKey()));
+            String value = QueueAttribute.named(one.getKey())
+                    .map(attribute -> attribute.in(stored))
+                    .orElseGet(() -> stored.getOrDefault(one.getKey(), ""));
             if (!value.equals(one.getValue())) {
                 return Optional.of(one.getKey());
             }
@@ -46,40 +46,13 @@ final class QueueAttributes {
     }
 
     private static boolean isNumber(String name) {
-        return switch (name) {
-            case "DelaySeconds",
-                    "IdempotencyWindow",
-                    Limits.IN_FLIGHT_ATTRIBUTE,
-                    "MaximumMessageSize",
-                    "MessageRetentionPeriod",
-                    "ReceiveMessageWaitTimeSeconds",
-                    "TraceRetentionPeriod",
-                    "VisibilityTimeout" -> true;
-            default -> false;
-        };
+        return QueueAttribute.named(name)
+                .filter(attribute -> attribute.kind() == QueueAttribute.Kind.NUMBER)
+                .isPresent();
     }
 
     /** The bound keeps sums of times from overflowing; the edge checks the ranges of AWS. */
     private static boolean isReadable(String value) {
         return value.matches("[0-9]{1,10}") && Long.parseLong(value) <= Integer.MAX_VALUE;
-    }
-
-    /** The default of an attribute, of AWS or our own; empty when it has none. */
-    static String byDefault(String name) {
-        return switch (name) {
-            case "DelaySeconds", "ReceiveMessageWaitTimeSeconds", "TraceRetentionPeriod" -> "0";
-            case "DeadLetterExpired" -> "false";
-            case "IdempotencyWindow" -> "86400";
-            case "MaximumMessageSize" -> "1048576";
-            case "MessageRetentionPeriod" -> "345600";
-            case "VisibilityTimeout" -> "30";
-            case "SqsManagedSseEnabled" -> "true";
-            case "KmsDataKeyReusePeriodSeconds" -> "300";
-            case FifoAttributes.CONTENT_BASED, PRIORITIES -> "false";
-            case FifoAttributes.SCOPE -> "queue";
-            case FifoAttributes.LIMIT -> "perQueue";
-            case Limits.IN_FLIGHT_ATTRIBUTE -> Integer.toString(Limits.IN_FLIGHT_MAX);
-            default -> "";
-        };
     }
 }

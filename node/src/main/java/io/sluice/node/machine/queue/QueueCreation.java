@@ -4,6 +4,12 @@ import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.machine.queue.departure.DeadLetters;
+import io.sluice.node.machine.queue.fifo.FifoLedger;
+import io.sluice.node.machine.queue.fifo.FifoRules;
+import io.sluice.node.machine.queue.ledger.FifoAttributes;
+import io.sluice.node.machine.queue.ledger.QueueLedger;
+import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.queue.QueueSettingsRow;
 import io.sluice.node.state.queue.QueueStateRow;
@@ -55,7 +61,7 @@ final class QueueCreation {
             return new Reply.Rejected(RejectionCode.ATTRIBUTE_INVALID, invalid.get());
         }
         QueueLedger.of(context, command.queue())
-                .filter(ledger -> ledger.settings.isFifo())
+                .filter(ledger -> ledger.settings().isFifo())
                 .ifPresent(ledger -> FifoRules.beforeChange(ledger, context));
         context.tx()
                 .put(
@@ -70,8 +76,8 @@ final class QueueCreation {
         DeadLetters.configure(command.queue(), command.attributes(), command.redrive(), context);
         // Read the ledger again, so that the level reflects the new settings.
         QueueLedger.of(context, command.queue()).ifPresent(ledger -> {
-            context.level(QueueMachine.level(context.tx(), ledger, context.nowMillis()));
-            if (ledger.traceMillis == 0) {
+            context.level(FifoLedger.levelOf(context.tx(), ledger, context.nowMillis()));
+            if (ledger.traceMillis() == 0) {
                 Traces.drop(command.queue(), context.tx());
             }
         });

@@ -1,16 +1,19 @@
 package io.sluice.node.machine.queue;
 
-import io.sluice.node.command.MessageOrigin;
 import io.sluice.node.command.MessageSnapshot;
 import io.sluice.node.command.OutboxMessage;
-import io.sluice.node.command.Selection;
+import io.sluice.node.command.RedriveId;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.OutboxRules;
+import io.sluice.node.machine.queue.departure.DeadLetters;
+import io.sluice.node.machine.queue.fifo.FifoArrivals;
+import io.sluice.node.machine.queue.ledger.QueueLedger;
+import io.sluice.node.machine.queue.move.Moves;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import java.util.Optional;
 
-/** Delivers messages from other tablets to queues of this one, and handles the outcome of those sent. */
+/** Delivers messages from other queues to those of this tablet, and handles the outcome of those sent. */
 public final class QueueInbox implements OutboxRules {
     @Override
     public boolean arrive(OutboxMessage outboxMessage, TabletId from, ApplyContext context) {
@@ -24,12 +27,11 @@ public final class QueueInbox implements OutboxRules {
 
     private static void arrive(OutboxMessage.Message message, TabletId from, QueueLedger to, ApplyContext context) {
         if (message.isDeadLetter()) {
-            DeadLetters.arrive(message.snapshot(), message.from(), from, message.fromName(), to, context);
+            IncomingMessages.deadLetter(message.snapshot(), message.from(), from, message.fromName(), to, context);
         } else {
-            Optional<Selection.Redrive> by = message.picked()
-                    ? Optional.of(new Selection.Redrive(message.from(), message.move()))
-                    : Optional.empty();
-            Moves.arrive(message.snapshot(), by, message.fromName(), to, context);
+            Optional<RedriveId> by =
+                    message.picked() ? Optional.of(new RedriveId(message.from(), message.move())) : Optional.empty();
+            IncomingMessages.moved(message.snapshot(), by, message.fromName(), to, context);
         }
     }
 
@@ -44,13 +46,7 @@ public final class QueueInbox implements OutboxRules {
         } else {
             Moves.inherited(message, replacement, tablet, context);
         }
-        Optional<QueueLedger> here = QueueLedger.of(context, replacement);
-        if (here.isEmpty()) {
-            context.send(tablet, message.to(replacement));
-            return;
-        }
-        arrive(message, MessageOrigin.HERE, here.get(), context);
-        if (!message.isDeadLetter()) {
+        if (context.deliver(tablet, message.to(replacement)) && !message.isDeadLetter()) {
             Moves.settled(message, false, context);
         }
     }
@@ -75,12 +71,10 @@ public final class QueueInbox implements OutboxRules {
 
     private static void giveBack(OutboxMessage.Message message, QueueLedger home, ApplyContext context) {
         MessageSnapshot snapshot = message.snapshot();
-        if (home.settings.isFifo()) {
+        if (home.settings().isFifo() && snapshot.place().isPresent()) {
             FifoArrivals.returned(snapshot, message.toName(), home, context);
         } else {
-            new Arrivals(home, context.tx()).put(snapshot);
-            Traces.arrived(DeadLetters.last(home), snapshot.origin(), message.toName(), home, context);
-            home.close(context);
+            IncomingMessages.restore(snapshot, message.toName(), home, context);
         }
     }
 }

@@ -1,13 +1,34 @@
 package io.sluice.node.machine.queue;
 
 import io.sluice.node.command.Command;
+import io.sluice.node.command.Outgoing;
+import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Receipt;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.ScheduleCommand;
 import io.sluice.node.command.ThrottleReason;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.Effect;
-import io.sluice.node.machine.ResourceRules;
+import io.sluice.node.machine.KindRules;
+import io.sluice.node.machine.PayloadFilter;
+import io.sluice.node.machine.ReadContext;
+import io.sluice.node.machine.queue.fifo.FifoLedger;
+import io.sluice.node.machine.queue.fifo.FifoQueue;
+import io.sluice.node.machine.queue.fifo.FifoRules;
+import io.sluice.node.machine.queue.fifo.GroupChanges;
+import io.sluice.node.machine.queue.ledger.QueueLedger;
+import io.sluice.node.machine.queue.ledger.SendKeys;
+import io.sluice.node.machine.queue.ledger.Traces;
+import io.sluice.node.machine.queue.schedule.ScheduleQueries;
+import io.sluice.node.machine.queue.schedule.ScheduleRules;
+import io.sluice.node.machine.queue.standard.Deliveries;
+import io.sluice.node.machine.queue.standard.HeldMessages;
+import io.sluice.node.machine.queue.standard.StandardSends;
+import io.sluice.node.machine.queue.standard.TenantChanges;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.state.Keys;
@@ -24,7 +45,27 @@ import java.util.function.Function;
  * The rules of queues, as in Amazon SQS. Those of standard queues are here; {@link FifoRules} has the rules that differ
  * for FIFO queues.
  */
-public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Reply>, ResourceRules {
+public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Reply>, KindRules {
+    private final ScheduleRules schedules = new ScheduleRules();
+    private final QueueQueries queries;
+
+    public QueueMachine(PayloadFilter.Maker filters) {
+        this.queries = new QueueQueries(filters);
+    }
+
+    @Override
+    public Optional<Reply> apply(Command command, ApplyContext context) {
+        if (command instanceof QueueCommand own) {
+            return Optional.of(own.accept(this, context));
+        }
+        return command instanceof ScheduleCommand own ? Optional.of(own.accept(schedules, context)) : Optional.empty();
+    }
+
+    @Override
+    public Optional<Reply> query(Query query, ReadContext context) {
+        return query instanceof QueueQuery own ? Optional.of(own.accept(queries, context)) : Optional.empty();
+    }
+
     @Override
     public Reply create(QueueCommand.Create command, ApplyContext context) {
         return QueueCreation.create(command, context);
@@ -41,11 +82,11 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
             StandardSends sends = new StandardSends(ledger, held, context);
             SendKeys keys = new SendKeys(ledger, context.tx(), context.nowMillis());
             List<Reply> replies = new ArrayList<>(command.messages().size());
-            for (QueueCommand.Outgoing message : command.messages()) {
+            for (Outgoing message : command.messages()) {
                 replies.add(keys.once(message.key(), () -> sends.send(message)));
             }
             keys.save();
-            return new Reply.Sent(replies);
+            return new QueueReply.Sent(replies);
         });
     }
 
@@ -57,7 +98,7 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
                     // Deliver nothing while messages past their retention may be left.
                     return freshEnough
                             ? new Deliveries(ledger, held, context).receive(command)
-                            : new Reply.Received(List.of(), ThrottleReason.EXPIRING);
+                            : new QueueReply.Received(List.of(), ThrottleReason.EXPIRING);
                 });
     }
 
@@ -70,7 +111,7 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
         return QueueRuleRunner.run(
                 command, context, fifo -> FifoRules.delete(command, fifo, context), (ledger, held) -> {
                     List<Reply> replies = new ArrayList<>(command.receipts().size());
-                    for (QueueCommand.Receipt receipt : command.receipts()) {
+                    for (Receipt receipt : command.receipts()) {
                         if (command.strict() && !held.leases(receipt)) {
                             replies.add(new Reply.Rejected(RejectionCode.LEASE_LOST, ""));
                             continue;
@@ -83,7 +124,7 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
                                 });
                         replies.add(Reply.Done.DONE);
                     }
-                    return new Reply.Settled(replies);
+                    return new QueueReply.Settled(replies);
                 });
     }
 
@@ -92,29 +133,29 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
         long nowMillis = context.nowMillis();
         Function<FifoQueue, Reply> inFifo = fifo -> FifoRules.changeVisibility(command, fifo, nowMillis);
         return QueueRuleRunner.run(command, context, inFifo, (ledger, held) -> {
-            List<Reply> replies = new ArrayList<>(command.hidings().size());
-            for (QueueCommand.VisibilityChange hiding : command.hidings()) {
+            List<Reply> replies = new ArrayList<>(command.changes().size());
+            for (QueueCommand.VisibilityChange change : command.changes()) {
                 replies.add(
-                        command.strict() && !held.leases(hiding.receipt())
+                        command.strict() && !held.leases(change.receipt())
                                 ? new Reply.Rejected(RejectionCode.LEASE_LOST, "")
-                                : hide(hiding, command.reason(), held, nowMillis));
+                                : hide(change, command.reason(), held, nowMillis));
             }
-            return new Reply.Settled(replies);
+            return new QueueReply.Settled(replies);
         });
     }
 
     /** On standard queues an older receipt of the same message still works (AWS-validated behaviour). */
-    private static Reply hide(QueueCommand.VisibilityChange hiding, String reason, HeldMessages held, long nowMillis) {
-        Optional<MessageStateRow> row = held.find(hiding.receipt().sequence());
-        if (row.isEmpty() || row.get().leases() < hiding.receipt().lease()) {
+    private static Reply hide(QueueCommand.VisibilityChange change, String reason, HeldMessages held, long nowMillis) {
+        Optional<MessageStateRow> row = held.find(change.receipt().sequence());
+        if (row.isEmpty() || row.get().leases() < change.receipt().lease()) {
             return new Reply.Rejected(RejectionCode.MESSAGE_GONE, "");
         }
-        long dueMillis = nowMillis + hiding.visibilityMillis();
+        long dueMillis = nowMillis + change.visibilityMillis();
         if (dueMillis > row.get().lastReceivedMillis() + Limits.VISIBILITY_MILLIS_MAX) {
             return new Reply.Rejected(
                     RejectionCode.HIDDEN_TOO_LONG, Long.toString(Limits.VISIBILITY_MILLIS_MAX / 1000));
         }
-        held.extend(hiding.receipt().sequence(), row.get(), dueMillis, reason);
+        held.extend(change.receipt().sequence(), row.get(), dueMillis, reason);
         return Reply.Done.DONE;
     }
 
@@ -134,8 +175,8 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
     }
 
     @Override
-    public Optional<Reply> moveOn(ResourceId resource, ApplyContext context) {
-        return MoveRules.goOn(resource, context);
+    public Reply continueMove(QueueCommand.ContinueMove command, ApplyContext context) {
+        return MoveRules.goOn(command.queue(), context).orElse(Reply.Done.DONE);
     }
 
     @Override
@@ -157,7 +198,7 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
         return QueueRuleRunner.run(
                 command,
                 context,
-                fifo -> DeliveryRules.set(command, fifo.ledger().base, fifo.groups()::review, context.nowMillis()),
+                fifo -> DeliveryRules.set(command, fifo.ledger().base(), fifo.groups()::review, context.nowMillis()),
                 (ledger, held) -> DeliveryRules.set(
                         command, ledger, () -> TenantChanges.review(ledger, context.tx()), context.nowMillis()));
     }
@@ -185,8 +226,8 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
     @Override
     public void sweep(ResourceId resource, ApplyContext context) {
         Function<FifoQueue, Reply> inFifo = fifo -> {
-            fifo.settle();
-            forgetKeys(fifo.ledger().base, context);
+            FifoRules.settle(fifo);
+            forgetKeys(fifo.ledger().base(), context);
             return Reply.Done.DONE;
         };
         QueueRuleRunner.run(resource, context, inFifo, (ledger, held) -> {
@@ -203,14 +244,15 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
 
     @Override
     public Reply fill(View view, Command command, Reply reply) {
-        if (!(command instanceof QueueCommand.Receive receive) || !(reply instanceof Reply.Received received)) {
+        if (!(command instanceof QueueCommand.Receive receive) || !(reply instanceof QueueReply.Received received)) {
             return reply;
         }
-        List<Reply.ReceivedOne> filled = new ArrayList<>(received.messages().size());
-        for (Reply.ReceivedOne one : received.messages()) {
+        List<QueueReply.ReceivedOne> filled =
+                new ArrayList<>(received.messages().size());
+        for (QueueReply.ReceivedOne one : received.messages()) {
             // The answer to a retry leaves out messages that were deleted since the first answer.
             view.get(QueueTables.MESSAGES, new Keys.InResource(receive.queue(), one.sequence()))
-                    .ifPresent(row -> filled.add(new Reply.ReceivedOne(
+                    .ifPresent(row -> filled.add(new QueueReply.ReceivedOne(
                             one.sequence(),
                             one.lease(),
                             one.firstReceivedMillis(),
@@ -218,21 +260,22 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
                             row.payload(),
                             row.origin())));
         }
-        return new Reply.Received(filled, received.reason());
+        return new QueueReply.Received(filled, received.reason());
     }
 
     @Override
-    public void levels(View view, long nowMillis, Consumer<Effect.Level> consumer) {
+    public void hints(ReadContext context, Consumer<Effect> consumer) {
+        View view = context.view();
         Keys.OfResource first = new Keys.OfResource(new ResourceId(0));
         Keys.OfResource last = new Keys.OfResource(new ResourceId(-1L));
         view.scan(QueueTables.SETTINGS, first, last, (key, row) -> {
-            QueueLedger.of(view, key.resource()).ifPresent(ledger -> consumer.accept(level(view, ledger, nowMillis)));
+            QueueLedger.of(view, key.resource())
+                    .ifPresent(ledger -> consumer.accept(FifoLedger.levelOf(view, ledger, context.nowMillis())));
             return true;
         });
-    }
-
-    /** What a queue of either kind can deliver. */
-    static Effect.Level level(View view, QueueLedger ledger, long nowMillis) {
-        return ledger.settings.isFifo() ? FifoLedger.of(view, ledger).level(nowMillis) : ledger.level(nowMillis);
+        queries.moving(context).forEach(move -> consumer.accept(new Effect.Moving(move.resource(), move.nextMillis())));
+        new ScheduleQueries()
+                .scheduled(context)
+                .forEach(due -> consumer.accept(new Effect.Scheduled(due.resource(), due.nextMillis())));
     }
 }

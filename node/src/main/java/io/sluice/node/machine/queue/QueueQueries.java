@@ -1,12 +1,23 @@
 package io.sluice.node.machine.queue;
 
 import io.sluice.node.command.MoveEntry;
-import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.TabletReply;
 import io.sluice.node.machine.PayloadFilter;
 import io.sluice.node.machine.ReadContext;
+import io.sluice.node.machine.queue.browse.BrowseScan;
+import io.sluice.node.machine.queue.fifo.FifoLedger;
+import io.sluice.node.machine.queue.fifo.FifoQueries;
+import io.sluice.node.machine.queue.fifo.GroupQueries;
+import io.sluice.node.machine.queue.ledger.ExpiredMessages;
+import io.sluice.node.machine.queue.ledger.QueueLedger;
+import io.sluice.node.machine.queue.ledger.Traces;
+import io.sluice.node.machine.queue.move.Moves;
+import io.sluice.node.machine.queue.schedule.ScheduleQueries;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
@@ -18,7 +29,8 @@ import java.util.List;
 import java.util.function.BinaryOperator;
 
 /** Answers queries about queues. */
-public final class QueueQueries {
+public final class QueueQueries implements QueueQuery.Rules<ReadContext, Reply> {
+    private final ScheduleQueries schedules = new ScheduleQueries();
     private final PayloadFilter.Maker filters;
 
     public QueueQueries(PayloadFilter.Maker filters) {
@@ -26,12 +38,14 @@ public final class QueueQueries {
     }
 
     /** Returns messages of a queue without receiving them. */
-    public Reply browse(Query.Browse query, ReadContext context) {
+    @Override
+    public Reply browse(QueueQuery.Browse query, ReadContext context) {
         return BrowseScan.answer(query, context, filters);
     }
 
     /** Counts dead letters by reason and source queue. */
-    public Reply counts(Query.CountDeadLetters query, ReadContext context) {
+    @Override
+    public Reply counts(QueueQuery.CountDeadLetters query, ReadContext context) {
         return BrowseScan.count(query, context, filters);
     }
 
@@ -39,30 +53,33 @@ public final class QueueQueries {
      * Attributes and counters; messages whose lease or delay is over count as visible, even if no command has processed
      * them.
      */
-    public Reply describe(Query.DescribeQueue query, ReadContext context) {
+    @Override
+    public Reply describeQueue(QueueQuery.DescribeQueue query, ReadContext context) {
         return QueueLedger.of(context.view(), query.queue())
-                .map(ledger -> ledger.settings.isFifo()
+                .map(ledger -> ledger.settings().isFifo()
                         ? FifoQueries.described(FifoLedger.of(context.view(), ledger), context)
                         : described(ledger, context))
                 .orElseGet(() -> new Reply.Rejected(RejectionCode.RESOURCE_MISSING, ""));
     }
 
     /** Whether a receive would find a message. */
-    public Reply peek(Query.Peek query, ReadContext context) {
+    @Override
+    public Reply peek(QueueQuery.Peek query, ReadContext context) {
         return QueueLedger.of(context.view(), query.resource())
                 .<Reply>map(ledger -> {
                     long due = firstDue(ledger, context.view());
-                    if (ledger.settings.isFifo()) {
+                    if (ledger.settings().isFifo()) {
                         return FifoQueries.peek(FifoLedger.of(context.view(), ledger), context, due);
                     }
                     return ledger.readiness(
                             ledger.available() > 0, Math.min(due, ledger.openMillis()), context.nowMillis());
                 })
-                .orElseGet(() -> new Reply.Readiness(false, false, Long.MAX_VALUE, 0));
+                .orElseGet(() -> new QueueReply.Readiness(false, false, Long.MAX_VALUE, 0));
     }
 
     /** The stored moves out of a queue, newest first. */
-    public Reply listMoves(Query.ListMoves query, ReadContext context) {
+    @Override
+    public Reply listMoves(QueueQuery.ListMoves query, ReadContext context) {
         if (QueueLedger.of(context.view(), query.queue()).isEmpty()) {
             return new Reply.Rejected(RejectionCode.RESOURCE_MISSING, "");
         }
@@ -82,12 +99,12 @@ public final class QueueQueries {
                                 row.moved(),
                                 row.failure(),
                                 row.selection())));
-        return new Reply.Moves(moves);
+        return new QueueReply.Moves(moves);
     }
 
     /** The running moves on this tablet. */
-    public List<Reply.PendingWork> moving(ReadContext context) {
-        List<Reply.PendingWork> moving = new ArrayList<>();
+    public List<TabletReply.PendingWork> moving(ReadContext context) {
+        List<TabletReply.PendingWork> moving = new ArrayList<>();
         context.view()
                 .scan(
                         QueueTables.RUNNING_MOVES,
@@ -96,25 +113,29 @@ public final class QueueQueries {
                         (key, running) -> {
                             MoveRow row = Moves.get(context.view(), key.resource(), running.number())
                                     .orElseThrow();
-                            moving.add(new Reply.PendingWork(key.resource(), Moves.nextMillis(row)));
+                            moving.add(new TabletReply.PendingWork(key.resource(), Moves.nextMillis(row)));
                             return true;
                         });
         return moving;
     }
 
-    public Reply trace(Query.Trace query, ReadContext context) {
+    @Override
+    public Reply trace(QueueQuery.Trace query, ReadContext context) {
         return Traces.query(query, context);
     }
 
-    public Reply listGroups(Query.ListGroups query, ReadContext context) {
+    @Override
+    public Reply listGroups(QueueQuery.ListGroups query, ReadContext context) {
         return GroupQueries.list(query, context);
     }
 
-    public Reply describeDelivery(Query.DescribeDelivery query, ReadContext context) {
+    @Override
+    public Reply describeDelivery(QueueQuery.DescribeDelivery query, ReadContext context) {
         return DeliveryRules.describe(query, context);
     }
 
-    public Reply listTags(Query.ListTags query, ReadContext context) {
+    @Override
+    public Reply listTags(QueueQuery.ListTags query, ReadContext context) {
         return context.view()
                 .get(QueueTables.SETTINGS, new Keys.OfResource(query.queue()))
                 .<Reply>map(row -> new Reply.Tags(row.tags()))
@@ -123,17 +144,17 @@ public final class QueueQueries {
 
     private static Reply described(QueueLedger ledger, ReadContext context) {
         long[] unsettled = new long[2];
-        if (ledger.dueFloorMillis <= context.nowMillis()) {
+        if (ledger.dueFloorMillis() <= context.nowMillis()) {
             context.view()
                     .scan(
                             QueueTables.DUE,
-                            new Keys.Due(ledger.queue, ledger.dueFloorMillis, 0),
-                            new Keys.Due(ledger.queue, context.nowMillis() + 1, 0),
+                            new Keys.Due(ledger.queue(), ledger.dueFloorMillis(), 0),
+                            new Keys.Due(ledger.queue(), context.nowMillis() + 1, 0),
                             (key, empty) -> {
                                 boolean delayed = context.view()
                                         .get(
                                                 QueueTables.MESSAGE_STATES,
-                                                new Keys.InResource(ledger.queue, key.number()))
+                                                new Keys.InResource(ledger.queue(), key.number()))
                                         .map(row -> row.state() == MessageStateRow.State.DELAYED)
                                         .orElseThrow();
                                 unsettled[delayed ? 1 : 0]++;
@@ -141,28 +162,28 @@ public final class QueueQueries {
                             });
         }
         ExpiredMessages expired = ExpiredMessages.of(ledger, context);
-        return new Reply.QueueDescribed(
-                ledger.settings.row().name(),
-                ledger.settings.row().attributes(),
-                ledger.settings.row().createdMillis(),
-                ledger.settings.row().modifiedMillis(),
+        return new QueueReply.QueueDescribed(
+                ledger.settings().row().name(),
+                ledger.settings().row().attributes(),
+                ledger.settings().row().createdMillis(),
+                ledger.settings().row().modifiedMillis(),
                 ledger.visible() + unsettled[0] + unsettled[1] - expired.visible(),
-                ledger.leased - unsettled[0] - expired.inFlight(),
-                ledger.delayed - unsettled[1] - expired.delayed(),
+                ledger.leased() - unsettled[0] - expired.inFlight(),
+                ledger.delayed() - unsettled[1] - expired.delayed(),
                 oldestMillis(ledger, context.view()),
-                ledger.keys.count(),
+                ledger.keys().count(),
                 ledger.withheld(context.nowMillis()));
     }
 
     private static long firstDue(QueueLedger ledger, View view) {
-        if (ledger.dueFloorMillis == Long.MAX_VALUE) {
+        if (ledger.dueFloorMillis() == Long.MAX_VALUE) {
             return Long.MAX_VALUE;
         }
         long[] first = {Long.MAX_VALUE};
         view.scan(
                 QueueTables.DUE,
-                new Keys.Due(ledger.queue, ledger.dueFloorMillis, 0),
-                new Keys.Due(ledger.queue, Long.MAX_VALUE, -1L),
+                new Keys.Due(ledger.queue(), ledger.dueFloorMillis(), 0),
+                new Keys.Due(ledger.queue(), Long.MAX_VALUE, -1L),
                 (key, empty) -> {
                     first[0] = key.dueMillis();
                     return false;
@@ -172,9 +193,11 @@ public final class QueueQueries {
 
     /** Send time of the oldest message in any state; 0 when there is none. */
     private static long oldestMillis(QueueLedger ledger, View view) {
-        long prompt = firstSent(ledger, view, 1, ledger.cursor, ledger.nextSequence > ledger.cursor);
+        long prompt = firstSent(ledger, view, 1, ledger.cursor(), ledger.nextSequence() > ledger.cursor());
         // Everything before the first retention span has expired; starting there avoids its tombstones.
-        long lateFirst = ledger.late.first() == 0 ? QueueTables.DELAYED_SPACE : ledger.late.first();
+        long lateFirst = ledger.late().first() == 0
+                ? QueueTables.DELAYED_SPACE
+                : ledger.late().first();
         long late = firstSent(ledger, view, lateFirst, -1L, false);
         BinaryOperator<Long> earlier = (one, other) -> one == 0 ? other : other == 0 ? one : Math.min(one, other);
         return earlier.apply(earlier.apply(prompt, late), firstArrivedMillis(ledger, view));
@@ -182,11 +205,11 @@ public final class QueueQueries {
 
     private static long firstArrivedMillis(QueueLedger ledger, View view) {
         long[] first = {0};
-        if (ledger.arrivalsCount > 0) {
+        if (ledger.arrivalsCount() > 0) {
             view.scan(
                     QueueTables.ARRIVALS,
-                    new Keys.Due(ledger.queue, ledger.arrivalsFloorMillis, 0),
-                    new Keys.Due(ledger.queue, Long.MAX_VALUE, -1L),
+                    new Keys.Due(ledger.queue(), ledger.arrivalsFloorMillis(), 0),
+                    new Keys.Due(ledger.queue(), Long.MAX_VALUE, -1L),
                     (key, empty) -> {
                         first[0] = key.dueMillis();
                         return false;
@@ -197,7 +220,7 @@ public final class QueueQueries {
 
     private static long firstSent(QueueLedger ledger, View view, long from, long to, boolean freshAtEnd) {
         long[] first = {freshAtEnd ? to : 0};
-        ResourceId queue = ledger.queue;
+        ResourceId queue = ledger.queue();
         view.scan(
                 QueueTables.MESSAGE_STATES,
                 new Keys.InResource(queue, from),
@@ -211,5 +234,20 @@ public final class QueueQueries {
                 : view.get(QueueTables.MESSAGES, new Keys.InResource(queue, first[0]))
                         .map(row -> row.sentMillis())
                         .orElse(0L);
+    }
+
+    @Override
+    public Reply getSchedule(QueueQuery.GetSchedule query, ReadContext context) {
+        return schedules.get(query, context);
+    }
+
+    @Override
+    public Reply listSchedules(QueueQuery.ListSchedules query, ReadContext context) {
+        return schedules.list(query, context);
+    }
+
+    @Override
+    public Reply dueSchedules(QueueQuery.DueSchedules query, ReadContext context) {
+        return schedules.due(query, context);
     }
 }

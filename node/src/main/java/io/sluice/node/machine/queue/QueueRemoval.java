@@ -4,12 +4,20 @@ import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.machine.queue.departure.MessageLifetimes;
+import io.sluice.node.machine.queue.fifo.FifoQueue;
+import io.sluice.node.machine.queue.fifo.FifoRules;
+import io.sluice.node.machine.queue.ledger.QueueLedger;
+import io.sluice.node.machine.queue.ledger.SendKeys;
+import io.sluice.node.machine.queue.ledger.Traces;
+import io.sluice.node.machine.queue.move.Moves;
+import io.sluice.node.machine.queue.schedule.ScheduleStore;
+import io.sluice.node.machine.queue.standard.Tenants;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.queue.FifoTables;
-import io.sluice.node.state.queue.QueueStateRow.Spans;
 import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.state.queue.TenantTables;
 import java.util.Optional;
@@ -21,7 +29,7 @@ final class QueueRemoval {
 
     static Reply purge(QueueCommand.Purge command, ApplyContext context) {
         Function<FifoQueue, Reply> inFifo = fifo -> {
-            Reply reply = purge(fifo.ledger().base, command.early(), context);
+            Reply reply = purge(fifo.ledger().base(), command.early(), context);
             if (reply.equals(Reply.Done.DONE)) {
                 FifoRules.purge(fifo, context.tx());
             }
@@ -31,26 +39,17 @@ final class QueueRemoval {
     }
 
     private static Reply purge(QueueLedger ledger, boolean early, ApplyContext context) {
-        boolean again =
-                ledger.purgedMillis != 0 && context.nowMillis() < ledger.purgedMillis + Limits.PURGE_INTERVAL_MILLIS;
+        boolean again = ledger.purgedMillis() != 0
+                && context.nowMillis() < ledger.purgedMillis() + Limits.PURGE_INTERVAL_MILLIS;
         if (again && !early) {
             return new Reply.Rejected(
-                    RejectionCode.PURGE_IN_PROGRESS, ledger.settings.row().name());
+                    RejectionCode.PURGE_IN_PROGRESS, ledger.settings().row().name());
         }
-        clear(ledger.queue, context.tx());
-        ledger.forgetTenants();
-        ledger.cursor = ledger.nextSequence;
-        ledger.returned = 0;
-        ledger.leased = 0;
-        ledger.delayed = 0;
-        ledger.returnFloor = ledger.nextReturn;
-        ledger.dueFloorMillis = Long.MAX_VALUE;
-        ledger.prompt = Spans.NONE;
-        ledger.late = Spans.NONE;
-        new Arrivals(ledger, context.tx()).clear();
+        clear(ledger.queue(), context.tx());
+        ledger.purged();
         SendKeys.clear(ledger, context.tx());
         MessageLifetimes.clear(ledger, context.tx());
-        ledger.purgedMillis = context.nowMillis();
+
         return Reply.Done.DONE;
     }
 

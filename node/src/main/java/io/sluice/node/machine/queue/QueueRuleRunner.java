@@ -4,6 +4,13 @@ import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.machine.queue.departure.MessageLifetimes;
+import io.sluice.node.machine.queue.fifo.FifoQueue;
+import io.sluice.node.machine.queue.ledger.QueueLedger;
+import io.sluice.node.machine.queue.ledger.Retention;
+import io.sluice.node.machine.queue.ledger.Traces;
+import io.sluice.node.machine.queue.standard.HeldMessages;
+import io.sluice.node.machine.queue.standard.StandardMessageRemoval;
 import io.sluice.node.model.ResourceId;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -21,7 +28,7 @@ final class QueueRuleRunner {
             Function<FifoQueue, Reply> inFifo,
             BiFunction<QueueLedger, HeldMessages, Reply> inStandard) {
         return run(command.queue(), context, inFifo, inStandard, (reply, ledger) -> {
-            if (ledger.traceMillis > 0) {
+            if (ledger.traceMillis() > 0) {
                 Traces.note(command, reply, ledger, context);
             }
         });
@@ -47,7 +54,7 @@ final class QueueRuleRunner {
             return new Reply.Rejected(RejectionCode.RESOURCE_MISSING, "");
         }
         QueueLedger ledger = found.get();
-        if (ledger.settings.isFifo()) {
+        if (ledger.settings().isFifo()) {
             FifoQueue fifo = FifoQueue.open(ledger, context);
             Reply reply = inFifo.apply(fifo);
             fifo.close();

@@ -1,14 +1,13 @@
 package io.sluice.node.state.catalog;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.MessageLite;
 import io.sluice.node.command.AccessKey;
-import io.sluice.node.command.AccessKeyCodec;
+import io.sluice.node.command.codec.AccessKeyCodec;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.state.ProtobufRowCodec;
 import io.sluice.node.state.RowCodec;
 import io.sluice.record.v1.AccessKeyRecord;
 import io.sluice.record.v1.ActiveMoveRecord;
@@ -18,10 +17,9 @@ import io.sluice.record.v1.NameRecord;
 import io.sluice.record.v1.NodeRecord;
 import io.sluice.record.v1.SourceLinkRecord;
 import io.sluice.record.v1.TabletRecord;
-import java.util.function.Function;
 
 final class CatalogRowsCodec {
-    static final RowCodec<ClusterRow> CLUSTER = codec(
+    static final RowCodec<ClusterRow> CLUSTER = ProtobufRowCodec.of(
             row -> ClusterRecord.newBuilder()
                     .setClusterId(row.clusterId())
                     .setSecret(row.secret())
@@ -43,11 +41,11 @@ final class CatalogRowsCodec {
                         record.getBlockFloor());
             });
 
-    static final RowCodec<NodeRow> NODE = codec(
+    static final RowCodec<NodeRow> NODE = ProtobufRowCodec.of(
             row -> NodeRecord.newBuilder().setDraining(row.draining()).build(),
             bytes -> new NodeRow(NodeRecord.parseFrom(bytes).getDraining()));
 
-    static final RowCodec<TabletRow> TABLET = codec(
+    static final RowCodec<TabletRow> TABLET = ProtobufRowCodec.of(
             row -> {
                 TabletRecord.Builder record = TabletRecord.newBuilder().setResources(row.resources());
                 row.members().forEach(member -> record.addMembers(member.value()));
@@ -62,7 +60,7 @@ final class CatalogRowsCodec {
                         record.getResources());
             });
 
-    static final RowCodec<ResourceRow> RESOURCE = codec(
+    static final RowCodec<ResourceRow> RESOURCE = ProtobufRowCodec.of(
             row -> io.sluice.record.v1.ResourceRow.newBuilder()
                     .setKind(row.name().kind().number())
                     .setAccount(row.name().account())
@@ -78,7 +76,7 @@ final class CatalogRowsCodec {
                         ResourceRow.State.of(record.getState()));
             });
 
-    static final RowCodec<NameRow> NAME = codec(
+    static final RowCodec<NameRow> NAME = ProtobufRowCodec.of(
             row -> NameRecord.newBuilder()
                     .setResource(row.resource().value())
                     .setBlockedUntilMillis(row.blockedUntilMillis())
@@ -88,11 +86,11 @@ final class CatalogRowsCodec {
                 return new NameRow(new ResourceId(record.getResource()), record.getBlockedUntilMillis());
             });
 
-    static final RowCodec<SourceLinkRow> SOURCE_LINK = codec(
+    static final RowCodec<SourceLinkRow> SOURCE_LINK = ProtobufRowCodec.of(
             row -> SourceLinkRecord.newBuilder().setSourceKey(row.sourceKey()).build(),
             bytes -> new SourceLinkRow(SourceLinkRecord.parseFrom(bytes).getSourceKey()));
 
-    static final RowCodec<BlockRow> BLOCK = codec(
+    static final RowCodec<BlockRow> BLOCK = ProtobufRowCodec.of(
             row -> BlockRecord.newBuilder()
                     .setNameKey(row.nameKey())
                     .setUntilMillis(row.untilMillis())
@@ -102,36 +100,14 @@ final class CatalogRowsCodec {
                 return new BlockRow(record.getNameKey(), record.getUntilMillis());
             });
 
-    static final RowCodec<ActiveMoveRow> ACTIVE_MOVE = codec(
+    static final RowCodec<ActiveMoveRow> ACTIVE_MOVE = ProtobufRowCodec.of(
             row -> ActiveMoveRecord.newBuilder()
                     .setUntilMillis(row.untilMillis())
                     .build(),
             bytes -> new ActiveMoveRow(ActiveMoveRecord.parseFrom(bytes).getUntilMillis()));
 
-    static final RowCodec<AccessKey> ACCESS_KEY =
-            codec(AccessKeyCodec::toRecord, bytes -> AccessKeyCodec.fromRecord(AccessKeyRecord.parseFrom(bytes)));
+    static final RowCodec<AccessKey> ACCESS_KEY = ProtobufRowCodec.of(
+            AccessKeyCodec::toRecord, bytes -> AccessKeyCodec.fromRecord(AccessKeyRecord.parseFrom(bytes)));
 
     private CatalogRowsCodec() {}
-
-    private interface Parser<V> {
-        V parse(byte[] bytes) throws InvalidProtocolBufferException;
-    }
-
-    private static <V> RowCodec<V> codec(Function<V, MessageLite> encode, Parser<V> parser) {
-        return new RowCodec<>() {
-            @Override
-            public byte[] encode(V row) {
-                return encode.apply(row).toByteArray();
-            }
-
-            @Override
-            public V decode(byte[] bytes) {
-                try {
-                    return parser.parse(bytes);
-                } catch (InvalidProtocolBufferException e) {
-                    throw new IllegalStateException("unreadable catalog row", e);
-                }
-            }
-        };
-    }
 }

@@ -1,6 +1,6 @@
 package io.sluice.node.state.queue;
 
-import io.sluice.node.command.QueueCommand.Receipt;
+import io.sluice.node.command.Receipt;
 import java.util.List;
 
 /**

@@ -1,12 +1,11 @@
 package io.sluice.node.state.queue;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.MessageLite;
-import io.sluice.node.command.GroupCodec;
 import io.sluice.node.command.GroupPolicy;
 import io.sluice.node.command.MessageHistory;
-import io.sluice.node.command.MessageHistoryCodec;
-import io.sluice.node.command.QueueCommand.Receipt;
+import io.sluice.node.command.Receipt;
+import io.sluice.node.command.codec.GroupCodec;
+import io.sluice.node.command.codec.MessageHistoryCodec;
+import io.sluice.node.state.ProtobufRowCodec;
 import io.sluice.node.state.RowCodec;
 import io.sluice.record.v1.FifoEntryRecord;
 import io.sluice.record.v1.FifoGroupRecord;
@@ -16,11 +15,9 @@ import io.sluice.record.v1.FifoNumberRecord;
 import io.sluice.record.v1.FifoStateRecord;
 import io.sluice.record.v1.ReceiptRecord;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.ToIntFunction;
 
 final class FifoRowsCodec {
-    static final RowCodec<FifoStateRow> STATE = codec(
+    static final RowCodec<FifoStateRow> STATE = ProtobufRowCodec.of(
             row -> {
                 FifoStateRecord.Builder record = FifoStateRecord.newBuilder()
                         .setNextGroup(row.nextGroup())
@@ -63,13 +60,13 @@ final class FifoRowsCodec {
             },
             row -> 96);
 
-    static final RowCodec<FifoNumberRow> NUMBER = codec(
+    static final RowCodec<FifoNumberRow> NUMBER = ProtobufRowCodec.of(
             row -> FifoNumberRecord.newBuilder().setNumber(row.number()).build(),
             bytes -> new FifoNumberRow(FifoNumberRecord.parseFrom(bytes).getNumber()),
             // The key may contain a name of 128 characters.
             row -> 160);
 
-    static final RowCodec<FifoGroupRow> GROUP = codec(
+    static final RowCodec<FifoGroupRow> GROUP = ProtobufRowCodec.of(
             row -> FifoGroupRecord.newBuilder()
                     .setName(row.name())
                     .setDelayed(row.delayed())
@@ -108,7 +105,7 @@ final class FifoRowsCodec {
             },
             row -> 128 + row.name().length());
 
-    static final RowCodec<FifoEntryRow> ENTRY = codec(
+    static final RowCodec<FifoEntryRow> ENTRY = ProtobufRowCodec.of(
             row -> {
                 FifoEntryRecord.Builder record = FifoEntryRecord.newBuilder()
                         .setState(row.state().number())
@@ -141,7 +138,7 @@ final class FifoRowsCodec {
             },
             row -> 88 + row.history().weight());
 
-    static final RowCodec<FifoMemoryRow> MEMORY = codec(
+    static final RowCodec<FifoMemoryRow> MEMORY = ProtobufRowCodec.of(
             row -> {
                 FifoMemoryRecord.Builder record = FifoMemoryRecord.newBuilder()
                         .setLog(row.log())
@@ -169,7 +166,7 @@ final class FifoRowsCodec {
             // The key may have 256 characters.
             row -> 192 + 40 * row.receipts().size());
 
-    static final RowCodec<FifoMemoryLogRow> MEMORY_LOG = codec(
+    static final RowCodec<FifoMemoryLogRow> MEMORY_LOG = ProtobufRowCodec.of(
             row -> FifoMemoryLogRecord.newBuilder()
                     .setMillis(row.millis())
                     .addAllKeys(row.keys())
@@ -182,31 +179,4 @@ final class FifoRowsCodec {
             row -> 64 + 16 * row.keys().size());
 
     private FifoRowsCodec() {}
-
-    private interface Parser<V> {
-        V parse(byte[] bytes) throws InvalidProtocolBufferException;
-    }
-
-    private static <V> RowCodec<V> codec(Function<V, MessageLite> encode, Parser<V> parser, ToIntFunction<V> weight) {
-        return new RowCodec<>() {
-            @Override
-            public byte[] encode(V row) {
-                return encode.apply(row).toByteArray();
-            }
-
-            @Override
-            public V decode(byte[] bytes) {
-                try {
-                    return parser.parse(bytes);
-                } catch (InvalidProtocolBufferException e) {
-                    throw new IllegalStateException("unreadable row of a FIFO queue", e);
-                }
-            }
-
-            @Override
-            public int weight(V row) {
-                return weight.applyAsInt(row);
-            }
-        };
-    }
 }

@@ -1,10 +1,11 @@
 package io.sluice.node.state.queue;
 
 import io.sluice.node.command.MoveState;
-import io.sluice.node.command.OutboxMessageCodec;
-import io.sluice.node.command.SelectiveMoveCodec;
+import io.sluice.node.command.codec.OutboxMessageCodec;
+import io.sluice.node.command.codec.SelectiveMoveCodec;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.state.ProtobufRowCodec;
 import io.sluice.node.state.RowCodec;
 import io.sluice.record.v1.ArrivalsRecord;
 import io.sluice.record.v1.MoveRecord;
@@ -13,7 +14,7 @@ import java.util.Optional;
 
 /** Codecs of redrive policies and message move tasks. */
 final class MoveRowsCodec {
-    static final RowCodec<RedriveRow> REDRIVE = QueueRowsCodec.codec(
+    static final RowCodec<RedriveRow> REDRIVE = ProtobufRowCodec.of(
             row -> io.sluice.record.v1.RedriveRow.newBuilder()
                     .setTarget(row.target().value())
                     .setTablet(row.tablet().value())
@@ -32,7 +33,7 @@ final class MoveRowsCodec {
                         record.getName());
             });
 
-    static final RowCodec<MoveRow> MOVE = QueueRowsCodec.codec(
+    static final RowCodec<MoveRow> MOVE = ProtobufRowCodec.of(
             row -> {
                 MoveRecord.Builder record = MoveRecord.newBuilder()
                         .setState(row.state().number())
@@ -66,7 +67,7 @@ final class MoveRowsCodec {
             },
             row -> 256 + (row.selection().isPresent() ? 1024 : 0));
 
-    static final RowCodec<RunningMoveRow> RUNNING = QueueRowsCodec.codec(
+    static final RowCodec<RunningMoveRow> RUNNING = ProtobufRowCodec.of(
             row -> RunningMoveRecord.newBuilder().setNumber(row.number()).build(),
             bytes -> new RunningMoveRow(RunningMoveRecord.parseFrom(bytes).getNumber()));
 

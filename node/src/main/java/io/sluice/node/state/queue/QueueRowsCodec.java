@@ -1,17 +1,16 @@
 package io.sluice.node.state.queue;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.MessageLite;
-import com.google.protobuf.UnsafeByteOperations;
 import io.sluice.node.command.Bytes;
-import io.sluice.node.command.DeliveryCodec;
 import io.sluice.node.command.DeliverySettings;
 import io.sluice.node.command.MessageHistory;
-import io.sluice.node.command.MessageHistoryCodec;
-import io.sluice.node.command.OutboxMessageCodec;
-import io.sluice.node.command.PairsCodec;
+import io.sluice.node.command.codec.BytesCodec;
+import io.sluice.node.command.codec.DeliveryCodec;
+import io.sluice.node.command.codec.MessageHistoryCodec;
+import io.sluice.node.command.codec.OutboxMessageCodec;
+import io.sluice.node.command.codec.PairsCodec;
 import io.sluice.node.model.Limits;
+import io.sluice.node.state.ProtobufRowCodec;
 import io.sluice.node.state.RowCodec;
 import io.sluice.record.v1.HeldRecord;
 import io.sluice.record.v1.MessageRecord;
@@ -23,11 +22,9 @@ import io.sluice.record.v1.SpansRecord;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.function.Function;
-import java.util.function.ToIntFunction;
 
 final class QueueRowsCodec {
-    static final RowCodec<QueueSettingsRow> SETTINGS = codec(
+    static final RowCodec<QueueSettingsRow> SETTINGS = ProtobufRowCodec.of(
             row -> QueueSettingsRecord.newBuilder()
                     .setName(row.name())
                     .addAllAttributes(PairsCodec.toRecords(row.attributes()))
@@ -46,7 +43,7 @@ final class QueueRowsCodec {
             },
             row -> 128 + weight(row.attributes()) + weight(row.tags()));
 
-    static final RowCodec<QueueStateRow> STATE = codec(
+    static final RowCodec<QueueStateRow> STATE = ProtobufRowCodec.of(
             row -> {
                 QueueStateRecord.Builder record = QueueStateRecord.newBuilder()
                         .setNextSequence(row.nextSequence())
@@ -104,22 +101,21 @@ final class QueueRowsCodec {
                         record.hasTenants() ? TenantRowsCodec.fromRecord(record.getTenants()) : TenantsCount.NONE);
             });
 
-    static final RowCodec<MessageRow> MESSAGE = codec(
+    static final RowCodec<MessageRow> MESSAGE = ProtobufRowCodec.of(
             row -> {
                 MessageRecord.Builder record = MessageRecord.newBuilder()
                         .setSentMillis(row.sentMillis())
-                        .setPayload(
-                                UnsafeByteOperations.unsafeWrap(row.payload().array()));
+                        .setPayload(BytesCodec.wrap(row.payload()));
                 row.origin().ifPresent(origin -> record.setOrigin(OutboxMessageCodec.toRecord(origin)));
                 row.source().ifPresent(source -> record.setRedriven(OutboxMessageCodec.toRecord(source)));
                 return record.build();
             },
             bytes -> {
-                MessageRecord record = MessageRecord.parseFrom(bytes);
+                MessageRecord record = BytesCodec.parse(MessageRecord.parser(), new Bytes(bytes));
                 ByteString payload = record.getPayload();
                 return new MessageRow(
                         record.getSentMillis(),
-                        new Bytes(payload.toByteArray()),
+                        BytesCodec.keep(payload),
                         record.hasOrigin()
                                 ? Optional.of(OutboxMessageCodec.fromRecord(record.getOrigin()))
                                 : Optional.empty(),
@@ -129,7 +125,7 @@ final class QueueRowsCodec {
             },
             row -> 64 + row.payload().size() + row.weight());
 
-    static final RowCodec<MessageStateRow> HELD = codec(
+    static final RowCodec<MessageStateRow> HELD = ProtobufRowCodec.of(
             row -> {
                 HeldRecord.Builder record = HeldRecord.newBuilder()
                         .setState(row.state().number())
@@ -166,20 +162,15 @@ final class QueueRowsCodec {
             },
             row -> 64 + row.history().weight());
 
-    static final RowCodec<ReturnRow> RETURN = codec(
+    static final RowCodec<ReturnRow> RETURN = ProtobufRowCodec.of(
             row -> ReturnRecord.newBuilder().setSequence(row.sequence()).build(),
             bytes -> new ReturnRow(ReturnRecord.parseFrom(bytes).getSequence()));
 
-    static final RowCodec<SpanRow> SPAN = codec(
+    static final RowCodec<SpanRow> SPAN = ProtobufRowCodec.of(
             row -> SpanRecord.newBuilder().setFirstMillis(row.firstMillis()).build(),
             bytes -> new SpanRow(SpanRecord.parseFrom(bytes).getFirstMillis()));
 
     private QueueRowsCodec() {}
-
-    /** Parses a protobuf record. */
-    interface Parser<V> {
-        V parse(byte[] bytes) throws InvalidProtocolBufferException;
-    }
 
     private static SpansRecord spans(QueueStateRow.Spans spans) {
         return SpansRecord.newBuilder()
@@ -199,32 +190,5 @@ final class QueueRowsCodec {
             bytes += 128 + pair.getKey().length() + pair.getValue().length();
         }
         return bytes;
-    }
-
-    static <V> RowCodec<V> codec(Function<V, MessageLite> encode, Parser<V> parser) {
-        return codec(encode, parser, row -> 64);
-    }
-
-    static <V> RowCodec<V> codec(Function<V, MessageLite> encode, Parser<V> parser, ToIntFunction<V> weight) {
-        return new RowCodec<>() {
-            @Override
-            public byte[] encode(V row) {
-                return encode.apply(row).toByteArray();
-            }
-
-            @Override
-            public V decode(byte[] bytes) {
-                try {
-                    return parser.parse(bytes);
-                } catch (InvalidProtocolBufferException e) {
-                    throw new IllegalStateException("unreadable queue row", e);
-                }
-            }
-
-            @Override
-            public int weight(V row) {
-                return weight.applyAsInt(row);
-            }
-        };
     }
 }

@@ -1,9 +1,9 @@
 package io.sluice.node.state.queue;
 
-import com.google.protobuf.UnsafeByteOperations;
-import io.sluice.node.command.Bytes;
-import io.sluice.node.command.ScheduleCodec;
+import io.sluice.node.command.codec.BytesCodec;
+import io.sluice.node.command.codec.ScheduleCodec;
 import io.sluice.node.model.Limits;
+import io.sluice.node.state.ProtobufRowCodec;
 import io.sluice.node.state.RowCodec;
 import io.sluice.record.v1.ScheduleDueRecord;
 import io.sluice.record.v1.ScheduleRowRecord;
@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 final class ScheduleRowsCodec {
-    static final RowCodec<ScheduleStateRow> STATE = QueueRowsCodec.codec(
+    static final RowCodec<ScheduleStateRow> STATE = ProtobufRowCodec.of(
             row -> ScheduleStateRecord.newBuilder()
                     .setNextNumber(row.nextNumber())
                     .setCount(row.count())
@@ -24,7 +24,7 @@ final class ScheduleRowsCodec {
                 return new ScheduleStateRow(record.getNextNumber(), record.getCount(), record.getDueFloorMillis());
             });
 
-    static final RowCodec<ScheduleRow> SCHEDULE = QueueRowsCodec.codec(
+    static final RowCodec<ScheduleRow> SCHEDULE = ProtobufRowCodec.of(
             row -> {
                 ScheduleRowRecord.Builder record = ScheduleRowRecord.newBuilder()
                         .setNumber(row.number())
@@ -55,11 +55,10 @@ final class ScheduleRowsCodec {
             },
             row -> 192 + row.groupId().length());
 
-    static final RowCodec<ScheduledMessageRow> MESSAGE = QueueRowsCodec.codec(
+    static final RowCodec<ScheduledMessageRow> MESSAGE = ProtobufRowCodec.of(
             row -> {
                 ScheduledMessageRecord.Builder record = ScheduledMessageRecord.newBuilder()
-                        .setPayload(
-                                UnsafeByteOperations.unsafeWrap(row.payload().array()))
+                        .setPayload(BytesCodec.wrap(row.payload()))
                         .setDeduplicationId(row.deduplicationId());
                 row.ttlMillis().ifPresent(record::setTtlMillis);
                 return record.build();
@@ -67,13 +66,13 @@ final class ScheduleRowsCodec {
             bytes -> {
                 ScheduledMessageRecord record = ScheduledMessageRecord.parseFrom(bytes);
                 return new ScheduledMessageRow(
-                        new Bytes(record.getPayload().toByteArray()),
+                        BytesCodec.keep(record.getPayload()),
                         record.getDeduplicationId(),
                         record.hasTtlMillis() ? OptionalLong.of(record.getTtlMillis()) : OptionalLong.empty());
             },
             row -> 64 + row.payload().size());
 
-    static final RowCodec<ScheduleDueRow> DUE = QueueRowsCodec.codec(
+    static final RowCodec<ScheduleDueRow> DUE = ProtobufRowCodec.of(
             row -> ScheduleDueRecord.newBuilder().setId(row.id()).build(),
             bytes -> new ScheduleDueRow(ScheduleDueRecord.parseFrom(bytes).getId()));
 

@@ -1,7 +1,7 @@
 package io.sluice.node.state.queue;
 
-import com.google.protobuf.UnsafeByteOperations;
-import io.sluice.node.command.Bytes;
+import io.sluice.node.command.codec.BytesCodec;
+import io.sluice.node.state.ProtobufRowCodec;
 import io.sluice.node.state.RowCodec;
 import io.sluice.record.v1.KeptKeyRecord;
 import io.sluice.record.v1.KeysCountRecord;
@@ -10,10 +10,10 @@ import io.sluice.record.v1.LifetimesCountRecord;
 
 /** Codecs of idempotency keys and of the counters of keys and TTLs. */
 final class SendKeyRowsCodec {
-    static final RowCodec<SendKeyRow> KEY = QueueRowsCodec.codec(
+    static final RowCodec<SendKeyRow> KEY = ProtobufRowCodec.of(
             row -> KeptKeyRecord.newBuilder()
                     .setUntilMillis(row.untilMillis())
-                    .setContent(UnsafeByteOperations.unsafeWrap(row.content().array()))
+                    .setContent(BytesCodec.wrap(row.content()))
                     .setSequence(row.sequence())
                     .setScheduleId(row.scheduleId())
                     .setDueMillis(row.dueMillis())
@@ -22,7 +22,7 @@ final class SendKeyRowsCodec {
                 KeptKeyRecord record = KeptKeyRecord.parseFrom(bytes);
                 return new SendKeyRow(
                         record.getUntilMillis(),
-                        new Bytes(record.getContent().toByteArray()),
+                        BytesCodec.keep(record.getContent()),
                         record.getSequence(),
                         record.getScheduleId(),
                         record.getDueMillis());
@@ -30,7 +30,7 @@ final class SendKeyRowsCodec {
             // The key may have 128 characters.
             row -> 256 + row.scheduleId().length());
 
-    static final RowCodec<SendKeysDueRow> DUE = QueueRowsCodec.codec(
+    static final RowCodec<SendKeysDueRow> DUE = ProtobufRowCodec.of(
             row -> KeysDueRecord.newBuilder().addAllKeys(row.keys()).build(),
             bytes -> new SendKeysDueRow(KeysDueRecord.parseFrom(bytes).getKeysList()),
             // The strings are shared with the rows they refer to while both are in memory.

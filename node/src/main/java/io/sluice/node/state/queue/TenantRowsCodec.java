@@ -1,5 +1,6 @@
 package io.sluice.node.state.queue;
 
+import io.sluice.node.state.ProtobufRowCodec;
 import io.sluice.node.state.RowCodec;
 import io.sluice.record.v1.LooseRecord;
 import io.sluice.record.v1.ReviewRecord;
@@ -11,7 +12,7 @@ import io.sluice.record.v1.TenantsRecord;
 import java.util.Optional;
 
 final class TenantRowsCodec {
-    static final RowCodec<TenantStateRow> STATE = QueueRowsCodec.codec(
+    static final RowCodec<TenantStateRow> STATE = ProtobufRowCodec.of(
             row -> {
                 TenantStateRecord.Builder record = TenantStateRecord.newBuilder()
                         .setNextTenant(row.nextTenant())
@@ -56,7 +57,7 @@ final class TenantRowsCodec {
                                     + row.loose().size()
                                     + row.passes().size()));
 
-    static final RowCodec<TenantRow> TENANT = QueueRowsCodec.codec(
+    static final RowCodec<TenantRow> TENANT = ProtobufRowCodec.of(
             row -> {
                 TenantRecord.Builder record = TenantRecord.newBuilder()
                         .setName(row.name())

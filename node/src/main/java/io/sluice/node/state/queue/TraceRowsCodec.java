@@ -1,7 +1,8 @@
 package io.sluice.node.state.queue;
 
-import io.sluice.node.command.TraceCodec;
 import io.sluice.node.command.TraceEvent;
+import io.sluice.node.command.codec.TraceCodec;
+import io.sluice.node.state.ProtobufRowCodec;
 import io.sluice.node.state.RowCodec;
 import io.sluice.record.v1.TraceArrivalRecord;
 import io.sluice.record.v1.TraceEventRecord;
@@ -9,7 +10,7 @@ import io.sluice.record.v1.TraceLogRecord;
 import io.sluice.record.v1.TraceStateRecord;
 
 final class TraceRowsCodec {
-    static final RowCodec<TraceStateRow> STATE = QueueRowsCodec.codec(
+    static final RowCodec<TraceStateRow> STATE = ProtobufRowCodec.of(
             row -> TraceStateRecord.newBuilder()
                     .setNext(row.next())
                     .setFloor(row.floor())
@@ -19,12 +20,12 @@ final class TraceRowsCodec {
                 return new TraceStateRow(record.getNext(), record.getFloor());
             });
 
-    static final RowCodec<TraceEvent> EVENT = QueueRowsCodec.codec(
+    static final RowCodec<TraceEvent> EVENT = ProtobufRowCodec.of(
             TraceCodec::toRecord,
             bytes -> TraceCodec.fromRecord(TraceEventRecord.parseFrom(bytes)),
             row -> 64 + row.who().length());
 
-    static final RowCodec<TraceLogRow> LOG = QueueRowsCodec.codec(
+    static final RowCodec<TraceLogRow> LOG = ProtobufRowCodec.of(
             row -> TraceLogRecord.newBuilder()
                     .setMillis(row.millis())
                     .setSequence(row.sequence())
@@ -35,7 +36,7 @@ final class TraceRowsCodec {
                 return new TraceLogRow(record.getMillis(), record.getSequence(), record.getOrigin());
             });
 
-    static final RowCodec<TraceArrivalRow> ARRIVAL = QueueRowsCodec.codec(
+    static final RowCodec<TraceArrivalRow> ARRIVAL = ProtobufRowCodec.of(
             row -> TraceArrivalRecord.newBuilder().setSequence(row.sequence()).build(),
             bytes -> new TraceArrivalRow(TraceArrivalRecord.parseFrom(bytes).getSequence()));
 

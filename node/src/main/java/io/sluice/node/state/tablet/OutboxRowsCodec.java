@@ -1,7 +1,7 @@
 package io.sluice.node.state.tablet;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.sluice.node.command.OutboxMessageCodec;
+import io.sluice.node.command.codec.OutboxMessageCodec;
 import io.sluice.node.state.RowCodec;
 import io.sluice.record.v1.InboxRecord;
 import io.sluice.record.v1.LaneRecord;

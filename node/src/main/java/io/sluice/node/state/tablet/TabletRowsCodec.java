@@ -1,7 +1,7 @@
 package io.sluice.node.state.tablet;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.sluice.node.command.ReplyCodec;
+import io.sluice.node.command.codec.ReplyCodec;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.state.RowCodec;
 import io.sluice.record.v1.AppliedRecord;

@@ -2,12 +2,13 @@ package io.sluice.node.edge.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.node.model.ResourceKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class CertificateScopesTest {
     private static final String ARN = "arn:aws:sqs:us-east-1:000000000000:orders";
-    private static final Action SEND = Action.ofQueues("SendMessage");
+    private static final Action SEND = Action.of(ResourceKind.QUEUE, "SendMessage");
     private static final Action STATUS = Action.ofAdministration("ListNodes");
 
     private static Scope scope(String actions) {
@@ -26,8 +27,10 @@ final class CertificateScopesTest {
     @Test
     void aNameMayDoWhatTheFirstEntryThatFitsItAllows() {
         assertThat(allows("shop-1", SEND)).isTrue();
-        assertThat(allows("shop-1", Action.ofQueues("DeleteQueue"))).isFalse();
-        assertThat(allows("shop-10", Action.ofQueues("DeleteQueue"))).isTrue();
+        assertThat(allows("shop-1", Action.of(ResourceKind.QUEUE, "DeleteQueue")))
+                .isFalse();
+        assertThat(allows("shop-10", Action.of(ResourceKind.QUEUE, "DeleteQueue")))
+                .isTrue();
         assertThat(allows("ops", STATUS)).isTrue();
         assertThat(allows("ops", SEND)).isFalse();
     }

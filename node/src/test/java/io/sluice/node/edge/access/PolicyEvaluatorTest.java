@@ -3,6 +3,7 @@ package io.sluice.node.edge.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.node.edge.access.PolicyEvaluator.Verdict;
+import io.sluice.node.model.ResourceKind;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Instant;
@@ -18,7 +19,7 @@ final class PolicyEvaluatorTest {
     private static final String OTHER = "222222222222";
     private static final String ARN = "arn:aws:sqs:us-east-1:" + OWNER + ":jobs";
     private static final Scope NOTHING = new Scope(List.of(), List.of());
-    private static final Action SEND = Action.ofQueues("SendMessage");
+    private static final Action SEND = Action.of(ResourceKind.QUEUE, "SendMessage");
 
     private static Caller caller(String account, Scope scope) {
         try {
@@ -202,7 +203,7 @@ final class PolicyEvaluatorTest {
                 "SkipMessageGroupHead"
             })
     void someActionsAreTheOwnersAlone(String operation) {
-        Action action = Action.ofQueues(operation);
+        Action action = Action.of(ResourceKind.QUEUE, operation);
         String allow = statement("Allow", "'*'", "'Action':'*'");
 
         assertThat(judge(caller(OTHER, Scope.EVERYTHING), action, allow)).isEqualTo(Verdict.NOT_ALLOWED);

@@ -2,6 +2,7 @@ package io.sluice.node.edge.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.node.model.ResourceKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,7 +53,7 @@ final class ScopeTest {
     void anActionIsAllowedByItsNameWhateverTheCase(String allowed, String operation, boolean may) {
         Scope scope = new Scope(List.of(allowed), List.of("*"));
 
-        assertThat(scope.allows(Action.ofQueues(operation), JOBS)).isEqualTo(may);
+        assertThat(scope.allows(Action.of(ResourceKind.QUEUE, operation), JOBS)).isEqualTo(may);
     }
 
     @ParameterizedTest
@@ -67,14 +68,15 @@ final class ScopeTest {
     void aResourceIsAllowedByItsArn(String allowed, boolean may) {
         Scope scope = new Scope(List.of("sqs:*"), List.of(allowed));
 
-        assertThat(scope.allows(Action.ofQueues("SendMessage"), JOBS)).isEqualTo(may);
+        assertThat(scope.allows(Action.of(ResourceKind.QUEUE, "SendMessage"), JOBS))
+                .isEqualTo(may);
     }
 
     @Test
     void nothingIsAllowedByNothing() {
-        assertThat(new Scope(List.of(), List.of("*")).allows(Action.ofQueues("SendMessage"), JOBS))
+        assertThat(new Scope(List.of(), List.of("*")).allows(Action.of(ResourceKind.QUEUE, "SendMessage"), JOBS))
                 .isFalse();
-        assertThat(new Scope(List.of("*"), List.of()).allows(Action.ofQueues("SendMessage"), JOBS))
+        assertThat(new Scope(List.of("*"), List.of()).allows(Action.of(ResourceKind.QUEUE, "SendMessage"), JOBS))
                 .isFalse();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.node.edge.access.Action;
+import io.sluice.node.model.ResourceKind;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +39,7 @@ final class RootKeyTest {
         assertThat(directory.toFile().list()).containsExactly("root.key");
         assertThat(made.identity().scope().allows(Action.ofAdministration("CreateAccessKey"), "any"))
                 .isTrue();
-        assertThat(made.identity().scope().allows(Action.ofQueues("SendMessage"), "any"))
+        assertThat(made.identity().scope().allows(Action.of(ResourceKind.QUEUE, "SendMessage"), "any"))
                 .isFalse();
     }
 

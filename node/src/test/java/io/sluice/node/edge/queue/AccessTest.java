@@ -10,10 +10,13 @@ import io.sluice.api.v1.ListQueuesRequest;
 import io.sluice.api.v1.QueueServiceGrpc;
 import io.sluice.api.v1.ReceiveMessageRequest;
 import io.sluice.api.v1.SendMessageRequest;
+import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.Query;
+import io.sluice.node.command.QueueQuery;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.access.Identity;
 import io.sluice.node.edge.access.Scope;
+import io.sluice.node.edge.resource.ResourceAuthorizer;
 import io.sluice.node.model.TabletId;
 import java.util.List;
 import java.util.Map;
@@ -196,7 +199,7 @@ final class AccessTest {
                         "User: arn:aws:iam::111111111111:user/ann is not authorized to perform: sqs:sendmessage"
                                 + " on resource: arn:aws:sqs:us-east-1:222222222222:" + name);
                 assertThat(System.nanoTime() - beganNanos)
-                        .isGreaterThanOrEqualTo(TimeUnit.MILLISECONDS.toNanos(QueueAuthorizer.REFUSAL_MILLIS));
+                        .isGreaterThanOrEqualTo(TimeUnit.MILLISECONDS.toNanos(ResourceAuthorizer.REFUSAL_MILLIS));
             }
         }
     }
@@ -223,7 +226,7 @@ final class AccessTest {
                 var nowhere = askedUntilRefused(
                         router, () -> other.queues.sendMessage(send("http://x/222222222222/nowhere")));
 
-                assertThat(there).containsEntry(new FakeRouter.Asked(TabletId.CATALOG, Query.Locate.class), 1L);
+                assertThat(there).containsEntry(new FakeRouter.Asked(TabletId.CATALOG, CatalogQuery.Locate.class), 1L);
                 assertThat(there).isEqualTo(nowhere);
             }
         }
@@ -252,7 +255,7 @@ final class AccessTest {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {Query.Locate.class, Query.DescribeQueue.class})
+    @ValueSource(classes = {CatalogQuery.Locate.class, QueueQuery.DescribeQueue.class})
     void aLeaderThatIsSlowHoldsUpBothRefusals(Class<? extends Query> slow) {
         FakeRouter router = new FakeRouter();
         try (QueueApi owner = new QueueApi(caller("222222222222", List.of("*")), router);
@@ -267,7 +270,7 @@ final class AccessTest {
 
             assertThat(refusals)
                     .allSatisfy(refusal -> assertThatThrownBy(
-                                    () -> refusal.get(3 * QueueAuthorizer.REFUSAL_MILLIS, TimeUnit.MILLISECONDS))
+                                    () -> refusal.get(3 * ResourceAuthorizer.REFUSAL_MILLIS, TimeUnit.MILLISECONDS))
                             .isInstanceOf(TimeoutException.class));
             router.release();
             assertThat(refusals)

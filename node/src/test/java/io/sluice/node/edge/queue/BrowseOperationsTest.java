@@ -14,9 +14,12 @@ import io.sluice.api.v1.SearchMessagesResponse;
 import io.sluice.node.command.BrowseCursor;
 import io.sluice.node.command.BrowseEntry;
 import io.sluice.node.command.BrowsedState;
-import io.sluice.node.command.Query;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
+import io.sluice.node.edge.queue.browse.PayloadFiltersTest;
+import io.sluice.node.edge.resource.MessageIds;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -39,7 +42,7 @@ final class BrowseOperationsTest {
     }
 
     private static Reply seen(BrowseEntry... messages) {
-        return new Reply.Browsed(List.of(messages), new BrowseCursor(6, 2, 3), true, 40, 1, 1_000_000);
+        return new QueueReply.Browsed(List.of(messages), new BrowseCursor(6, 2, 3), true, 40, 1, 1_000_000);
     }
 
     private BrowseMessagesResponse browse(Consumer<BrowseMessagesRequest.Builder> change) {
@@ -125,7 +128,7 @@ final class BrowseOperationsTest {
                         .setMinAgeMillis(5)
                         .setMaxAgeMillis(6)));
 
-        Query.Browse asked = api.router.browses.get(0);
+        QueueQuery.Browse asked = api.router.browses.get(0);
         assertThat(asked.filter())
                 .isEqualTo(new io.sluice.node.command.BrowseFilter(
                         List.of(BrowsedState.DELAYED), "g", 5, 6, "body != ''"));

@@ -8,11 +8,15 @@ import io.sluice.node.command.GroupChange;
 import io.sluice.node.command.GroupEntry;
 import io.sluice.node.command.GroupPolicy;
 import io.sluice.node.command.GroupState;
+import io.sluice.node.command.IdempotencyKey;
 import io.sluice.node.command.MessageOrigin;
 import io.sluice.node.command.MoveEntry;
 import io.sluice.node.command.MoveState;
-import io.sluice.node.command.Query;
+import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Receipt;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.SelectiveMove;
@@ -27,7 +31,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A queue in memory whose time stands still: what is leased stays so until it is settled. */
-final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
+public final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
     static final long NOW_MILLIS = 1_700_000_000_123L;
 
     private final String name;
@@ -68,7 +72,7 @@ final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
 
     Reply describe() {
         long leased = messages.values().stream().filter(stored -> stored.leased).count();
-        return new Reply.QueueDescribed(
+        return new QueueReply.QueueDescribed(
                 name, attributes, NOW_MILLIS, NOW_MILLIS + 5_000, messages.size() - leased, leased, 0, 0, 0, 0);
     }
 
@@ -76,13 +80,13 @@ final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
         return attributes.containsKey("FifoQueue");
     }
 
-    private boolean isVisible(QueueCommand.Receipt receipt) {
+    private boolean isVisible(Receipt receipt) {
         return Optional.ofNullable(messages.get(receipt.sequence()))
                 .filter(stored -> !stored.leased)
                 .isPresent();
     }
 
-    long visible() {
+    public long visible() {
         return messages.values().stream().filter(stored -> !stored.leased).count();
     }
 
@@ -121,21 +125,21 @@ final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
         if (command.messages().stream().anyMatch(message -> message.byContent() && !byContent)) {
             return new Reply.Rejected(RejectionCode.DEDUPLICATION_REQUIRED, "");
         }
-        for (QueueCommand.Outgoing message : command.messages()) {
-            String key = message.key().map(QueueCommand.IdempotencyKey::key).orElse("");
+        for (Outgoing message : command.messages()) {
+            String key = message.key().map(IdempotencyKey::key).orElse("");
             if (key.startsWith("refused")) {
                 replies.add(new Reply.Rejected(
                         key.equals("refused-full") ? RejectionCode.KEYS_FULL : RejectionCode.KEY_REUSED, key));
             } else if (key.startsWith("repeated")) {
-                replies.add(new Reply.SentOne(1, true));
+                replies.add(new QueueReply.SentOne(1, true));
             } else if (message.sizeBytes() > sizeMax) {
                 replies.add(new Reply.Rejected(RejectionCode.MESSAGE_TOO_LONG, Long.toString(sizeMax)));
             } else {
                 messages.put(++last, new Stored(message.payload()));
-                replies.add(new Reply.SentOne(last));
+                replies.add(new QueueReply.SentOne(last));
             }
         }
-        return new Reply.Sent(replies);
+        return new QueueReply.Sent(replies);
     }
 
     @Override
@@ -144,25 +148,25 @@ final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
         if (limit != null
                 && messages.values().stream().filter(one -> one.leased).count() >= Long.parseLong(limit)) {
             return command.waitMode().waits(0)
-                    ? new Reply.Received(List.of(), ThrottleReason.QUEUE_IN_FLIGHT)
+                    ? new QueueReply.Received(List.of(), ThrottleReason.QUEUE_IN_FLIGHT)
                     : new Reply.Rejected(RejectionCode.IN_FLIGHT_LIMIT, limit);
         }
-        List<Reply.ReceivedOne> received = new ArrayList<>();
+        List<QueueReply.ReceivedOne> received = new ArrayList<>();
         messages.forEach((sequence, stored) -> {
             if (!stored.leased && received.size() < command.messagesMax()) {
                 stored.leased = true;
                 stored.leases++;
-                received.add(new Reply.ReceivedOne(
+                received.add(new QueueReply.ReceivedOne(
                         sequence, stored.leases, NOW_MILLIS + 7, NOW_MILLIS, stored.payload, origin));
             }
         });
-        return new Reply.Received(received);
+        return new QueueReply.Received(received);
     }
 
     @Override
     public Reply delete(QueueCommand.Delete command, Object context) {
         List<Reply> replies = new ArrayList<>();
-        for (QueueCommand.Receipt receipt : command.receipts()) {
+        for (Receipt receipt : command.receipts()) {
             if (isFifo() && isVisible(receipt)) {
                 replies.add(new Reply.Rejected(RejectionCode.RECEIPT_EXPIRED, ""));
                 continue;
@@ -170,13 +174,13 @@ final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
             boolean there = messages.remove(receipt.sequence()) != null;
             replies.add(there ? new Reply.Done() : new Reply.Rejected(RejectionCode.MESSAGE_GONE, ""));
         }
-        return new Reply.Settled(replies);
+        return new QueueReply.Settled(replies);
     }
 
     @Override
     public Reply changeVisibility(QueueCommand.ChangeVisibility command, Object context) {
         List<Reply> replies = new ArrayList<>();
-        for (QueueCommand.VisibilityChange hiding : command.hidings()) {
+        for (QueueCommand.VisibilityChange hiding : command.changes()) {
             Stored stored = messages.get(hiding.receipt().sequence());
             if (stored == null) {
                 replies.add(new Reply.Rejected(RejectionCode.MESSAGE_GONE, ""));
@@ -189,7 +193,7 @@ final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
                 replies.add(new Reply.Done());
             }
         }
-        return new Reply.Settled(replies);
+        return new QueueReply.Settled(replies);
     }
 
     @Override
@@ -271,7 +275,7 @@ final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
                                         false,
                                         List.of("orders"),
                                         SelectivePass.first(BrowseCursor.END, 0)))));
-        return new Reply.MoveStarted(number);
+        return new QueueReply.MoveStarted(number);
     }
 
     @Override
@@ -280,11 +284,16 @@ final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
     }
 
     @Override
+    public Reply continueMove(QueueCommand.ContinueMove command, Object unused) {
+        throw new AssertionError("only a leader continues moves");
+    }
+
+    @Override
     public Reply cancelMove(QueueCommand.CancelMove command, Object context) {
         for (MoveEntry move : moves) {
             if (move.number() == command.number() && move.state() == MoveState.RUNNING) {
                 end(MoveState.CANCELLED, "");
-                return new Reply.MoveCancelled(move.moved());
+                return new QueueReply.MoveCancelled(move.moved());
             }
         }
         return new Reply.Rejected(RejectionCode.MOVE_MISSING, "");
@@ -304,14 +313,15 @@ final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
         ThrottleReason reason = delivery.pausedMillis() != 0
                 ? ThrottleReason.PAUSED
                 : delivery.hasNoQueueLimits() ? ThrottleReason.NOTHING : ThrottleReason.RATE;
-        return new Reply.DeliveryDescribed(delivery, reason, reason == ThrottleReason.RATE ? NOW_MILLIS + 1_000 : 0);
+        return new QueueReply.DeliveryDescribed(
+                delivery, reason, reason == ThrottleReason.RATE ? NOW_MILLIS + 1_000 : 0);
     }
 
     @Override
     public Reply changeGroups(QueueCommand.ChangeGroups command, Object context) {
         return switch (groupAnswer) {
             case "" ->
-                new Reply.GroupChanged(
+                new QueueReply.GroupChanged(
                         3,
                         command.change() instanceof GroupChange.Skip
                                 ? Optional.of(MessageOrigin.at(command.queue(), 5))
@@ -321,7 +331,7 @@ final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
     }
 
     /** One group, and another page whatever is asked. */
-    Reply groups(Query.ListGroups query) {
+    Reply groups(QueueQuery.ListGroups query) {
         GroupEntry group = new GroupEntry(
                 "after-" + query.after(),
                 query.state().orElse(GroupState.BLOCKED),
@@ -332,7 +342,7 @@ final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
                 3,
                 NOW_MILLIS,
                 NOW_MILLIS + 1_000);
-        return new Reply.Groups(
+        return new QueueReply.Groups(
                 new GroupPolicy(GroupPolicy.Action.PARK, 4), 9, List.of(group), query.after() + query.groupsMax());
     }
 
@@ -359,7 +369,7 @@ final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
     }
 
     Reply moves() {
-        return new Reply.Moves(moves);
+        return new QueueReply.Moves(moves);
     }
 
     /** Where its dead letters go. */

@@ -2,9 +2,12 @@ package io.sluice.node.edge.queue;
 
 import io.sluice.node.cluster.Router;
 import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.ScheduleCommand;
@@ -31,10 +34,10 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** A cluster in memory: one catalog, one data tablet, replies kept by request id, polls parked. */
-final class FakeRouter implements Router {
+public final class FakeRouter implements Router {
     static final TabletId DATA = new TabletId(3);
 
-    private final SortedMap<ResourceName, Reply.Placed> names = new TreeMap<>();
+    private final SortedMap<ResourceName, CatalogReply.Placed> names = new TreeMap<>();
     private final Map<ResourceId, FakeQueue> queues = new HashMap<>();
     private final Map<RequestId, Reply> kept = new HashMap<>();
     private final List<Executed> executed = new ArrayList<>();
@@ -50,12 +53,12 @@ final class FakeRouter implements Router {
     /** What looks through queues see, and what they asked. */
     Reply browsed = missing();
 
-    final List<Query.Browse> browses = new ArrayList<>();
+    final List<QueueQuery.Browse> browses = new ArrayList<>();
 
     /** What befell messages, and whose traces were asked for. */
     Reply traced = missing();
 
-    final List<Query.Trace> traces = new ArrayList<>();
+    final List<QueueQuery.Trace> traces = new ArrayList<>();
 
     /** Whether this node's catalog knows nothing yet. */
     boolean behind;
@@ -70,35 +73,36 @@ final class FakeRouter implements Router {
     Reply counts = missing();
 
     /** A command that was asked for, with all that came with it. */
-    record Executed(TabletId tablet, RequestId id, Command command, long deadlineNanos, OptionalLong waitMillis) {}
+    public record Executed(
+            TabletId tablet, RequestId id, Command command, long deadlineNanos, OptionalLong waitMillis) {}
 
     /** A question that went to the leader of a tablet. */
-    record Asked(TabletId tablet, Class<? extends Query> kind) {}
+    public record Asked(TabletId tablet, Class<? extends Query> kind) {}
 
     private record Poll(QueueCommand.Receive command, RequestId id, CompletableFuture<Reply> reply) {}
 
     /** The next commands fail so, before anything is done. */
-    synchronized void failNext(ProposeFailure... next) {
+    public synchronized void failNext(ProposeFailure... next) {
         failures.addAll(List.of(next));
     }
 
     /** Commands of that kind fail from now on. */
-    synchronized void failAlways(Class<? extends Command> kind) {
+    public synchronized void failAlways(Class<? extends Command> kind) {
         failing.add(kind);
     }
 
     /** Commands of all kinds succeed again. */
-    synchronized void failNoMore() {
+    public synchronized void failNoMore() {
         failing.clear();
     }
 
     /** Queries of that kind are not answered until {@link #release}. */
-    synchronized void hold(Class<? extends Query> kind) {
+    public synchronized void hold(Class<? extends Query> kind) {
         held = Optional.of(kind);
     }
 
     /** Those that were held are answered. */
-    void release() {
+    public void release() {
         List<Runnable> answers;
         synchronized (this) {
             held = Optional.empty();
@@ -109,27 +113,27 @@ final class FakeRouter implements Router {
     }
 
     /** What leaders of tablets were asked since this was last called. */
-    synchronized List<Asked> asked() {
+    public synchronized List<Asked> asked() {
         List<Asked> all = List.copyOf(asked);
         asked.clear();
         return all;
     }
 
-    synchronized List<Executed> executed() {
+    public synchronized List<Executed> executed() {
         return List.copyOf(executed);
     }
 
     /** Those of one kind. */
-    synchronized <C extends Command> List<Executed> executed(Class<C> kind) {
+    public synchronized <C extends Command> List<Executed> executed(Class<C> kind) {
         return executed.stream().filter(one -> kind.isInstance(one.command())).toList();
     }
 
-    synchronized int parked() {
+    public synchronized int parked() {
         polls.removeIf(poll -> poll.reply().isDone());
         return polls.size();
     }
 
-    synchronized Reply.Placed placed(String name) {
+    public synchronized CatalogReply.Placed placed(String name) {
         return names.entrySet().stream()
                 .filter(entry -> entry.getKey().name().equals(name))
                 .findFirst()
@@ -137,17 +141,17 @@ final class FakeRouter implements Router {
                 .getValue();
     }
 
-    synchronized FakeQueue queue(String name) {
+    public synchronized FakeQueue queue(String name) {
         return Optional.ofNullable(queues.get(placed(name).resource())).orElseThrow();
     }
 
     /** The tablet loses a queue that the catalog still knows. */
-    synchronized void lose(String name) {
+    public synchronized void lose(String name) {
         queues.remove(placed(name).resource());
     }
 
     /** A queue is deleted by somebody else: polls on it end. */
-    synchronized void delete(String name) {
+    public synchronized void delete(String name) {
         lose(name);
         for (Poll poll : List.copyOf(polls)) {
             poll.reply().complete(missing());
@@ -240,14 +244,15 @@ final class FakeRouter implements Router {
             if (reserve.name().name().equals("blocked")) {
                 return new Reply.Rejected(RejectionCode.DELETED_RECENTLY, "blocked");
             }
-            return names.computeIfAbsent(reserve.name(), name -> new Reply.Placed(new ResourceId(++last), DATA, false));
+            return names.computeIfAbsent(
+                    reserve.name(), name -> new CatalogReply.Placed(new ResourceId(++last), DATA, false));
         }
         if (command instanceof CatalogCommand.ReserveMove && movesFull) {
             return new Reply.Rejected(RejectionCode.TOO_MANY_MOVES, "100");
         }
         if (command instanceof CatalogCommand.Activate activate) {
             names.replaceAll((name, placed) -> placed.resource().equals(activate.resource())
-                    ? new Reply.Placed(placed.resource(), placed.tablet(), true)
+                    ? new CatalogReply.Placed(placed.resource(), placed.tablet(), true)
                     : placed);
         }
         if (command instanceof CatalogCommand.Retire retire) {
@@ -273,63 +278,63 @@ final class FakeRouter implements Router {
     }
 
     private Reply answer(Query query) {
-        if (query instanceof Query.DescribeQueue describe) {
+        if (query instanceof QueueQuery.DescribeQueue describe) {
             FakeQueue queue = queues.get(describe.queue());
             return queue == null ? missing() : queue.describe();
         }
-        if (query instanceof Query.Locate locate) {
+        if (query instanceof CatalogQuery.Locate locate) {
             return active(locate.name()).<Reply>map(placed -> placed).orElseGet(FakeRouter::missing);
         }
-        if (query instanceof Query.FindKey) {
-            return new Reply.Keys(List.of(), false);
+        if (query instanceof CatalogQuery.FindKey) {
+            return new CatalogReply.Keys(List.of(), false);
         }
-        if (query instanceof Query.ListTags list) {
+        if (query instanceof QueueQuery.ListTags list) {
             FakeQueue queue = queues.get(list.queue());
             return queue == null ? missing() : queue.tags();
         }
-        if (query instanceof Query.ListNames list) {
+        if (query instanceof CatalogQuery.ListNames list) {
             List<ResourceName> greater = names.keySet().stream()
                     .filter(name -> name.account().equals(list.account()))
                     .filter(name -> name.name().startsWith(list.prefix()))
                     .filter(name -> name.name().compareTo(list.after()) > 0)
                     .toList();
             int count = Math.min(list.namesMax(), greater.size());
-            return new Reply.Names(greater.subList(0, count), count < greater.size());
+            return new CatalogReply.Names(greater.subList(0, count), count < greater.size());
         }
-        if (query instanceof Query.ListMoves list) {
+        if (query instanceof QueueQuery.ListMoves list) {
             FakeQueue queue = queues.get(list.queue());
             return queue == null ? missing() : queue.moves();
         }
-        if (query instanceof Query.CountDeadLetters count) {
+        if (query instanceof QueueQuery.CountDeadLetters count) {
             browses.add(count.read());
             return counts;
         }
-        if (query instanceof Query.Browse browse) {
+        if (query instanceof QueueQuery.Browse browse) {
             browses.add(browse);
             return browsed;
         }
-        if (query instanceof Query.Trace trace) {
+        if (query instanceof QueueQuery.Trace trace) {
             traces.add(trace);
             return traced;
         }
-        if (query instanceof Query.DescribeDelivery describe) {
+        if (query instanceof QueueQuery.DescribeDelivery describe) {
             FakeQueue queue = queues.get(describe.queue());
             return queue == null ? missing() : queue.delivery();
         }
-        if (query instanceof Query.ListGroups list) {
+        if (query instanceof QueueQuery.ListGroups list) {
             FakeQueue queue = queues.get(list.queue());
             return queue == null ? missing() : queue.groups(list);
         }
-        if (query instanceof Query.ListSources list) {
+        if (query instanceof CatalogQuery.ListSources list) {
             return sources(list);
         }
-        if (query instanceof Query.GetSchedule || query instanceof Query.ListSchedules) {
+        if (query instanceof QueueQuery.GetSchedule || query instanceof QueueQuery.ListSchedules) {
             return schedules.query(query);
         }
         throw new IllegalArgumentException("the edge does not ask " + query);
     }
 
-    private Reply sources(Query.ListSources list) {
+    private Reply sources(CatalogQuery.ListSources list) {
         List<ResourceName> greater = names.entrySet().stream()
                 .filter(entry -> Optional.ofNullable(queues.get(entry.getValue().resource()))
                         .flatMap(FakeQueue::redrive)
@@ -339,24 +344,24 @@ final class FakeRouter implements Router {
                 .filter(name -> name.name().compareTo(list.after()) > 0)
                 .toList();
         int count = Math.min(list.namesMax(), greater.size());
-        return new Reply.Names(greater.subList(0, count), count < greater.size());
+        return new CatalogReply.Names(greater.subList(0, count), count < greater.size());
     }
 
     @Override
-    public synchronized Optional<Reply.Placed> known(ResourceName name) {
+    public synchronized Optional<CatalogReply.Placed> known(ResourceName name) {
         return behind ? Optional.empty() : active(name);
     }
 
-    private Optional<Reply.Placed> active(ResourceName name) {
-        return Optional.ofNullable(names.get(name)).filter(Reply.Placed::active);
+    private Optional<CatalogReply.Placed> active(ResourceName name) {
+        return Optional.ofNullable(names.get(name)).filter(CatalogReply.Placed::active);
     }
 
     @Override
     public synchronized CompletableFuture<Reply> locate(ResourceName name, long deadlineNanos) {
-        Optional<Reply.Placed> known = known(name);
+        Optional<CatalogReply.Placed> known = known(name);
         return known.isPresent()
                 ? CompletableFuture.completedFuture(known.get())
-                : query(TabletId.CATALOG, new Query.Locate(name), deadlineNanos);
+                : query(TabletId.CATALOG, new CatalogQuery.Locate(name), deadlineNanos);
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.sluice.node.edge.queue;
 
 import io.sluice.node.command.Query;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.ScheduleCommand;
@@ -35,7 +37,7 @@ final class FakeSchedules {
                             schedule.message().sizeBytes(),
                             schedule.message().groupId(),
                             schedule.message().payload()));
-            return new Reply.Scheduled(schedule.id(), schedule.dueMillis());
+            return new QueueReply.Scheduled(schedule.id(), schedule.dueMillis());
         }
         if (command instanceof ScheduleCommand.Cancel cancel) {
             return Optional.ofNullable(entries.remove(cancel.id()))
@@ -44,24 +46,24 @@ final class FakeSchedules {
         }
         ScheduleCommand.Reschedule moved = (ScheduleCommand.Reschedule) command;
         return entries.containsKey(moved.id())
-                ? new Reply.Scheduled(moved.id(), moved.dueMillis())
+                ? new QueueReply.Scheduled(moved.id(), moved.dueMillis())
                 : missing(moved.id());
     }
 
     Reply query(Query query) {
-        if (query instanceof Query.GetSchedule get) {
+        if (query instanceof QueueQuery.GetSchedule get) {
             return Optional.ofNullable(entries.get(get.id()))
-                    .<Reply>map(entry -> new Reply.Schedules(List.of(entry), false, entries.size()))
+                    .<Reply>map(entry -> new QueueReply.Schedules(List.of(entry), false, entries.size()))
                     .orElseGet(() -> missing(get.id()));
         }
-        Query.ListSchedules list = (Query.ListSchedules) query;
+        QueueQuery.ListSchedules list = (QueueQuery.ListSchedules) query;
         List<ScheduleEntry> later = entries.values().stream()
                 .sorted(Comparator.comparing(ScheduleEntry::dueMillis).thenComparing(ScheduleEntry::number))
                 .filter(entry -> entry.dueMillis() > list.afterMillis()
                         || (entry.dueMillis() == list.afterMillis() && entry.number() > list.afterNumber()))
                 .toList();
         int count = Math.min(later.size(), list.schedulesMax());
-        return new Reply.Schedules(later.subList(0, count), count < later.size(), entries.size());
+        return new QueueReply.Schedules(later.subList(0, count), count < later.size(), entries.size());
     }
 
     private static Reply missing(String id) {

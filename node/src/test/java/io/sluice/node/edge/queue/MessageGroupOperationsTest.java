@@ -18,6 +18,7 @@ import io.sluice.node.command.GroupChange;
 import io.sluice.node.command.GroupPolicy;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.RejectionCode;
+import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.model.ResourceId;
 import java.util.List;
 import java.util.Map;

@@ -9,6 +9,7 @@ import io.sluice.api.v1.GetQueueAttributesRequest;
 import io.sluice.api.v1.RemovePermissionRequest;
 import io.sluice.api.v1.SetQueueAttributesRequest;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.edge.queue.policy.PermissionOperations;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;

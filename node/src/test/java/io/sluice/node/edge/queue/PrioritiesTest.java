@@ -8,6 +8,7 @@ import io.sluice.api.v1.SendMessageBatchRequest;
 import io.sluice.api.v1.SendMessageBatchRequestEntry;
 import io.sluice.api.v1.SendMessageBatchResponse;
 import io.sluice.api.v1.SendMessageRequest;
+import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ final class PrioritiesTest {
         return SendMessageRequest.newBuilder().setQueueUrl(queue).setMessageBody("m");
     }
 
-    private List<QueueCommand.Outgoing> sent() {
+    private List<Outgoing> sent() {
         return api.router.executed(QueueCommand.Send.class).stream()
                 .flatMap(one -> ((QueueCommand.Send) one.command()).messages().stream())
                 .toList();
@@ -46,8 +47,8 @@ final class PrioritiesTest {
             var unused = api.queues.sendMessage(request.build());
         }
 
-        assertThat(sent()).extracting(QueueCommand.Outgoing::priority).containsExactly(4, 0, 9);
-        assertThat(sent()).extracting(QueueCommand.Outgoing::groupId).containsExactly("", "customer", "");
+        assertThat(sent()).extracting(Outgoing::priority).containsExactly(4, 0, 9);
+        assertThat(sent()).extracting(Outgoing::groupId).containsExactly("", "customer", "");
     }
 
     @ParameterizedTest
@@ -82,7 +83,7 @@ final class PrioritiesTest {
 
         assertThat(response.getSuccessful(0).getId()).isEqualTo("good");
         assertThat(response.getFailed(0).getId()).isEqualTo("bad");
-        assertThat(sent()).extracting(QueueCommand.Outgoing::priority).containsExactly(7);
+        assertThat(sent()).extracting(Outgoing::priority).containsExactly(7);
     }
 
     @Test

@@ -20,6 +20,8 @@ import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.StatusMapping;
+import io.sluice.node.edge.queue.message.Receipts;
+import io.sluice.node.edge.queue.routing.QueueAddresses;
 import io.sluice.node.model.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,24 +34,24 @@ import java.util.concurrent.ScheduledExecutorService;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /** The queue endpoint over an in-process transport, upon a cluster in memory. */
-final class QueueApi implements AutoCloseable {
-    static final String SECRET = "00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff";
-    static final String ACCOUNT = "000000000000";
-    static final QueueAddresses ADDRESSES = new QueueAddresses("http://127.0.0.1:4566", "us-east-1");
+public final class QueueApi implements AutoCloseable {
+    public static final String SECRET = "00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff";
+    public static final String ACCOUNT = "000000000000";
+    public static final QueueAddresses ADDRESSES = new QueueAddresses("http://127.0.0.1:4566", "us-east-1");
 
     /** What the edge takes for now. */
     static final long NOW_MILLIS = 1_800_000_000_000L;
 
-    final FakeRouter router;
-    final Receipts receipts = new Receipts(() -> Optional.of(SECRET));
+    public final FakeRouter router;
+    public final Receipts receipts = new Receipts(() -> Optional.of(SECRET));
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    final QueueEndpoint endpoint;
-    final ManagedChannel channel;
-    final QueueServiceGrpc.QueueServiceBlockingStub queues;
+    public final QueueEndpoint endpoint;
+    public final ManagedChannel channel;
+    public final QueueServiceGrpc.QueueServiceBlockingStub queues;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final Server server;
 
-    QueueApi() {
+    public QueueApi() {
         this(Caller.development(ACCOUNT));
     }
 
@@ -94,11 +96,11 @@ final class QueueApi implements AutoCloseable {
         queues = QueueServiceGrpc.newBlockingStub(channel);
     }
 
-    String create(String name) {
+    public String create(String name) {
         return create(name, Map.of());
     }
 
-    String create(String name, Map<String, String> attributes) {
+    public String create(String name, Map<String, String> attributes) {
         return queues.createQueue(CreateQueueRequest.newBuilder()
                         .setQueueName(name)
                         .putAllAttributes(attributes)

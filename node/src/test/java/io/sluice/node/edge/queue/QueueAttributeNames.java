@@ -1,5 +1,6 @@
 package io.sluice.node.edge.queue;
 
+import io.sluice.node.model.QueueAttribute;
 import java.util.Arrays;
 import java.util.List;
 

@@ -12,8 +12,9 @@ import io.sluice.api.v1.RedriveDeadLettersRequest;
 import io.sluice.api.v1.UndoRedriveRequest;
 import io.sluice.node.command.BrowseCursor;
 import io.sluice.node.command.DeadLetterCount;
-import io.sluice.node.command.Reply;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Selection;
+import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.model.ResourceId;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,7 @@ final class RedriveOperationsTest {
     @Test
     void countsByReasonAndQueue() {
         ResourceId orders = new ResourceId(42);
-        api.router.counts = new Reply.DeadLetterCounts(
+        api.router.counts = new QueueReply.DeadLetterCounts(
                 List.of(new DeadLetterCount(
                         "broken", "orders", 17, 1_000, 2_000, List.of(new Selection.Id(orders, 5)))),
                 new BrowseCursor(1, 20, 1),

@@ -17,6 +17,8 @@ import io.sluice.api.v1.ScheduleMessageRequest;
 import io.sluice.api.v1.ScheduleMessageResponse;
 import io.sluice.api.v1.ScheduledAttribute;
 import io.sluice.node.command.ScheduleCommand;
+import io.sluice.node.edge.resource.PageTokens;
+import io.sluice.node.edge.resource.Payloads;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;

@@ -12,6 +12,7 @@ import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.queue.routing.QueueErrors;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

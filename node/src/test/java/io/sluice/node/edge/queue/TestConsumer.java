@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 
 /** A consumer that keeps all it is told. It takes as many responses as it was opened to take. */
-final class TestConsumer implements ClientResponseObserver<ConsumeRequest, ConsumeResponse> {
+public final class TestConsumer implements ClientResponseObserver<ConsumeRequest, ConsumeResponse> {
     private final List<ConsumeResponse> responses = new ArrayList<>();
     private final CompletableFuture<Status> end = new CompletableFuture<>();
     private final int responsesTaken;
@@ -29,11 +29,11 @@ final class TestConsumer implements ClientResponseObserver<ConsumeRequest, Consu
         this.responsesTaken = responsesTaken;
     }
 
-    static TestConsumer open(ManagedChannel channel) {
+    public static TestConsumer open(ManagedChannel channel) {
         return open(channel, Integer.MAX_VALUE);
     }
 
-    static TestConsumer open(ManagedChannel channel, int responsesTaken) {
+    public static TestConsumer open(ManagedChannel channel, int responsesTaken) {
         TestConsumer consumer = new TestConsumer(responsesTaken);
         QueueServiceGrpc.newStub(channel).consume(consumer);
         return consumer;
@@ -60,20 +60,20 @@ final class TestConsumer implements ClientResponseObserver<ConsumeRequest, Consu
         end.complete(Status.OK);
     }
 
-    ClientCallStreamObserver<ConsumeRequest> call() {
+    public ClientCallStreamObserver<ConsumeRequest> call() {
         return call.orElseThrow();
     }
 
-    TestConsumer say(ConsumeRequest.Builder step) {
+    public TestConsumer say(ConsumeRequest.Builder step) {
         call().onNext(step.build());
         return this;
     }
 
-    synchronized List<ConsumeResponse> responses() {
+    public synchronized List<ConsumeResponse> responses() {
         return List.copyOf(responses);
     }
 
-    List<Message> messages() {
+    public List<Message> messages() {
         List<Message> all = new ArrayList<>();
         for (ConsumeResponse response : responses()) {
             all.addAll(response.getMessages().getMessagesList());
@@ -81,24 +81,24 @@ final class TestConsumer implements ClientResponseObserver<ConsumeRequest, Consu
         return all;
     }
 
-    List<Message> awaitMessages(int count) {
+    public List<Message> awaitMessages(int count) {
         Awaitility.await().until(() -> messages().size() >= count);
         return messages();
     }
 
     /** What it was told to keep messages back, in order. */
-    List<ConsumeWithheld> withheld() {
+    public List<ConsumeWithheld> withheld() {
         return responses().stream()
                 .filter(ConsumeResponse::hasWithheld)
                 .map(ConsumeResponse::getWithheld)
                 .toList();
     }
 
-    void awaitWithheld(int count) {
+    public void awaitWithheld(int count) {
         Awaitility.await().until(() -> withheld().size() >= count);
     }
 
-    ConsumeOutcome awaitOutcome(long tag) {
+    public ConsumeOutcome awaitOutcome(long tag) {
         Awaitility.await()
                 .until(() -> responses().stream()
                         .anyMatch(response ->
@@ -112,7 +112,7 @@ final class TestConsumer implements ClientResponseObserver<ConsumeRequest, Consu
     }
 
     /** How the stream ended. */
-    Status awaitEnd() {
+    public Status awaitEnd() {
         try {
             return end.get(10, TimeUnit.SECONDS);
         } catch (Exception e) {
@@ -121,7 +121,7 @@ final class TestConsumer implements ClientResponseObserver<ConsumeRequest, Consu
         }
     }
 
-    boolean isOpen() {
+    public boolean isOpen() {
         return !end.isDone();
     }
 }

@@ -8,9 +8,10 @@ import io.sluice.api.v1.SendMessageRequest;
 import io.sluice.api.v1.TraceEntry;
 import io.sluice.api.v1.TraceMessageRequest;
 import io.sluice.api.v1.TraceMessageResponse;
-import io.sluice.node.command.Query;
-import io.sluice.node.command.Reply;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.TraceEvent;
+import io.sluice.node.edge.resource.MessageIds;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,7 +46,7 @@ final class TraceOperationsTest {
                         .setMessageBody("m")
                         .build())
                 .getMessageId();
-        api.router.traced = new Reply.Traced(
+        api.router.traced = new QueueReply.Traced(
                 true,
                 List.of(
                         new TraceEvent(TraceEvent.Kind.SENT, 1_000, 0, 0, ""),
@@ -67,7 +68,7 @@ final class TraceOperationsTest {
                                 .setHiddenUntilTimestamp(12_000)
                                 .setWho("worker-7")
                                 .build());
-        Query.Trace asked = api.router.traces.get(0);
+        QueueQuery.Trace asked = api.router.traces.get(0);
         assertThat(asked.queue()).isEqualTo(api.router.placed("orders").resource());
         assertThat(MessageIds.of(asked.originQueue(), asked.originSequence())).isEqualTo(id);
     }

@@ -3,6 +3,7 @@ package io.sluice.node.machine.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.OutboxMessage;
@@ -40,8 +41,8 @@ final class ActiveMovesTest {
     }
 
     private ResourceId queue(String account, String name) {
-        Reply.Placed placed =
-                (Reply.Placed) at(0, new CatalogCommand.Reserve(new ResourceName(ResourceKind.QUEUE, account, name)));
+        CatalogReply.Placed placed = (CatalogReply.Placed)
+                at(0, new CatalogCommand.Reserve(new ResourceName(ResourceKind.QUEUE, account, name)));
         at(0, new CatalogCommand.Activate(placed.resource()));
         return placed.resource();
     }

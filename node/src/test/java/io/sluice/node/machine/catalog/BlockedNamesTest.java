@@ -3,9 +3,10 @@ package io.sluice.node.machine.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
-import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.fixture.AllRows;
 import io.sluice.node.fixture.MemoryStore;
@@ -42,8 +43,8 @@ final class BlockedNamesTest {
     }
 
     private boolean unblockable(long millis) {
-        Reply reply = store.read(view -> machine.query(view, new Query.DescribeCluster(), millis));
-        return ((Reply.Cluster) reply).unblockable();
+        Reply reply = store.read(view -> machine.query(view, new CatalogQuery.DescribeCluster(), millis));
+        return ((CatalogReply.Cluster) reply).unblockable();
     }
 
     @Test

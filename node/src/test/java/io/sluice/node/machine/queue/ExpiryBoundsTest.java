@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
+import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
-import io.sluice.node.command.QueueCommand.Outgoing;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.ThrottleReason;
 import io.sluice.node.command.TraceEvent;
@@ -44,8 +46,9 @@ final class ExpiryBoundsTest {
         return store.write(tx -> machine.apply(tx, 1, ++index, entry).replies().get(0));
     }
 
-    private Reply.Received receive(long visibilityMillis) {
-        return (Reply.Received) apply(new QueueCommand.Receive(QUEUE, 100, OptionalLong.of(visibilityMillis), false));
+    private QueueReply.Received receive(long visibilityMillis) {
+        return (QueueReply.Received)
+                apply(new QueueCommand.Receive(QUEUE, 100, OptionalLong.of(visibilityMillis), false));
     }
 
     @BeforeEach
@@ -72,8 +75,8 @@ final class ExpiryBoundsTest {
     }
 
     private List<TraceEvent.Kind> traced(long sequence) {
-        Query query = new Query.Trace(QUEUE, QUEUE, sequence);
-        Reply.Traced traced = (Reply.Traced) store.<Reply>read(view -> machine.query(view, query, nowMillis));
+        Query query = new QueueQuery.Trace(QUEUE, QUEUE, sequence);
+        QueueReply.Traced traced = (QueueReply.Traced) store.<Reply>read(view -> machine.query(view, query, nowMillis));
         return traced.events().stream().map(TraceEvent::kind).toList();
     }
 
@@ -87,11 +90,11 @@ final class ExpiryBoundsTest {
         }
         nowMillis += RETENTION_MILLIS + 2 * Limits.EXPIRY_SPAN_MILLIS;
 
-        Reply.Received first = receive(1);
-        Reply.Received second = receive(1);
+        QueueReply.Received first = receive(1);
+        QueueReply.Received second = receive(1);
 
-        assertThat(first).isEqualTo(new Reply.Received(List.of(), ThrottleReason.EXPIRING));
-        assertThat(second).isEqualTo(new Reply.Received(List.of(), ThrottleReason.NOTHING));
+        assertThat(first).isEqualTo(new QueueReply.Received(List.of(), ThrottleReason.EXPIRING));
+        assertThat(second).isEqualTo(new QueueReply.Received(List.of(), ThrottleReason.NOTHING));
     }
 
     /** What nobody received goes at one go, unless each is told of. */
@@ -101,15 +104,15 @@ final class ExpiryBoundsTest {
         send(false);
         nowMillis += RETENTION_MILLIS + 2 * Limits.EXPIRY_SPAN_MILLIS;
 
-        Reply.Received first = receive(1);
+        QueueReply.Received first = receive(1);
         List<TraceEvent.Kind> last = traced(Limits.SETTLED_PER_ENTRY_MAX);
         List<TraceEvent.Kind> next = traced(Limits.SETTLED_PER_ENTRY_MAX + 1);
-        Reply.Received second = receive(1);
+        QueueReply.Received second = receive(1);
 
-        assertThat(first).isEqualTo(new Reply.Received(List.of(), ThrottleReason.EXPIRING));
+        assertThat(first).isEqualTo(new QueueReply.Received(List.of(), ThrottleReason.EXPIRING));
         assertThat(last).containsExactly(TraceEvent.Kind.SENT, TraceEvent.Kind.EXPIRED);
         assertThat(next).containsExactly(TraceEvent.Kind.SENT);
-        assertThat(second).isEqualTo(new Reply.Received(List.of(), ThrottleReason.NOTHING));
+        assertThat(second).isEqualTo(new QueueReply.Received(List.of(), ThrottleReason.NOTHING));
         for (long sequence = 1; sequence <= MESSAGES; sequence++) {
             assertThat(traced(sequence)).containsExactly(TraceEvent.Kind.SENT, TraceEvent.Kind.EXPIRED);
         }

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
+import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
-import io.sluice.node.command.QueueCommand.Outgoing;
-import io.sluice.node.command.QueueCommand.Receipt;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Receipt;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.fixture.MemoryStore;
@@ -63,12 +64,12 @@ final class FifoWorkTest {
         apply(new QueueCommand.Send(QUEUE, messages));
     }
 
-    private List<Reply.ReceivedOne> receive(int max) {
+    private List<QueueReply.ReceivedOne> receive(int max) {
         Command command = new QueueCommand.Receive(QUEUE, max, OptionalLong.empty(), true);
-        return ((Reply.Received) apply(command)).messages();
+        return ((QueueReply.Received) apply(command)).messages();
     }
 
-    private void delete(List<Reply.ReceivedOne> messages) {
+    private void delete(List<QueueReply.ReceivedOne> messages) {
         apply(new QueueCommand.Delete(
                 QUEUE,
                 messages.stream()
@@ -81,7 +82,7 @@ final class FifoWorkTest {
         List<Long> costs = new ArrayList<>();
         send(group, 10);
         costs.add(touches);
-        List<Reply.ReceivedOne> received = receive(10);
+        List<QueueReply.ReceivedOne> received = receive(10);
         costs.add(touches);
         assertThat(received).hasSize(10);
         delete(received);
@@ -107,7 +108,7 @@ final class FifoWorkTest {
     void aReceiveCostsNoMoreWithABacklog() {
         send("g", 20);
         delete(receive(10));
-        List<Reply.ReceivedOne> received = receive(10);
+        List<QueueReply.ReceivedOne> received = receive(10);
         long shallow = touches;
         delete(received);
         for (int i = 0; i < MANY; i++) {

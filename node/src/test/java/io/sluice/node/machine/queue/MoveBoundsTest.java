@@ -7,11 +7,12 @@ import io.sluice.node.command.BrowseFilter;
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
-import io.sluice.node.command.Query;
+import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.Selection;
-import io.sluice.node.command.TabletCommand;
 import io.sluice.node.fixture.MemoryStore;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.machine.assembly.Machines;
@@ -66,8 +67,7 @@ final class MoveBoundsTest {
     }
 
     private static Command send(ResourceId queue, int bytes) {
-        return new QueueCommand.Send(
-                queue, List.of(new QueueCommand.Outgoing(new Bytes(new byte[bytes]), 1, OptionalLong.empty())));
+        return new QueueCommand.Send(queue, List.of(new Outgoing(new Bytes(new byte[bytes]), 1, OptionalLong.empty())));
     }
 
     private static Command receive() {
@@ -75,8 +75,8 @@ final class MoveBoundsTest {
     }
 
     private long visible(ResourceId queue) {
-        Reply reply = store.read(view -> machine.query(view, new Query.DescribeQueue(queue), 0));
-        return ((Reply.QueueDescribed) reply).visible();
+        Reply reply = store.read(view -> machine.query(view, new QueueQuery.DescribeQueue(queue), 0));
+        return ((QueueReply.QueueDescribed) reply).visible();
     }
 
     @Test
@@ -106,9 +106,9 @@ final class MoveBoundsTest {
         channel(Limits.OUTBOX_CHANNEL_MAX);
         at(1, new QueueCommand.StartMove(DEAD, Optional.of(new QueueCommand.Destination(ORDERS, FAR, "orders")), 0));
 
-        at(1_000, new TabletCommand.ContinueMove(DEAD));
+        at(1_000, new QueueCommand.ContinueMove(DEAD));
         assertThat(visible(DEAD)).isEqualTo(2);
-        at(2_000, new TabletCommand.ContinueMove(DEAD));
+        at(2_000, new QueueCommand.ContinueMove(DEAD));
         assertThat(visible(DEAD)).isEqualTo(2);
     }
 

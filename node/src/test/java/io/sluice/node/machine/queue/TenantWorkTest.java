@@ -6,9 +6,10 @@ import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.DeliveryLimits;
 import io.sluice.node.command.Entry;
+import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
-import io.sluice.node.command.QueueCommand.Outgoing;
-import io.sluice.node.command.QueueCommand.Receipt;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Receipt;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.fixture.MemoryStore;
@@ -62,12 +63,12 @@ final class TenantWorkTest {
         apply(new QueueCommand.Send(QUEUE, messages));
     }
 
-    private List<Reply.ReceivedOne> receive(int max) {
+    private List<QueueReply.ReceivedOne> receive(int max) {
         Command command = new QueueCommand.Receive(QUEUE, max, OptionalLong.empty(), true);
-        return ((Reply.Received) apply(command)).messages();
+        return ((QueueReply.Received) apply(command)).messages();
     }
 
-    private void delete(List<Reply.ReceivedOne> messages) {
+    private void delete(List<QueueReply.ReceivedOne> messages) {
         apply(new QueueCommand.Delete(
                 QUEUE,
                 messages.stream()
@@ -80,7 +81,7 @@ final class TenantWorkTest {
         send("a", 20);
         send("b", 20);
         delete(receive(10));
-        List<Reply.ReceivedOne> received = receive(10);
+        List<QueueReply.ReceivedOne> received = receive(10);
         long few = touches;
         delete(received);
         for (int i = 0; i < MANY; i++) {
@@ -101,7 +102,7 @@ final class TenantWorkTest {
     void aReceiveCostsNoMoreWithABacklog() {
         send("a", 20);
         delete(receive(10));
-        List<Reply.ReceivedOne> received = receive(5);
+        List<QueueReply.ReceivedOne> received = receive(5);
         long shallow = touches;
         delete(received);
         send("a", MANY);

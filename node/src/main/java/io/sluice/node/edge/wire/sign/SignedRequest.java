@@ -85,7 +85,7 @@ record SignedRequest(
             }
         }
         String time = Optional.ofNullable(request.headers().get("x-amz-date"))
-                .or(() -> Optional.ofNullable(request.headers().get("date")).map(SignatureTimes::ofHttpDate))
+                .or(() -> Optional.ofNullable(request.headers().get("date")).map(SignatureDates::ofHttpDate))
                 .orElse("");
         List<String> lacks = new ArrayList<>();
         for (String name : List.of("Credential", "Signature", "SignedHeaders")) {

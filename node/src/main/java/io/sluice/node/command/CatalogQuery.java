@@ -1,0 +1,105 @@
+package io.sluice.node.command;
+
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
+
+/** Queries of the catalog. */
+public sealed interface CatalogQuery extends Query {
+    @Override
+    default <R> R match(Cases<R> cases) {
+        return cases.catalog(this);
+    }
+
+    <T, R> R accept(Rules<T, R> rules, T read);
+
+    /** Visitor with one rule per query. */
+    interface Rules<T, R> {
+        R findKey(FindKey query, T read);
+
+        R listKeys(ListKeys query, T read);
+
+        R locate(Locate query, T read);
+
+        R listNames(ListNames query, T read);
+
+        R describeCluster(DescribeCluster query, T read);
+
+        R listSources(ListSources query, T read);
+
+        R findReplacement(FindReplacement query, T read);
+    }
+
+    /** Reads an access key from the catalog. Replies with {@link CatalogReply.Keys} that has one key or none. */
+    record FindKey(String id) implements CatalogQuery {
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T read) {
+            return rules.findKey(this, read);
+        }
+    }
+
+    /**
+     * Lists access keys in the catalog by id. Replies with {@link CatalogReply.Keys}.
+     *
+     * @param after only keys with a greater id; empty to start at the first
+     */
+    record ListKeys(String after, int keysMax) implements CatalogQuery {
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T read) {
+            return rules.listKeys(this, read);
+        }
+    }
+
+    /** Finds an active resource in the catalog by name. Replies with {@link CatalogReply.Placed} or rejects. */
+    record Locate(ResourceName name) implements CatalogQuery {
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T read) {
+            return rules.locate(this, read);
+        }
+    }
+
+    /**
+     * Lists names of active resources in the catalog, in order. Replies with {@link CatalogReply.Names}.
+     *
+     * @param after only greater names; empty to start at the first
+     */
+    record ListNames(ResourceKind kind, String account, String prefix, String after, int namesMax)
+            implements CatalogQuery {
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T read) {
+            return rules.listNames(this, read);
+        }
+    }
+
+    /** Reads the cluster's nodes and tablets from the catalog. Replies with {@link CatalogReply.Cluster}. */
+    record DescribeCluster() implements CatalogQuery {
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T read) {
+            return rules.describeCluster(this, read);
+        }
+    }
+
+    /**
+     * Lists the active resources that use the target as their dead-letter queue, by name. Reads the catalog and replies
+     * with {@link CatalogReply.Names}.
+     *
+     * @param after only greater names; empty to start at the first
+     */
+    record ListSources(ResourceId target, String after, int namesMax) implements CatalogQuery {
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T read) {
+            return rules.listSources(this, read);
+        }
+    }
+
+    /**
+     * Finds the active resource that now has a name, in the catalog. Kind and account are those of {@code neighbour}.
+     * Replies with {@link CatalogReply.Placed} or rejects.
+     */
+    record FindReplacement(ResourceId neighbour, String name) implements CatalogQuery {
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T read) {
+            return rules.findReplacement(this, read);
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package io.sluice.node.command;
+
+import io.sluice.node.model.NodeId;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
+import java.util.List;
+
+/** Replies of the catalog. */
+public sealed interface CatalogReply extends Reply {
+    @Override
+    default <R> R match(Cases<R> cases) {
+        return cases.catalog(this);
+    }
+
+    <R> R accept(Visitor<R> visitor);
+
+    /** One method per reply. */
+    interface Visitor<R> {
+        R placed(Placed reply);
+
+        R names(Names reply);
+
+        R keys(Keys reply);
+
+        R cluster(Cluster reply);
+
+        R tabletsAdded(TabletsAdded reply);
+    }
+
+    /** Number, tablet and state of a resource. */
+    record Placed(ResourceId resource, TabletId tablet, boolean active) implements CatalogReply {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.placed(this);
+        }
+    }
+
+    /** A page of names; {@code more} is true if greater names exist. */
+    record Names(List<ResourceName> names, boolean more) implements CatalogReply {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.names(this);
+        }
+
+        public Names {
+            names = List.copyOf(names);
+        }
+    }
+
+    /** A page of access keys by id; {@code more} is true if greater ids exist. */
+    record Keys(List<AccessKey> keys, boolean more) implements CatalogReply {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.keys(this);
+        }
+
+        public Keys {
+            keys = List.copyOf(keys);
+        }
+    }
+
+    /** A node of the cluster. */
+    record Member(NodeId node, boolean draining) {}
+
+    /** A retired resource whose rows may still exist. */
+    record Retired(ResourceId resource, TabletId tablet) {}
+
+    /**
+     * The cluster as the catalog knows it. An empty id means that the cluster is not formed.
+     *
+     * @param unblockable true if {@link CatalogCommand.Unblock} has names to unblock
+     */
+    record Cluster(
+            String clusterId,
+            String secret,
+            List<Member> members,
+            List<KnownTablet> tablets,
+            List<Retired> retired,
+            boolean unblockable)
+            implements CatalogReply {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.cluster(this);
+        }
+
+        public Cluster {
+            members = List.copyOf(members);
+            tablets = List.copyOf(tablets);
+            retired = List.copyOf(retired);
+        }
+    }
+
+    /** Numbers of the new tablets. */
+    record TabletsAdded(List<TabletId> tablets) implements CatalogReply {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.tabletsAdded(this);
+        }
+
+        public TabletsAdded {
+            tablets = List.copyOf(tablets);
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.sluice.node.command.codec;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.Query;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.TabletQuery;
+import io.sluice.node.model.LaterFormatException;
+import io.sluice.record.v1.QueryRecord;
+
+/** Encodes queries that are sent between nodes. */
+public final class QueryCodec {
+    private QueryCodec() {}
+
+    public static ByteString encode(Query query) {
+        return query.match(ToRecord.INSTANCE).toByteString();
+    }
+
+    public static Query decode(ByteString bytes) {
+        try {
+            QueryRecord record = QueryRecord.parseFrom(bytes);
+            return switch (record.getQueryCase()) {
+                case LOCATE, LIST_NAMES, DESCRIBE_CLUSTER, LIST_SOURCES, FIND_HEIR, FIND_KEY, LIST_KEYS ->
+                    CatalogQueryCodec.fromRecord(record);
+                case UNFINISHED, OUTBOX -> TabletQueryCodec.fromRecord(record);
+                case DESCRIBE_QUEUE,
+                        PEEK,
+                        LIST_MOVES,
+                        LIST_GROUPS,
+                        DESCRIBE_DELIVERY,
+                        LIST_TAGS,
+                        GET_SCHEDULE,
+                        LIST_SCHEDULES,
+                        DUE_SCHEDULES,
+                        TRACE,
+                        BROWSE,
+                        GRAVES -> QueueQueryCodec.fromRecord(record);
+                case QUERY_NOT_SET -> throw new LaterFormatException("a query is unknown here");
+            };
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("unreadable query", e);
+        }
+    }
+
+    private enum ToRecord implements Query.Cases<QueryRecord> {
+        INSTANCE;
+
+        @Override
+        public QueryRecord catalog(CatalogQuery query) {
+            return CatalogQueryCodec.toRecord(query);
+        }
+
+        @Override
+        public QueryRecord tablet(TabletQuery query) {
+            return TabletQueryCodec.toRecord(query);
+        }
+
+        @Override
+        public QueryRecord queue(QueueQuery query) {
+            return QueueQueryCodec.toRecord(query);
+        }
+    }
+}

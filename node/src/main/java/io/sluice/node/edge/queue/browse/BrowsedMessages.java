@@ -1,0 +1,98 @@
+package io.sluice.node.edge.queue.browse;
+
+import com.google.protobuf.ByteString;
+import io.sluice.api.v1.BrowsedAttribute;
+import io.sluice.api.v1.BrowsedMessage;
+import io.sluice.api.v1.MessageState;
+import io.sluice.node.command.BrowseEntry;
+import io.sluice.node.command.BrowsedState;
+import io.sluice.node.command.MessageOrigin;
+import io.sluice.node.edge.queue.message.DeadLetterDetails;
+import io.sluice.node.edge.queue.routing.QueueAddresses;
+import io.sluice.node.edge.resource.Digests;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.resource.MessageIds;
+import io.sluice.node.edge.resource.Names;
+import io.sluice.node.edge.resource.Payloads;
+import io.sluice.node.edge.resource.SequenceNumbers;
+import io.sluice.node.model.ResourceName;
+import io.sluice.record.v1.AttributeRecord;
+import io.sluice.record.v1.PayloadRecord;
+
+/** Converts messages that were read without receiving them into API responses. */
+final class BrowsedMessages {
+    private final QueueAddresses addresses;
+
+    BrowsedMessages(QueueAddresses addresses) {
+        this.addresses = addresses;
+    }
+
+    /** Converts a message and truncates its body to this many bytes. */
+    BrowsedMessage show(LocatedResource queue, BrowseEntry one, int bodyBytesMax) {
+        PayloadRecord payload = Payloads.open(one.payload());
+        BrowsedMessage.Builder message = BrowsedMessage.newBuilder()
+                .setMessageId(id(queue, one))
+                .setState(state(one.state()))
+                .setBody(cut(payload.getBody(), bodyBytesMax).toStringUtf8())
+                .setBodySize(payload.getBody().size())
+                .setMd5OfBody(Digests.hex(payload.getBodyMd5().toByteArray()))
+                .setMessageGroupId(payload.getGroupId())
+                .setMessageDeduplicationId(payload.getDeduplicationId())
+                .setSenderId(payload.getSenderId())
+                .setSentMillis(one.sentMillis())
+                .setReceiveCount(one.receives())
+                .setFirstReceivedMillis(one.firstReceivedMillis())
+                .setLastReceivedMillis(one.lastReceivedMillis())
+                .setDueMillis(one.dueMillis())
+                .setHolder(one.holder())
+                .setExpiresMillis(one.endMillis())
+                .addAllFailedReceives(DeadLetterDetails.of(one.failed()));
+        DeadLetterDetails.of(one.origin()).ifPresent(message::setDeadLetter);
+        message.setPriority(one.priority());
+        if (Names.isFifo(queue.name().name())) {
+            message.setSequenceNumber(SequenceNumbers.of(one.sequence()));
+        }
+        for (AttributeRecord attribute : payload.getAttributesList()) {
+            message.putMessageAttributes(attribute.getName(), value(attribute));
+        }
+        one.origin()
+                .filter(origin -> !origin.source().equals(MessageOrigin.NO_QUEUE))
+                .map(origin ->
+                        new ResourceName(queue.name().kind(), queue.name().account(), origin.sourceName()))
+                .ifPresent(source -> message.setDeadLetterSourceArn(addresses.arn(source)));
+        return message.build();
+    }
+
+    /** The message id. A dead letter keeps the id that it got in its first queue. */
+    private static String id(LocatedResource queue, BrowseEntry one) {
+        return one.origin()
+                .map(origin -> MessageIds.of(origin.queue(), origin.sequence()))
+                .orElseGet(() -> MessageIds.of(queue.id(), one.sequence()));
+    }
+
+    /** Truncates UTF-8 text to at most this many bytes without splitting a character. */
+    private static ByteString cut(ByteString body, int bytesMax) {
+        if (body.size() <= bytesMax) {
+            return body;
+        }
+        int end = bytesMax;
+        while (end > 0 && (body.byteAt(end) & 0xC0) == 0x80) {
+            end--;
+        }
+        return body.substring(0, end);
+    }
+
+    private static MessageState state(BrowsedState state) {
+        return switch (state) {
+            case VISIBLE -> MessageState.MESSAGE_STATE_VISIBLE;
+            case IN_FLIGHT -> MessageState.MESSAGE_STATE_IN_FLIGHT;
+            case DELAYED -> MessageState.MESSAGE_STATE_DELAYED;
+        };
+    }
+
+    private static BrowsedAttribute value(AttributeRecord record) {
+        BrowsedAttribute.Builder value = BrowsedAttribute.newBuilder().setDataType(record.getDataType());
+        ByteString bytes = record.getValue();
+        return (record.getBinary() ? value.setBinaryValue(bytes) : value.setStringValueBytes(bytes)).build();
+    }
+}

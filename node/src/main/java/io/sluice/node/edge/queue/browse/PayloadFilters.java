@@ -1,0 +1,40 @@
+package io.sluice.node.edge.queue.browse;
+
+import io.sluice.node.command.BrowseEntry;
+import io.sluice.node.command.BrowseFilter;
+import io.sluice.node.edge.call.Validated;
+import io.sluice.node.edge.resource.Payloads;
+import io.sluice.node.machine.PayloadFilter;
+import io.sluice.record.v1.PayloadRecord;
+import java.util.Optional;
+
+/** Creates the filters of browse and search calls, which select messages by group and by expression. */
+public final class PayloadFilters implements PayloadFilter.Maker {
+    public PayloadFilters() {}
+
+    @Override
+    public Optional<PayloadFilter> make(BrowseFilter filter) {
+        if (filter.expression().isEmpty()) {
+            return filter.group().isEmpty()
+                    ? Optional.of((message, nowMillis) -> PayloadFilter.Verdict.MATCHED)
+                    : Optional.of((message, nowMillis) -> isOf(filter.group(), Payloads.open(message.payload())));
+        }
+        Validated<MessageExpression> expression = MessageExpression.of(filter.expression());
+        return expression.match(
+                made -> Optional.of((message, nowMillis) -> judge(filter, made, message, nowMillis)),
+                error -> Optional.empty());
+    }
+
+    private static PayloadFilter.Verdict judge(
+            BrowseFilter filter, MessageExpression expression, BrowseEntry message, long nowMillis) {
+        PayloadRecord payload = Payloads.open(message.payload());
+        PayloadFilter.Verdict verdict = isOf(filter.group(), payload);
+        return verdict == PayloadFilter.Verdict.MATCHED ? expression.judge(message, payload, nowMillis) : verdict;
+    }
+
+    private static PayloadFilter.Verdict isOf(String group, PayloadRecord payload) {
+        return group.isEmpty() || payload.getGroupId().equals(group)
+                ? PayloadFilter.Verdict.MATCHED
+                : PayloadFilter.Verdict.NOT_MATCHED;
+    }
+}

@@ -1,0 +1,47 @@
+package io.sluice.node.edge.queue.browse;
+
+import io.sluice.api.v1.DeadLetterSelection;
+import io.sluice.node.command.BrowseFilter;
+import io.sluice.node.command.BrowsedState;
+import io.sluice.node.command.Selection;
+import io.sluice.node.edge.call.Validated;
+import io.sluice.node.edge.queue.routing.QueueErrors;
+import io.sluice.node.edge.resource.MessageIds;
+import io.sluice.node.model.Limits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Validates the selection of dead letters in a request. */
+public final class Selections {
+    private Selections() {}
+
+    static Validated<Selection> of(DeadLetterSelection given) {
+        if (given.getReasonsCount() > Limits.SELECTED_MAX
+                || given.getSourceQueuesCount() > Limits.SELECTED_MAX
+                || given.getMessageIdsCount() > Limits.SELECTED_MAX) {
+            return Validated.bad(QueueErrors.invalid(
+                    "A selection has at most " + Limits.SELECTED_MAX + " reasons, queues and message ids each."));
+        }
+        List<Selection.Id> ids = new ArrayList<>();
+        for (String text : given.getMessageIdsList()) {
+            Optional<MessageIds.Origin> id = MessageIds.read(text);
+            if (id.isEmpty()) {
+                return Validated.bad(QueueErrors.value(text, "MessageIds", "It is no message id of this cluster."));
+            }
+            ids.add(new Selection.Id(id.get().queue(), id.get().sequence()));
+        }
+        return Validated.good(
+                new Selection(given.getReasonsList(), given.getSourceQueuesList(), ids, Optional.empty()));
+    }
+
+    /** A filter for the selected dead letters in these states; an empty list means all states. */
+    public static Validated<BrowseFilter> filter(DeadLetterSelection given, List<BrowsedState> states) {
+        Validated<String> expression = given.getExpression().isEmpty()
+                ? Validated.good("")
+                : MessageExpression.of(given.getExpression()).then(made -> Validated.good(given.getExpression()));
+        return expression.then(text -> of(given)
+                .then(selection ->
+                        Validated.good(new BrowseFilter(states, "", 0, Long.MAX_VALUE, text, Optional.of(selection)))));
+    }
+}

@@ -1,0 +1,205 @@
+package io.sluice.node.edge.queue.consume;
+
+import io.sluice.api.v1.ConsumeMessages;
+import io.sluice.api.v1.ConsumeResponse;
+import io.sluice.api.v1.ConsumeStart;
+import io.sluice.api.v1.Message;
+import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueCommand.VisibilityChange;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Receipt;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.WaitMode;
+import io.sluice.node.edge.call.Failures;
+import io.sluice.node.edge.queue.message.MessageView;
+import io.sluice.node.edge.queue.routing.QueueErrors;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.model.Limits;
+import io.sluice.node.raft.ProposeFailure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Polls messages for one stream: one poll at a time, for at most the client's credit, and only while the transport
+ * accepts more. Messages are pushed at once and never buffered here. Runs in the stream's
+ * {@code SynchronizationContext}.
+ */
+final class ConsumePolls {
+    private static final long POLL_WAIT_MILLIS = 20_000;
+    private static final int FIRST_POLL_MESSAGES = 10;
+    /**
+     * Target size of a poll, and maximum size of a pushed response unless its first message alone is larger. Clients
+     * accept 4 MiB.
+     */
+    private static final int PUSH_BYTES_MAX = 1 << 20;
+    /** An empty reply that arrives sooner than this did not wait for messages, so the next poll is delayed. */
+    private static final long EMPTY_TOO_SOON_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private static final long PAUSE_MILLIS = 200;
+
+    private final ConsumeServices shared;
+    private final ConsumeStream stream;
+    private final LocatedResource queue;
+    private final MessageView view;
+    private final UnsettledMessages held;
+    private final ConsumeNotices notices;
+    private final OptionalLong visibilityMillis;
+    private final String consumer;
+    private @Nullable RetriedCommand poll;
+    private boolean pausing;
+    private int credit;
+    private int messagesMax = FIRST_POLL_MESSAGES;
+
+    ConsumePolls(
+            ConsumeServices shared,
+            ConsumeStream stream,
+            LocatedResource queue,
+            MessageView view,
+            UnsettledMessages held,
+            ConsumeStart start) {
+        this.shared = shared;
+        this.stream = stream;
+        this.queue = queue;
+        this.view = view;
+        this.held = held;
+        this.notices = new ConsumeNotices(shared, stream, held);
+        this.visibilityMillis = visibilityMillis(start);
+        this.credit = start.getCredit();
+        this.consumer = start.getConsumerName();
+    }
+
+    private static OptionalLong visibilityMillis(ConsumeStart start) {
+        if (start.getHeartbeatSeconds() > 0) {
+            return OptionalLong.of(TimeUnit.SECONDS.toMillis(LeaseKeeper.leaseSeconds(start)));
+        }
+        return start.hasVisibilityTimeout()
+                ? OptionalLong.of(TimeUnit.SECONDS.toMillis(start.getVisibilityTimeout()))
+                : OptionalLong.empty();
+    }
+
+    /** Number of messages that may still be pushed. */
+    int credit() {
+        return credit;
+    }
+
+    /** Adds credit for this many messages. */
+    void grant(int messages) {
+        credit += messages;
+    }
+
+    /** Starts a poll if there is credit and none is running. */
+    void poll() {
+        if (poll != null || pausing || credit == 0) {
+            return;
+        }
+        var command = new QueueCommand.Receive(
+                queue.id(), Math.min(credit, messagesMax), visibilityMillis, WaitMode.LONG, "", consumer);
+        long startNanos = System.nanoTime();
+        RetriedCommand sent = shared.send(queue, command, OptionalLong.of(POLL_WAIT_MILLIS));
+        poll = sent;
+        var unused =
+                sent.result().whenComplete((reply, thrown) -> stream.inOrder(() -> polled(reply, thrown, startNanos)));
+    }
+
+    /** Cancels the running poll. */
+    void stop() {
+        RetriedCommand current = poll;
+        if (current != null) {
+            current.cancel();
+        }
+    }
+
+    private void polled(@Nullable Reply reply, @Nullable Throwable thrown, long startNanos) {
+        poll = null;
+        if (reply instanceof QueueReply.Received received) {
+            take(received.messages(), startNanos);
+            notices.note(received.reason());
+        } else if (!stream.isOver()) {
+            retry(reply, thrown);
+        }
+        stream.proceed();
+    }
+
+    private void take(List<QueueReply.ReceivedOne> messages, long startNanos) {
+        if (stream.isOver()) {
+            giveBack(messages);
+        } else if (!messages.isEmpty()) {
+            push(messages);
+        } else if (System.nanoTime() - startNanos < EMPTY_TOO_SOON_NANOS) {
+            pause();
+        }
+    }
+
+    private void retry(@Nullable Reply reply, @Nullable Throwable thrown) {
+        if (reply instanceof Reply.Rejected rejected) {
+            stream.fail(QueueErrors.rejected(rejected, queue.name()));
+            return;
+        }
+        Throwable cause = Failures.cause(thrown == null ? new IllegalStateException("no messages") : thrown);
+        if (cause instanceof ProposeFailure failure && failure.kind() == ProposeFailure.Kind.CUT_OFF) {
+            // This node cannot reach the leader: the consumer reconnects to another node.
+            stream.fail(Failures.error(cause));
+        } else if (cause instanceof ProposeFailure || cause instanceof CancellationException) {
+            // The tablet has no leader at the moment: keep the stream open and retry.
+            pause();
+        } else {
+            stream.fail(Failures.error(cause));
+        }
+    }
+
+    private void pause() {
+        pausing = shared.later(
+                () -> stream.inOrder(() -> {
+                    pausing = false;
+                    stream.proceed();
+                }),
+                PAUSE_MILLIS);
+    }
+
+    /** Returns messages that arrived after the stream had ended. */
+    private void giveBack(List<QueueReply.ReceivedOne> messages) {
+        if (messages.isEmpty()) {
+            return;
+        }
+        List<VisibilityChange> changes = new ArrayList<>(messages.size());
+        for (QueueReply.ReceivedOne one : messages) {
+            changes.add(new VisibilityChange(new Receipt(one.sequence(), one.lease()), 0));
+        }
+        var unused = shared.release(queue, changes, held.isSession());
+    }
+
+    private void push(List<QueueReply.ReceivedOne> messages) {
+        credit -= messages.size();
+        ConsumeMessages.Builder batch = ConsumeMessages.newBuilder();
+        long batchBytes = 0;
+        long allBytes = 0;
+        long nowNanos = System.nanoTime();
+        for (QueueReply.ReceivedOne one : messages) {
+            int bytes = one.payload().size();
+            if (batch.getMessagesCount() > 0 && batchBytes + bytes > PUSH_BYTES_MAX) {
+                send(batch);
+                batch = ConsumeMessages.newBuilder();
+                batchBytes = 0;
+            }
+            Message message = view.show(queue, one);
+            held.add(new Receipt(one.sequence(), one.lease()), nowNanos);
+            batch.addMessages(message);
+            if (held.isSession()) {
+                batch.addFencingNumbers(one.lease());
+            }
+            batchBytes += bytes;
+            allBytes += bytes;
+        }
+        send(batch);
+        messagesMax = (int) Math.max(
+                1, Math.min(Limits.BATCH_ENTRIES_MAX, PUSH_BYTES_MAX / Math.max(1, allBytes / messages.size())));
+    }
+
+    private void send(ConsumeMessages.Builder batch) {
+        stream.send(ConsumeResponse.newBuilder().setMessages(batch).build());
+    }
+}

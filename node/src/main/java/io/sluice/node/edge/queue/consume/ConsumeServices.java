@@ -1,0 +1,117 @@
+package io.sluice.node.edge.queue.consume;
+
+import io.sluice.api.v1.ConsumeStart;
+import io.sluice.node.cluster.Router;
+import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueCommand.VisibilityChange;
+import io.sluice.node.edge.access.Action;
+import io.sluice.node.edge.access.Caller;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.ApiOperation;
+import io.sluice.node.edge.call.CallIds;
+import io.sluice.node.edge.queue.message.MessageView;
+import io.sluice.node.edge.queue.message.Receipts;
+import io.sluice.node.edge.queue.routing.QueueRouting;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.model.Limits;
+import io.sluice.node.model.NodeId;
+import io.sluice.node.model.ResourceKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** What all Consume streams of this node share: routing, commands and the timer. */
+public final class ConsumeServices {
+    /** The reason that message traces show for messages returned by an ended stream. */
+    private static final String ENDED = "the consumer's stream ended";
+
+    private static final Action RECEIVE = Action.of(ResourceKind.QUEUE, "ReceiveMessage");
+    private static final Action DELETE = Action.of(ResourceKind.QUEUE, "DeleteMessage");
+    private static final Action HIDE = Action.of(ResourceKind.QUEUE, "ChangeMessageVisibility");
+    private static final long LOCATE_NANOS = TimeUnit.SECONDS.toNanos(20);
+
+    private final QueueRouting routing;
+    private final RetriedCommand.Sender sender;
+    private final CallIds ids;
+    private final Receipts receipts;
+    private final MessageView.Maker views;
+    private final NodeId node;
+    private final ScheduledExecutorService timer;
+
+    public ConsumeServices(
+            Router router,
+            QueueRouting routing,
+            CallIds ids,
+            MessageView.Maker views,
+            NodeId node,
+            ScheduledExecutorService timer) {
+        this.routing = routing;
+        this.sender = new RetriedCommand.Sender(router, timer);
+        this.ids = ids;
+        this.receipts = views.receipts();
+        this.views = views;
+        this.node = node;
+        this.timer = timer;
+    }
+
+    String nodeId() {
+        return node.value();
+    }
+
+    Receipts receipts() {
+        return receipts;
+    }
+
+    /** Finds the queue, and checks that the caller may receive, delete and change the visibility of messages. */
+    CompletableFuture<LocatedResource> locate(Caller caller, String queueUrl) {
+        ApiCall call = new ApiCall(System.nanoTime() + LOCATE_NANOS, caller, RECEIVE, Optional.empty());
+        return routing.locate(call, queueUrl)
+                .thenCompose(queue -> routing.find(call, DELETE, queue.name())
+                        .thenCompose(found -> routing.find(call, HIDE, queue.name()))
+                        .thenApply(found -> queue));
+    }
+
+    CompletableFuture<MessageView> view(ConsumeStart start) {
+        return views.view(start.getMessageSystemAttributeNamesList(), List.of(), start.getMessageAttributeNamesList())
+                .compose(CompletableFuture::completedFuture);
+    }
+
+    /** Sends a command and retries it while the cluster cannot answer. */
+    RetriedCommand send(LocatedResource queue, QueueCommand command, OptionalLong waitMillis) {
+        return sender.send(queue, ids.fresh(ApiOperation.CONSUME).only(), command, waitMillis);
+    }
+
+    /** Schedules a task; returns false, and never runs it, if the node is shutting down. */
+    boolean later(Runnable task, long millis) {
+        try {
+            var unused = timer.schedule(task, millis, TimeUnit.MILLISECONDS);
+            return true;
+        } catch (RejectedExecutionException e) {
+            // The node is shutting down, and all streams end.
+            return false;
+        }
+    }
+
+    /** Makes all held messages visible at once. Completes when the cluster has answered or the attempt has failed. */
+    CompletableFuture<Void> release(LocatedResource queue, UnsettledMessages held) {
+        List<CompletableFuture<Void>> releases = new ArrayList<>();
+        List<VisibilityChange> some = held.take(Limits.BATCH_ENTRIES_MAX);
+        while (!some.isEmpty()) {
+            releases.add(release(queue, some, held.isSession()));
+            some = held.take(Limits.BATCH_ENTRIES_MAX);
+        }
+        return CompletableFuture.allOf(releases.toArray(CompletableFuture[]::new));
+    }
+
+    /** Makes messages visible at once. If this fails, they become visible when their visibility timeout ends. */
+    CompletableFuture<Void> release(LocatedResource queue, List<VisibilityChange> changes, boolean strict) {
+        return send(queue, new QueueCommand.ChangeVisibility(queue.id(), changes, strict, ENDED), OptionalLong.empty())
+                .result()
+                .handle((reply, thrown) -> null);
+    }
+}

@@ -1,0 +1,235 @@
+package io.sluice.node.edge.queue.message;
+
+import io.sluice.api.v1.MessageAttributeValue;
+import io.sluice.api.v1.ScheduleMessageRequest;
+import io.sluice.api.v1.ScheduledAttribute;
+import io.sluice.api.v1.SendMessageBatchRequestEntry;
+import io.sluice.api.v1.SendMessageRequest;
+import io.sluice.node.command.Bytes;
+import io.sluice.node.command.IdempotencyKey;
+import io.sluice.node.command.Outgoing;
+import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.edge.call.EmptyTexts;
+import io.sluice.node.edge.call.Validated;
+import io.sluice.node.edge.queue.routing.QueueErrors;
+import io.sluice.node.edge.resource.Digests;
+import io.sluice.node.edge.resource.MessageText;
+import io.sluice.node.edge.resource.Payloads;
+import io.sluice.node.edge.resource.UserAttribute;
+import io.sluice.node.model.Limits;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Validates messages that users send and encodes their payloads. The state machine checks the queue's own size limit.
+ * The SenderId of a message is the sender's account.
+ */
+public final class MessageValidator {
+    /** Maximum size of a message on any queue (AWS: 1 MiB). */
+    static final int MESSAGE_BYTES_MAX = 1 << 20;
+
+    private static final String ENTRY = "SendMessageBatchRequestEntry.";
+
+    private final Digests digests;
+
+    public MessageValidator(Digests digests) {
+        this.digests = digests;
+    }
+
+    /**
+     * The input of a single send, a batch entry or a schedule. {@code emptyIds} is the error for ids that were sent as
+     * empty strings.
+     */
+    private record Given(
+            String prefix,
+            String senderId,
+            String body,
+            OptionalLong delaySeconds,
+            Map<String, MessageAttributeValue> attributes,
+            Map<String, MessageAttributeValue> systemAttributes,
+            String deduplicationId,
+            String groupId,
+            boolean fifo,
+            @Nullable ApiError emptyIds,
+            SendOptions terms,
+            int priority) {}
+
+    /** Validates a message that is sent by itself. */
+    Validated<ValidatedMessage> of(String senderId, SendMessageRequest request, boolean fifo) {
+        OptionalLong delay =
+                request.hasDelaySeconds() ? OptionalLong.of(request.getDelaySeconds()) : OptionalLong.empty();
+        return draft(new Given(
+                "",
+                senderId,
+                request.getMessageBody(),
+                delay,
+                request.getMessageAttributesMap(),
+                request.getMessageSystemAttributesMap(),
+                request.getMessageDeduplicationId(),
+                request.getMessageGroupId(),
+                fifo,
+                IdValidator.emptyProblem(
+                        EmptyTexts.isIn(request, SendMessageRequest.MESSAGE_GROUP_ID_FIELD_NUMBER),
+                        EmptyTexts.isIn(request, SendMessageRequest.MESSAGE_DEDUPLICATION_ID_FIELD_NUMBER),
+                        fifo),
+                SendOptions.of(request),
+                request.hasPriority() ? request.getPriority() : Limits.PRIORITY_DEFAULT));
+    }
+
+    /**
+     * Validates a scheduled message. On a FIFO queue, the schedule's id becomes the message's deduplication id unless
+     * the request has one.
+     */
+    public Validated<ValidatedMessage> of(
+            String senderId, ScheduleMessageRequest request, String scheduleId, boolean fifo) {
+        String given = request.getMessageDeduplicationId();
+        return draft(new Given(
+                "",
+                senderId,
+                request.getMessageBody(),
+                OptionalLong.empty(),
+                values(request.getMessageAttributesMap()),
+                values(request.getMessageSystemAttributesMap()),
+                fifo && given.isEmpty() ? scheduleId : given,
+                request.getMessageGroupId(),
+                fifo,
+                null,
+                SendOptions.of(request, scheduleId),
+                request.hasPriority() ? request.getPriority() : Limits.PRIORITY_DEFAULT));
+    }
+
+    private static Map<String, MessageAttributeValue> values(Map<String, ScheduledAttribute> attributes) {
+        Map<String, MessageAttributeValue> values = new LinkedHashMap<>();
+        attributes.forEach((name, attribute) -> {
+            MessageAttributeValue.Builder value =
+                    MessageAttributeValue.newBuilder().setDataType(attribute.getDataType());
+            if (attribute.hasStringValue()) {
+                value.setStringValue(attribute.getStringValue());
+            }
+            if (attribute.hasBinaryValue()) {
+                value.setBinaryValue(attribute.getBinaryValue());
+            }
+            values.put(name, value.build());
+        });
+        return values;
+    }
+
+    /** Validates a message of a batch; entries are numbered from 1. */
+    public Validated<ValidatedMessage> of(
+            String senderId, SendMessageBatchRequestEntry entry, int number, boolean fifo) {
+        OptionalLong delay = entry.hasDelaySeconds() ? OptionalLong.of(entry.getDelaySeconds()) : OptionalLong.empty();
+        return draft(new Given(
+                ENTRY + number + ".",
+                senderId,
+                entry.getMessageBody(),
+                delay,
+                entry.getMessageAttributesMap(),
+                entry.getMessageSystemAttributesMap(),
+                entry.getMessageDeduplicationId(),
+                entry.getMessageGroupId(),
+                fifo,
+                IdValidator.emptyProblem(
+                        EmptyTexts.isIn(entry, SendMessageBatchRequestEntry.MESSAGE_GROUP_ID_FIELD_NUMBER),
+                        EmptyTexts.isIn(entry, SendMessageBatchRequestEntry.MESSAGE_DEDUPLICATION_ID_FIELD_NUMBER),
+                        fifo),
+                SendOptions.of(entry),
+                entry.hasPriority() ? entry.getPriority() : Limits.PRIORITY_DEFAULT));
+    }
+
+    private Validated<ValidatedMessage> draft(Given given) {
+        ApiError error = problem(given);
+        if (error != null) {
+            return Validated.bad(error);
+        }
+        return UserAttributes.check(given.attributes()).then(attributes -> seal(given, attributes));
+    }
+
+    private static @Nullable ApiError problem(Given given) {
+        if (given.body().isEmpty()) {
+            return QueueErrors.missing(given.prefix() + "MessageBody");
+        }
+        if (given.fifo() && given.groupId().isEmpty()) {
+            return QueueErrors.missing("MessageGroupId");
+        }
+        ApiError error = given.emptyIds();
+        if (error == null) {
+            error = IdValidator.problem(given.groupId());
+        }
+        if (error == null) {
+            error = IdValidator.deduplicationProblem(given.deduplicationId());
+        }
+        if (error == null && !given.fifo() && !given.deduplicationId().isEmpty()) {
+            error = QueueErrors.deduplicationOnStandard();
+        }
+        if (error == null && given.delaySeconds().isPresent()) {
+            error = delayProblem(given.delaySeconds().getAsLong(), given.fifo());
+        }
+        if (error == null) {
+            error = given.terms().problem();
+        }
+        if (error == null && (given.priority() < 0 || given.priority() > Limits.PRIORITY_MAX)) {
+            error = QueueErrors.value(
+                    given.priority(), "Priority", "Must be between 0 and " + Limits.PRIORITY_MAX + ", if provided.");
+        }
+        if (error == null && given.fifo() && given.priority() != Limits.PRIORITY_DEFAULT) {
+            error = QueueErrors.noPriorities();
+        }
+        return error == null ? TraceHeader.problem(given.systemAttributes()) : error;
+    }
+
+    /** On a FIFO queue only the queue itself can set a delay; 0 is accepted and ignored (AWS-validated behaviour). */
+    private static @Nullable ApiError delayProblem(long seconds, boolean fifo) {
+        ApiError error = MessageParameters.delay(seconds);
+        return error == null && fifo && seconds > 0 ? QueueErrors.notForThisType(seconds, "DelaySeconds") : error;
+    }
+
+    private Validated<ValidatedMessage> seal(Given given, List<UserAttribute> attributes) {
+        if (!MessageText.isLegal(given.body())) {
+            return Validated.bad(QueueErrors.characters());
+        }
+        byte[] body = given.body().getBytes(StandardCharsets.UTF_8);
+        long sizeBytes = (long) body.length + UserAttribute.sizeBytes(attributes);
+        if (sizeBytes > MESSAGE_BYTES_MAX) {
+            String limit = Integer.toString(MESSAGE_BYTES_MAX);
+            return Validated.bad(
+                    given.prefix().isEmpty() ? QueueErrors.tooLong(limit) : QueueErrors.entryTooLong(limit));
+        }
+        byte[] bodyMd5 = digests.ofBody(body);
+        String trace = TraceHeader.of(given.systemAttributes());
+        // Computed for every FIFO message without an id; the queue decides whether content-based deduplication is
+        // enabled.
+        boolean byContent = given.fifo() && given.deduplicationId().isEmpty();
+        String deduplicationId = byContent ? digests.deduplicationId(body) : given.deduplicationId();
+        Bytes payload =
+                Payloads.seal(body, bodyMd5, attributes, trace, given.senderId(), given.groupId(), deduplicationId);
+        OptionalLong delayMillis = given.delaySeconds().isPresent() && !given.fifo()
+                ? OptionalLong.of(given.delaySeconds().getAsLong() * 1000)
+                : OptionalLong.empty();
+        SendOptions terms = given.terms();
+        Optional<IdempotencyKey> key = Optional.empty();
+        if (!terms.key().isEmpty()) {
+            Bytes content = Payloads.seal(body, bodyMd5, attributes, "", "", given.groupId(), given.deduplicationId());
+            key = terms.sealed(content, delayMillis, given.priority(), digests);
+        }
+        Outgoing outgoing = new Outgoing(
+                payload,
+                (int) sizeBytes,
+                delayMillis,
+                given.groupId(),
+                given.fifo() ? deduplicationId : "",
+                byContent,
+                terms.ttlMillis(),
+                key,
+                given.priority());
+        return Validated.good(new ValidatedMessage(
+                outgoing,
+                Digests.hex(bodyMd5),
+                attributes.isEmpty() ? "" : digests.ofAttributes(attributes),
+                trace.isEmpty() ? "" : digests.ofAttributes(TraceHeader.asAttributes(trace))));
+    }
+}

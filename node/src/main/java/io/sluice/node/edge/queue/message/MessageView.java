@@ -1,0 +1,82 @@
+package io.sluice.node.edge.queue.message;
+
+import com.google.protobuf.ByteString;
+import io.sluice.api.v1.Message;
+import io.sluice.api.v1.MessageAttributeValue;
+import io.sluice.node.command.QueueReply.ReceivedOne;
+import io.sluice.node.edge.call.Validated;
+import io.sluice.node.edge.queue.routing.QueueAddresses;
+import io.sluice.node.edge.resource.Digests;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.resource.MessageIds;
+import io.sluice.node.edge.resource.Payloads;
+import io.sluice.node.edge.resource.UserAttribute;
+import io.sluice.node.model.ResourceId;
+import io.sluice.record.v1.AttributeRecord;
+import io.sluice.record.v1.PayloadRecord;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Converts received messages into API responses, with the attributes that one receiver has requested. */
+public final class MessageView {
+    private final Receipts receipts;
+    private final Digests digests;
+    private final SystemAttributes system;
+    private final AttributeFilter filter;
+    private final QueueAddresses addresses;
+
+    private MessageView(Maker maker, SystemAttributes system, AttributeFilter filter) {
+        this.receipts = maker.receipts();
+        this.digests = maker.digests();
+        this.addresses = maker.addresses();
+        this.system = system;
+        this.filter = filter;
+    }
+
+    /** Creates views from services that all views of this node share. */
+    public record Maker(Receipts receipts, Digests digests, QueueAddresses addresses) {
+        /** Creates the view for a receiver that requests these attributes. */
+        public Validated<MessageView> view(List<String> system, List<String> formerSystem, List<String> user) {
+            return SystemAttributes.of(system, formerSystem)
+                    .then(asked -> Validated.good(new MessageView(this, asked, AttributeFilter.of(user))));
+        }
+    }
+
+    public Message show(LocatedResource locatedQueue, ReceivedOne received) {
+        ResourceId queue = locatedQueue.id();
+        PayloadRecord payload = Payloads.open(received.payload());
+        Message.Builder message = Message.newBuilder()
+                .setMessageId(received.origin()
+                        .map(origin -> MessageIds.of(origin.queue(), origin.sequence()))
+                        .orElseGet(() -> MessageIds.of(queue, received.sequence())))
+                .setReceiptHandle(receipts.seal(queue, received.sequence(), received.lease()))
+                .setMd5OfBody(Digests.hex(payload.getBodyMd5().toByteArray()))
+                .setBodyBytes(payload.getBody());
+        system.write(received, payload, locatedQueue.name(), addresses, message);
+        if (!filter.isNone() && payload.getAttributesCount() > 0) {
+            writeAttributes(payload.getAttributesList(), message);
+        }
+        DeadLetterDetails.of(received.origin()).ifPresent(message::setDeadLetter);
+        return message.build();
+    }
+
+    /** The digest covers the returned attributes, not all that were sent. */
+    private void writeAttributes(List<AttributeRecord> records, Message.Builder message) {
+        List<UserAttribute> shown = new ArrayList<>(records.size());
+        for (AttributeRecord record : records) {
+            if (filter.wants(record.getName())) {
+                shown.add(Payloads.attribute(record));
+                message.putMessageAttributes(record.getName(), value(record));
+            }
+        }
+        if (!shown.isEmpty()) {
+            message.setMd5OfMessageAttributes(digests.ofAttributes(shown));
+        }
+    }
+
+    private static MessageAttributeValue value(AttributeRecord record) {
+        MessageAttributeValue.Builder value = MessageAttributeValue.newBuilder().setDataType(record.getDataType());
+        ByteString bytes = record.getValue();
+        return (record.getBinary() ? value.setBinaryValue(bytes) : value.setStringValueBytes(bytes)).build();
+    }
+}

@@ -1,0 +1,102 @@
+package io.sluice.node.edge.queue.message;
+
+import io.sluice.api.v1.ReceiveMessageRequest;
+import io.sluice.api.v1.ReceiveMessageResponse;
+import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.WaitMode;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.ApiOperation;
+import io.sluice.node.edge.call.CallId;
+import io.sluice.node.edge.call.CallIds;
+import io.sluice.node.edge.queue.routing.QueueRouting;
+import io.sluice.node.edge.resource.LocatedResource;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Receives messages, with or without a long poll. */
+public final class ReceiveOperations {
+    private static final long MILLIS_PER_SECOND = 1000;
+
+    private final QueueRouting routing;
+    private final CallIds ids;
+    private final Receipts receipts;
+    private final MessageView.Maker views;
+
+    public ReceiveOperations(QueueRouting routing, CallIds ids, Receipts receipts, MessageView.Maker views) {
+        this.routing = routing;
+        this.ids = ids;
+        this.receipts = receipts;
+        this.views = views;
+    }
+
+    /** Upper bound of a receive's wait time: its own, or the longest that a queue can have. */
+    public static long waitMillisMax(ReceiveMessageRequest request) {
+        int seconds = request.hasWaitTimeSeconds() ? request.getWaitTimeSeconds() : MessageParameters.WAIT_SECONDS_MAX;
+        return Math.max(0, Math.min(seconds, MessageParameters.WAIT_SECONDS_MAX)) * MILLIS_PER_SECOND;
+    }
+
+    public CompletableFuture<ReceiveMessageResponse> receive(ApiCall call, ReceiveMessageRequest request) {
+        return routing.locate(call, request.getQueueUrl()).thenCompose(queue -> {
+            ApiError error = problem(request);
+            if (error != null) {
+                return ApiFailure.future(error);
+            }
+            return ids.of(request.getRequestId(), ApiOperation.RECEIVE_MESSAGE, queue.name())
+                    .compose(id -> views.view(
+                                    request.getMessageSystemAttributeNamesList(),
+                                    request.getAttributeNamesList(),
+                                    request.getMessageAttributeNamesList())
+                            .compose(view -> receive(call, queue, id, request, view)));
+        });
+    }
+
+    /** Also fails while this node cannot create receipt handles, because it must not lease messages then. */
+    private @Nullable ApiError problem(ReceiveMessageRequest request) {
+        ApiError error = MessageParameters.problem(request);
+        if (error == null) {
+            error = TraceOperations.consumer(request.getConsumerName());
+        }
+        return error == null ? receipts.unready() : error;
+    }
+
+    private CompletableFuture<ReceiveMessageResponse> receive(
+            ApiCall call, LocatedResource queue, CallId id, ReceiveMessageRequest request, MessageView view) {
+        OptionalLong visibilityMillis = request.hasVisibilityTimeout()
+                ? OptionalLong.of(request.getVisibilityTimeout() * MILLIS_PER_SECOND)
+                : OptionalLong.empty();
+        OptionalLong waitMillis = request.hasWaitTimeSeconds()
+                ? OptionalLong.of(request.getWaitTimeSeconds() * MILLIS_PER_SECOND)
+                : OptionalLong.empty();
+        var command = new QueueCommand.Receive(
+                queue.id(),
+                request.hasMaxNumberOfMessages() ? request.getMaxNumberOfMessages() : 1,
+                visibilityMillis,
+                patience(request),
+                // Standard queues ignore the attempt id.
+                queue.isFifo() ? request.getReceiveRequestAttemptId() : "",
+                request.getConsumerName());
+        return routing.poll(call, queue, id.only(), command, waitMillis)
+                .thenApply(reply ->
+                        show(queue, view, QueueRouting.expect(QueueReply.Received.class, reply, queue.name())));
+    }
+
+    private static WaitMode patience(ReceiveMessageRequest request) {
+        if (!request.hasWaitTimeSeconds()) {
+            return WaitMode.AS_THE_QUEUE;
+        }
+        return request.getWaitTimeSeconds() > 0 ? WaitMode.LONG : WaitMode.SHORT;
+    }
+
+    private static ReceiveMessageResponse show(LocatedResource queue, MessageView view, QueueReply.Received received) {
+        ReceiveMessageResponse.Builder response = ReceiveMessageResponse.newBuilder()
+                .setWithheld(received.reason().text());
+        for (QueueReply.ReceivedOne one : received.messages()) {
+            response.addMessages(view.show(queue, one));
+        }
+        return response.build();
+    }
+}

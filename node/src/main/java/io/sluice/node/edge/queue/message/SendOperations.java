@@ -1,0 +1,156 @@
+package io.sluice.node.edge.queue.message;
+
+import io.sluice.api.v1.SendMessageBatchRequest;
+import io.sluice.api.v1.SendMessageBatchRequestEntry;
+import io.sluice.api.v1.SendMessageBatchResponse;
+import io.sluice.api.v1.SendMessageBatchResultEntry;
+import io.sluice.api.v1.SendMessageRequest;
+import io.sluice.api.v1.SendMessageResponse;
+import io.sluice.node.command.Outgoing;
+import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.RejectionCode;
+import io.sluice.node.command.Reply;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.ApiOperation;
+import io.sluice.node.edge.call.CallId;
+import io.sluice.node.edge.call.CallIds;
+import io.sluice.node.edge.call.Validated;
+import io.sluice.node.edge.queue.routing.QueueErrors;
+import io.sluice.node.edge.queue.routing.QueueRouting;
+import io.sluice.node.edge.resource.BatchRules;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.resource.MessageIds;
+import io.sluice.node.edge.resource.SequenceNumbers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+public final class SendOperations {
+    private static final String ENTRY_TYPE = "SendMessageBatchRequestEntry";
+
+    private final QueueRouting routing;
+    private final CallIds ids;
+    private final MessageValidator validator;
+
+    public SendOperations(QueueRouting routing, CallIds ids, MessageValidator validator) {
+        this.routing = routing;
+        this.ids = ids;
+        this.validator = validator;
+    }
+
+    public CompletableFuture<SendMessageResponse> send(ApiCall call, SendMessageRequest request) {
+        return routing.locate(call, request.getQueueUrl())
+                .thenCompose(queue -> ids.of(request.getRequestId(), ApiOperation.SEND_MESSAGE, queue.name())
+                        .compose(id -> validator
+                                .of(call.account(), request, queue.isFifo())
+                                .compose(message -> send(call, queue, id, message))));
+    }
+
+    private CompletableFuture<SendMessageResponse> send(
+            ApiCall call, LocatedResource queue, CallId id, ValidatedMessage message) {
+        var command = new QueueCommand.Send(queue.id(), List.of(message.outgoing()));
+        return routing.execute(call, queue, id.only(), command).thenApply(reply -> {
+            QueueReply.Sent sent = QueueRouting.expect(QueueReply.Sent.class, reply, queue.name());
+            QueueReply.SentOne one = QueueRouting.expect(
+                    QueueReply.SentOne.class, sent.messages().get(0), queue.name());
+            return SendMessageResponse.newBuilder()
+                    .setMessageId(MessageIds.of(queue.id(), one.sequence()))
+                    .setMd5OfMessageBody(message.bodyMd5())
+                    .setMd5OfMessageAttributes(message.attributesMd5())
+                    .setMd5OfMessageSystemAttributes(message.systemMd5())
+                    .setSequenceNumber(sequenceNumber(queue, one))
+                    .setReplayed(one.replayed())
+                    .build();
+        });
+    }
+
+    public CompletableFuture<SendMessageBatchResponse> sendBatch(ApiCall call, SendMessageBatchRequest request) {
+        return routing.locate(call, request.getQueueUrl()).thenCompose(queue -> {
+            List<SendMessageBatchRequestEntry> entries = request.getEntriesList();
+            ApiError error = problem(entries, queue.isFifo());
+            if (error != null) {
+                return ApiFailure.future(error);
+            }
+            return ids.of(request.getRequestId(), ApiOperation.SEND_MESSAGE_BATCH, queue.name())
+                    .compose(id -> sendBatch(call, queue, id, entries));
+        });
+    }
+
+    private static @Nullable ApiError problem(List<SendMessageBatchRequestEntry> entries, boolean fifo) {
+        ApiError error = Batches.problem(entries, SendMessageBatchRequestEntry::getId, ENTRY_TYPE);
+        if (error == null && fifo) {
+            // The whole call fails and not only the entry (AWS-validated behaviour).
+            error = entries.stream().anyMatch(entry -> entry.getMessageGroupId().isEmpty())
+                    ? QueueErrors.groupInBatch()
+                    : null;
+        }
+        return error == null ? Batches.tooLong(entries) : error;
+    }
+
+    private static String sequenceNumber(LocatedResource queue, QueueReply.SentOne one) {
+        return queue.isFifo() ? SequenceNumbers.of(one.sequence()) : "";
+    }
+
+    private CompletableFuture<SendMessageBatchResponse> sendBatch(
+            ApiCall call, LocatedResource queue, CallId id, List<SendMessageBatchRequestEntry> entries) {
+        SendMessageBatchResponse.Builder response = SendMessageBatchResponse.newBuilder();
+        List<String> names = new ArrayList<>(entries.size());
+        List<ValidatedMessage> good = new ArrayList<>(entries.size());
+        List<Outgoing> outgoing = new ArrayList<>(entries.size());
+        for (int i = 0; i < entries.size(); i++) {
+            String name = entries.get(i).getId();
+            Validated<ValidatedMessage> result = validator.of(call.account(), entries.get(i), i + 1, queue.isFifo());
+            if (result instanceof Validated.Good<ValidatedMessage> message) {
+                names.add(name);
+                good.add(message.value());
+                outgoing.add(message.value().outgoing());
+            } else if (result instanceof Validated.Bad<ValidatedMessage> bad) {
+                response.addFailed(BatchRules.failed(name, bad.error()));
+            }
+        }
+        if (outgoing.isEmpty()) {
+            return CompletableFuture.completedFuture(response.build());
+        }
+        return routing.execute(call, queue, id.only(), new QueueCommand.Send(queue.id(), outgoing))
+                .thenApply(reply -> {
+                    QueueReply.Sent sent = QueueRouting.expect(QueueReply.Sent.class, reply, queue.name());
+                    for (int i = 0; i < names.size(); i++) {
+                        write(
+                                response,
+                                queue,
+                                names.get(i),
+                                good.get(i),
+                                sent.messages().get(i));
+                    }
+                    return response.build();
+                });
+    }
+
+    private static void write(
+            SendMessageBatchResponse.Builder response,
+            LocatedResource queue,
+            String name,
+            ValidatedMessage message,
+            Reply reply) {
+        if (reply instanceof Reply.Rejected rejected) {
+            ApiError error = rejected.code() == RejectionCode.MESSAGE_TOO_LONG
+                    ? QueueErrors.entryTooLong(rejected.detail())
+                    : QueueErrors.rejected(rejected, queue.name());
+            response.addFailed(BatchRules.failed(name, error));
+            return;
+        }
+        QueueReply.SentOne one = (QueueReply.SentOne) reply;
+        response.addSuccessful(SendMessageBatchResultEntry.newBuilder()
+                .setId(name)
+                .setMessageId(MessageIds.of(queue.id(), one.sequence()))
+                .setMd5OfMessageBody(message.bodyMd5())
+                .setMd5OfMessageAttributes(message.attributesMd5())
+                .setMd5OfMessageSystemAttributes(message.systemMd5())
+                .setSequenceNumber(sequenceNumber(queue, one))
+                .setReplayed(one.replayed()));
+    }
+}

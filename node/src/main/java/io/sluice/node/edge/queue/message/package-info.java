@@ -1,0 +1,5 @@
+/** Sends, receives, deletes and traces messages. */
+@NullMarked
+package io.sluice.node.edge.queue.message;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,96 @@
+package io.sluice.node.edge.queue.routing;
+
+import io.sluice.node.cluster.Router;
+import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.Command;
+import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Reply;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.CallId;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.resource.PolicyCache;
+import io.sluice.node.edge.resource.ResourceAuthorizer;
+import io.sluice.node.edge.resource.ResourceRouting;
+import io.sluice.node.model.QueueAttribute;
+import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Finds queues for callers who may use them, and sends commands to their tablets. Rejections become failed futures
+ * unless a method says otherwise.
+ */
+public final class QueueRouting extends ResourceRouting {
+    public static final PolicyCache.Source POLICIES = new PolicyCache.Source(
+            QueueQuery.DescribeQueue::new,
+            reply -> reply instanceof QueueReply.QueueDescribed queue
+                    ? QueueAttribute.POLICY.in(queue.attributes())
+                    : "");
+
+    private final Router router;
+    private final QueueAddresses addresses;
+
+    private final WaitingPolls polls = new WaitingPolls();
+
+    public QueueRouting(Router router, QueueAddresses addresses, ResourceAuthorizer authorizer) {
+        super(router, authorizer);
+        this.router = router;
+        this.addresses = addresses;
+    }
+
+    /** Finds a queue by its URL or name. */
+    public CompletableFuture<LocatedResource> locate(ApiCall call, String queueUrl) {
+        return addresses.parse(call.account(), queueUrl).compose(name -> locate(call, name));
+    }
+
+    /** Finds a queue by name if the caller may perform the call's action on it. */
+    public CompletableFuture<LocatedResource> locate(ApiCall call, ResourceName name) {
+        return find(call, call.action(), name).thenApply(found -> {
+            LocatedResource locatedQueue = found.orElseThrow(() -> new ApiFailure(QueueErrors.missingQueue()));
+            call.concerns(locatedQueue.tablet());
+            return locatedQueue;
+        });
+    }
+
+    /** Starts a move task if the account may have another active one. The reply is a {@link QueueReply.MoveStarted}. */
+    public CompletableFuture<Reply> startMove(
+            ApiCall call, LocatedResource source, CallId id, QueueCommand.StartMove command) {
+        return execute(call, TabletId.CATALOG, id.step(1), new CatalogCommand.ReserveMove(source.id()))
+                .thenCompose(reply -> {
+                    expect(Reply.Done.class, reply, source.name());
+                    return execute(call, source, id.only(), command);
+                });
+    }
+
+    /**
+     * Sends a receive, which may be a long poll; without {@code waitMillis} the queue's setting applies. Received
+     * messages are returned to the queue if the response does not reach the caller.
+     */
+    public CompletableFuture<Reply> poll(
+            ApiCall call, LocatedResource locatedQueue, RequestId id, Command command, OptionalLong waitMillis) {
+        return polls.hold(call.await(router.execute(
+                        locatedQueue.tablet(), id, command, call.deadlineNanos(), polls.wait(waitMillis))))
+                .thenApply(reply -> {
+                    call.ifUnheard(() -> router.undo(locatedQueue.tablet(), id, command, reply));
+                    return reply;
+                });
+    }
+
+    /** Answers all long polls because the node is shutting down. Blocks for a fraction of a second. */
+    public void endPolls() {
+        polls.end();
+    }
+
+    /** Casts a reply to its expected type; throws an {@link ApiFailure} if it is a rejection. */
+    public static <R extends Reply> R expect(Class<R> type, Reply reply, ResourceName queue) {
+        if (reply instanceof Reply.Rejected rejected) {
+            throw new ApiFailure(QueueErrors.rejected(rejected, queue));
+        }
+        return type.cast(reply);
+    }
+}

@@ -1,0 +1,57 @@
+package io.sluice.node.edge.resource;
+
+import com.google.protobuf.UnsafeByteOperations;
+import io.sluice.node.command.Bytes;
+import io.sluice.node.command.codec.BytesCodec;
+import io.sluice.record.v1.AttributeRecord;
+import io.sluice.record.v1.PayloadRecord;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Encodes the content of a message into the payload that log and disk store, and decodes it. The body is copied once
+ * when encoding and not at all when decoding. Its MD5 is stored, so a receive computes no digest of the body.
+ */
+public final class Payloads {
+    private Payloads() {}
+
+    /** Encodes a payload. An empty string means that the value is absent. */
+    public static Bytes seal(
+            byte[] body,
+            byte[] bodyMd5,
+            List<UserAttribute> attributes,
+            String traceHeader,
+            String senderId,
+            String groupId,
+            String deduplicationId) {
+        PayloadRecord.Builder record = PayloadRecord.newBuilder()
+                .setBody(UnsafeByteOperations.unsafeWrap(body))
+                .setBodyMd5(UnsafeByteOperations.unsafeWrap(bodyMd5))
+                .setTraceHeader(traceHeader)
+                .setSenderId(senderId)
+                .setGroupId(groupId)
+                .setDeduplicationId(deduplicationId);
+        for (UserAttribute attribute : attributes) {
+            record.addAttributes(AttributeRecord.newBuilder()
+                    .setName(attribute.name())
+                    .setDataType(attribute.dataType())
+                    .setValue(attribute.value())
+                    .setBinary(attribute.binary()));
+        }
+        return new Bytes(record.build().toByteArray());
+    }
+
+    /** Decodes a payload. The result refers to the payload's own bytes, which must not be modified. */
+    public static PayloadRecord open(Bytes payload) {
+        try {
+            return BytesCodec.parse(PayloadRecord.parser(), payload);
+        } catch (IOException e) {
+            throw new IllegalStateException("unreadable payload", e);
+        }
+    }
+
+    /** Converts a message attribute of a decoded payload. */
+    public static UserAttribute attribute(AttributeRecord record) {
+        return new UserAttribute(record.getName(), record.getDataType(), record.getValue(), record.getBinary());
+    }
+}

@@ -1,0 +1,75 @@
+package io.sluice.node.edge.resource;
+
+import io.sluice.node.cluster.Router;
+import io.sluice.node.command.Query;
+import io.sluice.node.command.Reply;
+import io.sluice.node.edge.access.Policy;
+import io.sluice.node.model.ResourceId;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Caches the policies of resources. Each is read from its resource's leader at most once a second and parsed only if
+ * its text has changed, so a new policy takes effect on every node within a second. Thread-safe.
+ */
+public final class PolicyCache {
+    /** Maximum number of cached policies. */
+    private static final int KEPT_MAX = 10_000;
+
+    private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long ASK_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final Router router;
+    private final Source source;
+    private final Map<LocatedResource, Kept> kept = new ConcurrentHashMap<>();
+
+    /** Where a kind keeps its policies: the query, and the text in its reply, which is empty if there is none. */
+    public record Source(Function<ResourceId, Query> query, Function<Reply, String> text) {}
+
+    PolicyCache(Router router, Source source) {
+        this.source = source;
+        this.router = router;
+    }
+
+    private record Read(String text, Optional<Policy> policy) {
+        static Read of(String text) {
+            return new Read(text, text.isEmpty() ? Optional.empty() : Optional.of(Policy.parse(text)));
+        }
+    }
+
+    private record Kept(CompletableFuture<Read> read, long untilNanos) {
+        boolean isFresh() {
+            return !read.isCompletedExceptionally() && untilNanos - System.nanoTime() > 0;
+        }
+    }
+
+    /** The policy of a resource; empty if it has none or if the resource was deleted. */
+    CompletableFuture<Optional<Policy>> of(LocatedResource resource) {
+        Kept known = kept.get(resource);
+        if (known == null || !known.isFresh()) {
+            if (kept.size() >= KEPT_MAX) {
+                kept.clear();
+            }
+            known = new Kept(ask(resource, known), System.nanoTime() + FRESH_NANOS);
+            kept.put(resource, known);
+        }
+        // Each caller gets its own future, so that cancelling one does not cancel the others.
+        return known.read().thenApply(Read::policy);
+    }
+
+    private CompletableFuture<Read> ask(LocatedResource resource, @Nullable Kept before) {
+        return router.query(resource.tablet(), source.query().apply(resource.id()), System.nanoTime() + ASK_NANOS)
+                .thenApply(reply -> {
+                    String text = source.text().apply(reply);
+                    Read last = before == null || before.read().isCompletedExceptionally()
+                            ? null
+                            : before.read().getNow(null);
+                    return last != null && last.text().equals(text) ? last : Read.of(text);
+                });
+    }
+}

@@ -1,0 +1,159 @@
+package io.sluice.node.edge.resource;
+
+import io.sluice.node.cluster.Router;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
+import io.sluice.node.edge.access.Action;
+import io.sluice.node.edge.access.Caller;
+import io.sluice.node.edge.access.PolicyEvaluator;
+import io.sluice.node.edge.access.PolicyEvaluator.Verdict;
+import io.sluice.node.edge.access.RequestContext;
+import io.sluice.node.edge.call.Access;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.call.Failures;
+import io.sluice.node.edge.call.Validated;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Authorizes operations on resources by the caller's own scope and the resource's policy. A caller without access
+ * cannot find out whether the resource exists: the error text is the same. Across accounts, the same queries are also
+ * sent to the catalog and to a tablet, so that a slow tablet does not reveal it by the response time, and a refusal is
+ * never returned earlier than {@link #REFUSAL_MILLIS} after the call has arrived.
+ */
+public final class ResourceAuthorizer {
+    /** Longer than a node normally needs to find a resource and its policy, or to find that there is none. */
+    public static final long REFUSAL_MILLIS = 100;
+
+    /** An id that no resource has. */
+    private static final ResourceId NOBODY = new ResourceId(0);
+
+    private final Router router;
+    private final String region;
+    private final PolicyCache policies;
+
+    /**
+     * Policies read for callers of other accounts, including those of missing resources. This cache is separate so that
+     * response times do not reveal what the resource's own account has read.
+     */
+    private final PolicyCache policiesOfOthers;
+
+    private final ScheduledExecutorService timer;
+    private final LongSupplier clockMillis;
+
+    public ResourceAuthorizer(
+            Router router,
+            String region,
+            PolicyCache.Source source,
+            ScheduledExecutorService timer,
+            LongSupplier clockMillis) {
+        this.router = router;
+        this.region = region;
+        this.policies = new PolicyCache(router, source);
+        this.policiesOfOthers = new PolicyCache(router, source);
+        this.timer = timer;
+        this.clockMillis = clockMillis;
+    }
+
+    /** Refuses callers whose own scope does not allow the operation. The resource does not have to exist. */
+    CompletableFuture<Action> checkScope(ApiCall call, ResourceName name) {
+        return Access.ofResource(requestContext(call.caller(), call.action(), name), Optional.empty())
+                .compose(CompletableFuture::completedFuture);
+    }
+
+    /** Returns the resource, if it exists, to callers who may perform this action on it. */
+    CompletableFuture<Optional<LocatedResource>> authorize(
+            ApiCall call,
+            Action action,
+            ResourceName name,
+            Supplier<CompletableFuture<Optional<LocatedResource>>> find) {
+        if (call.caller().identity().trusted()) {
+            return find.get();
+        }
+        long beganNanos = System.nanoTime();
+        RequestContext asked = requestContext(call.caller(), action, name);
+        return call.account().equals(name.account())
+                ? find.get().thenCompose(found -> admitOwn(asked, found))
+                : admitOther(call, asked, name).exceptionallyCompose(thrown -> late(thrown, beganNanos));
+    }
+
+    /**
+     * Callers of the resource's own account are told that a resource does not exist if their scope allows the
+     * operation.
+     */
+    private CompletableFuture<Optional<LocatedResource>> admitOwn(
+            RequestContext asked, Optional<LocatedResource> found) {
+        return found.map(policies::of)
+                .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()))
+                .thenCompose(policy ->
+                        Access.ofResource(asked, policy).compose(allowed -> CompletableFuture.completedFuture(found)));
+    }
+
+    /**
+     * A missing resource is represented by a stand-in without a policy, so access is refused. Before every refusal the
+     * catalog's leader is asked, because a resource that this node does not know may be new.
+     */
+    private CompletableFuture<Optional<LocatedResource>> admitOther(
+            ApiCall call, RequestContext asked, ResourceName name) {
+        if (!PolicyEvaluator.dependsOnPolicy(asked)) {
+            return ApiFailure.future(Access.denied(asked, Verdict.NOT_ALLOWED));
+        }
+        Optional<LocatedResource> known = router.known(name).map(placed -> LocatedResource.of(name, placed));
+        return judged(asked, known.orElseGet(() -> new LocatedResource(name, NOBODY, router.decoyTablet(name))))
+                .thenCompose(verdict -> verdict.match(
+                        allowed -> CompletableFuture.completedFuture(known),
+                        refusal -> call.await(router.query(
+                                        TabletId.CATALOG, new CatalogQuery.Locate(name), call.deadlineNanos()))
+                                .thenCompose(reply -> known.isEmpty() && reply instanceof CatalogReply.Placed placed
+                                        ? admitNew(asked, LocatedResource.of(name, placed))
+                                        : ApiFailure.future(refusal))));
+    }
+
+    private CompletableFuture<Optional<LocatedResource>> admitNew(RequestContext asked, LocatedResource resource) {
+        return judged(asked, resource)
+                .thenCompose(verdict ->
+                        verdict.compose(allowed -> CompletableFuture.completedFuture(Optional.of(resource))));
+    }
+
+    private CompletableFuture<Validated<Action>> judged(RequestContext asked, LocatedResource resource) {
+        return policiesOfOthers.of(resource).thenApply(policy -> Access.ofResource(asked, policy));
+    }
+
+    private RequestContext requestContext(Caller caller, Action action, ResourceName name) {
+        return new RequestContext(
+                caller, action, Arn.of(region, name), name.account(), Instant.ofEpochMilli(clockMillis.getAsLong()));
+    }
+
+    private <T> CompletableFuture<T> late(Throwable thrown, long beganNanos) {
+        CompletableFuture<T> refused = new CompletableFuture<>();
+        Throwable cause = Failures.cause(thrown);
+        boolean refusal = cause instanceof ApiFailure failure && isRefusal(failure.error());
+        long leftNanos = TimeUnit.MILLISECONDS.toNanos(REFUSAL_MILLIS) - (System.nanoTime() - beganNanos);
+        if (!refusal || leftNanos <= 0) {
+            refused.completeExceptionally(cause);
+            return refused;
+        }
+        try {
+            var unused = timer.schedule(() -> refused.completeExceptionally(cause), leftNanos, TimeUnit.NANOSECONDS);
+        } catch (RejectedExecutionException stopping) {
+            refused.completeExceptionally(cause);
+        }
+        return refused;
+    }
+
+    private static boolean isRefusal(ApiError error) {
+        return error.shape() == ErrorShape.ACCESS_DENIED;
+    }
+}

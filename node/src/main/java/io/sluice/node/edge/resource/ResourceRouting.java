@@ -1,0 +1,98 @@
+package io.sluice.node.edge.resource;
+
+import io.sluice.node.cluster.Router;
+import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.CatalogReply;
+import io.sluice.node.command.Command;
+import io.sluice.node.command.Query;
+import io.sluice.node.command.RejectionCode;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.TabletCommand;
+import io.sluice.node.edge.access.Action;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.CallId;
+import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds resources for callers who may use them, and sends commands to their tablets. Each kind adds its own addresses
+ * and errors.
+ */
+public class ResourceRouting {
+    private static final Logger LOG = LoggerFactory.getLogger(ResourceRouting.class);
+
+    private final Router router;
+    private final ResourceAuthorizer authorizer;
+
+    protected ResourceRouting(Router router, ResourceAuthorizer authorizer) {
+        this.router = router;
+        this.authorizer = authorizer;
+    }
+
+    /** Refuses callers whose own scope does not allow the call's action. The resource does not have to exist. */
+    public CompletableFuture<Action> permit(ApiCall call, ResourceName name) {
+        return authorizer.checkScope(call, name);
+    }
+
+    /** Finds a resource by name, if it exists, for callers who may perform this action on it. */
+    public CompletableFuture<Optional<LocatedResource>> find(ApiCall call, Action action, ResourceName name) {
+        return authorizer.authorize(call, action, name, () -> find(call, name));
+    }
+
+    private CompletableFuture<Optional<LocatedResource>> find(ApiCall call, ResourceName name) {
+        return call.await(router.locate(name, call.deadlineNanos())).thenApply(reply -> {
+            if (reply instanceof Reply.Rejected rejected && rejected.code() == RejectionCode.RESOURCE_MISSING) {
+                return Optional.empty();
+            }
+            return Optional.of(LocatedResource.of(name, (CatalogReply.Placed) reply));
+        });
+    }
+
+    /** Sends a command to a resource's tablet. The reply may be a rejection. */
+    public CompletableFuture<Reply> execute(ApiCall call, LocatedResource resource, RequestId id, Command command) {
+        return execute(call, resource.tablet(), id, command);
+    }
+
+    /** Sends a command to a tablet. The reply may be a rejection. */
+    public CompletableFuture<Reply> execute(ApiCall call, TabletId tablet, RequestId id, Command command) {
+        return call.await(router.execute(tablet, id, command, call.deadlineNanos(), OptionalLong.empty()));
+    }
+
+    /** The format version of a tablet's log, which limits the commands that can be sent to it. */
+    public int format(TabletId tablet) {
+        return router.format(tablet);
+    }
+
+    /** Sends a query to a tablet. The reply may be a rejection. */
+    public CompletableFuture<Reply> query(ApiCall call, TabletId tablet, Query query) {
+        return call.await(router.query(tablet, query, call.deadlineNanos()));
+    }
+
+    /**
+     * Hides a resource and deletes its rows. The reply is that of the catalog and may be a rejection. If the rows
+     * cannot be deleted now, the leader of the catalog does it later.
+     */
+    public CompletableFuture<Reply> delete(ApiCall call, LocatedResource resource, CallId id) {
+        return execute(call, TabletId.CATALOG, id.step(0), new CatalogCommand.Retire(resource.id()))
+                .thenCompose(retired -> retired instanceof Reply.Rejected
+                        ? CompletableFuture.completedFuture(retired)
+                        : drop(call, resource, id));
+    }
+
+    private CompletableFuture<Reply> drop(ApiCall call, LocatedResource resource, CallId id) {
+        return execute(call, resource, id.step(1), new TabletCommand.DropResource(resource.id()))
+                .thenCompose(dropped ->
+                        execute(call, TabletId.CATALOG, id.step(2), new CatalogCommand.Forget(resource.id())))
+                .exceptionally(thrown -> {
+                    LOG.debug(
+                            "cannot delete the rows of a resource now, will retry resource={}", resource.id(), thrown);
+                    return Reply.Done.DONE;
+                });
+    }
+}

@@ -1,0 +1,56 @@
+package io.sluice.node.edge.resource;
+
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.ServiceDescriptor;
+import io.sluice.node.edge.access.Action;
+import io.sluice.node.edge.call.Authenticator;
+import io.sluice.node.edge.call.CallDeadlines;
+import io.sluice.node.edge.call.LeaderAddresses;
+import io.sluice.node.edge.call.UnaryCalls;
+import io.sluice.node.model.ResourceKind;
+import java.util.function.ToLongFunction;
+
+/** Binds the methods of a gRPC service to operations, with authentication, deadlines and leader hints. */
+public final class ServiceBinder {
+    private final ServerServiceDefinition.Builder service;
+    private final ResourceKind kind;
+    private final Authenticator callers;
+    private final CallDeadlines times;
+    private final LeaderAddresses leaders;
+
+    public ServiceBinder(
+            ServiceDescriptor descriptor,
+            ResourceKind kind,
+            Authenticator callers,
+            CallDeadlines times,
+            LeaderAddresses leaders) {
+        this.service = ServerServiceDefinition.builder(descriptor);
+        this.kind = kind;
+        this.callers = callers;
+        this.times = times;
+        this.leaders = leaders;
+    }
+
+    public <Q, R> void unary(MethodDescriptor<Q, R> method, UnaryCalls.Operation<Q, R> operation) {
+        unary(method, request -> times.deadlineNanos(), operation);
+    }
+
+    /** Binds a method whose deadline depends on the request. */
+    public <Q, R> void unary(
+            MethodDescriptor<Q, R> method, ToLongFunction<Q> deadlineNanos, UnaryCalls.Operation<Q, R> operation) {
+        Action action = Action.of(kind, String.valueOf(method.getBareMethodName()));
+        service.addMethod(method, new UnaryCalls<>(callers, action, deadlineNanos, leaders, operation));
+    }
+
+    /** Binds a method that authenticates its caller itself. */
+    public <Q, R> ServiceBinder streaming(MethodDescriptor<Q, R> method, ServerCallHandler<Q, R> calls) {
+        service.addMethod(method, calls);
+        return this;
+    }
+
+    public ServerServiceDefinition build() {
+        return service.build();
+    }
+}

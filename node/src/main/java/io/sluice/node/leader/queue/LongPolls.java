@@ -1,0 +1,374 @@
+package io.sluice.node.leader.queue;
+
+import io.netty.util.Timeout;
+import io.netty.util.Timer;
+import io.sluice.node.cluster.ForwardedCommand;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Reply;
+import io.sluice.node.machine.Effect;
+import io.sluice.node.model.RequestId;
+import io.sluice.node.raft.PiggybackedReceive;
+import io.sluice.node.raft.ProposeFailure;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The long polls that wait for messages of one resource. A poll that would find nothing costs no log entry. It is
+ * proposed when the state machine reports visible messages or something falls due, and gets an empty reply when its
+ * wait time is over.
+ *
+ * <p>At the limit of waiting polls, a poll is still proposed if there are messages for it; otherwise it fails. An empty
+ * reply would be worse, because clients pause after an error but poll again immediately after an empty reply.
+ * Thread-safe.
+ */
+final class LongPolls {
+    /** Maximum number of polls that wait for one resource. */
+    private static final int PARKED_MAX = 20_000;
+
+    private final LongSupplier logMillis;
+    private final LongSupplier steadyMillis;
+    private final Timer timer;
+    private final LongPollLimit limit;
+    private final Function<ForwardedCommand, CompletableFuture<Reply>> propose;
+    private final Deque<Poll> parked = new ArrayDeque<>();
+    /** The latest poll of each request id, for a caller that lost its reply and retries. */
+    private final Map<RequestId, Poll> newest = new HashMap<>();
+
+    private Effect.Level level;
+    private long claimed;
+    private @Nullable Timeout dueTimeout;
+    private long dueTimeoutMillis = Long.MAX_VALUE;
+    private boolean closed;
+
+    /** Number of waiting polls, for readers without the lock; may be slightly outdated. */
+    private volatile int waiting;
+
+    /**
+     * Whether waiting polls may join entries with new messages. False after one that did so found nothing, as happens
+     * at a queue with a delay, until a separately proposed poll gets messages.
+     */
+    private boolean piggybackingPays = true;
+
+    /**
+     * Creates the queue.
+     *
+     * @param logMillis log time, which decides when something is due
+     * @param steadyMillis milliseconds since an arbitrary moment, for wait times, because log time can run more slowly
+     * @param limit limit on the waiting polls of the whole node
+     */
+    LongPolls(
+            Effect.Level level,
+            LongSupplier logMillis,
+            LongSupplier steadyMillis,
+            Timer timer,
+            LongPollLimit limit,
+            Function<ForwardedCommand, CompletableFuture<Reply>> propose) {
+        this.level = level;
+        this.logMillis = logMillis;
+        this.steadyMillis = steadyMillis;
+        this.timer = timer;
+        this.limit = limit;
+        this.propose = propose;
+    }
+
+    /** Answers a poll immediately or when there is something for it. */
+    CompletableFuture<Reply> enter(ForwardedCommand call, int wanted) {
+        Poll poll;
+        Poll replaced = null;
+        List<Poll> through;
+        synchronized (this) {
+            long now = logMillis.getAsLong();
+            long waitMillis = call.waitMillis().orElse(level.waitMillis());
+            long leftMillis = TimeUnit.NANOSECONDS.toMillis(call.deadlineNanos() - System.nanoTime());
+            Optional<ProposeFailure> full = waitMillis == 0 ? Optional.empty() : full();
+            boolean waits = waitMillis > 0 && full.isEmpty();
+            poll = new Poll(call, wanted, steadyMillis.getAsLong() + (waits ? Math.min(waitMillis, leftMillis) : 0));
+            if (closed) {
+                poll.result.completeExceptionally(gone());
+                return poll.result;
+            }
+            if (call.callerGone().isDone()) {
+                return CompletableFuture.completedFuture(nothing());
+            }
+            if (full.isPresent() && !hasSomething(now)) {
+                return CompletableFuture.failedFuture(full.get());
+            }
+            if (!waits) {
+                if (level.visible() <= 0 && !level.limited() && level.dueMillis() > now) {
+                    return CompletableFuture.completedFuture(nothing());
+                }
+                claimed += wanted;
+                through = List.of(poll);
+            } else {
+                Poll former = remember(poll);
+                if (former == null || removeParked(former)) {
+                    replaced = former;
+                    parked.add(poll);
+                    count();
+                    through = admit();
+                    if (!through.contains(poll)) {
+                        park(poll);
+                    }
+                } else {
+                    // The previous attempt is already proposed, so this one is too: the log answers both with the same
+                    // reply.
+                    claimed += wanted;
+                    through = List.of(poll);
+                }
+            }
+        }
+        if (replaced != null) {
+            replaced.unpark();
+            replaced.result.complete(new QueueReply.Received(List.of()));
+        }
+        through.forEach(this::go);
+        if (poll.untilMillis > steadyMillis.getAsLong()) {
+            var unused = call.callerGone().thenRun(() -> leave(poll));
+        }
+        return poll.result;
+    }
+
+    /** Why no further poll may wait; empty if one may. */
+    private Optional<ProposeFailure> full() {
+        if (parked.size() >= PARKED_MAX) {
+            return Optional.of(ProposeFailure.overloaded(PARKED_MAX + " polls wait at one resource"));
+        }
+        return limit.areTaken()
+                ? Optional.of(ProposeFailure.overloaded(limit.max() + " polls wait at one node"))
+                : Optional.empty();
+    }
+
+    /** Whether there is something for another poll, beyond what the polls already proposed want. */
+    private boolean hasSomething(long now) {
+        return level.visible() > claimed || (claimed == 0 && level.dueMillis() <= now);
+    }
+
+    /** Applies the latest level reported by the state machine. */
+    void update(Effect.Level newest) {
+        List<Poll> through;
+        synchronized (this) {
+            level = newest;
+            through = admit();
+        }
+        through.forEach(this::go);
+    }
+
+    /** The latest level reported by the state machine. */
+    synchronized Effect.Level level() {
+        return level;
+    }
+
+    /** False if the resource certainly has no messages: nothing is visible, and nothing will fall due. */
+    synchronized boolean mayHoldMessages() {
+        return level.visible() > 0 || level.limited() || level.dueMillis() != Long.MAX_VALUE;
+    }
+
+    /** Whether a new poll would have to wait or get an empty reply. */
+    synchronized boolean idle() {
+        return level.visible() <= claimed;
+    }
+
+    /** Fails all polls, because the resource was deleted or this node no longer leads its tablet. */
+    void close(ProposeFailure why) {
+        List<Poll> all;
+        synchronized (this) {
+            closed = true;
+            all = new ArrayList<>(parked);
+            parked.clear();
+            newest.clear();
+            count();
+            cancelDue();
+        }
+        all.forEach(poll -> poll.end(why));
+    }
+
+    /** Whether polls are waiting; may be slightly outdated. */
+    boolean hasParked() {
+        return waiting > 0;
+    }
+
+    /** Takes polls that join an entry with new messages, as many as these messages can satisfy. */
+    List<PiggybackedReceive> takePiggybacked(int messages, int pollsMax) {
+        List<PiggybackedReceive> piggybackeds = new ArrayList<>(1);
+        synchronized (this) {
+            for (int spoken = 0;
+                    piggybackingPays && spoken < messages && piggybackeds.size() < pollsMax && !parked.isEmpty(); ) {
+                Poll poll = take();
+                poll.piggybacked = true;
+                spoken += poll.wanted;
+                piggybackeds.add(new PiggybackedReceive(
+                        poll.call.requestId(),
+                        poll.call.command(),
+                        poll.call.encodedItem(),
+                        (reply, failure) -> came(poll, reply, failure)));
+            }
+        }
+        return piggybackeds;
+    }
+
+    /** Takes the polls for which there is something now. */
+    private List<Poll> admit() {
+        List<Poll> through = new ArrayList<>(0);
+        long now = logMillis.getAsLong();
+        while (!parked.isEmpty() && hasSomething(now)) {
+            Poll poll = take();
+            poll.piggybacked = false;
+            through.add(poll);
+        }
+        if (!parked.isEmpty()) {
+            watchDue();
+        }
+        return through;
+    }
+
+    private Poll take() {
+        Poll poll = parked.remove();
+        count();
+        poll.unpark();
+        claimed += poll.wanted;
+        return poll;
+    }
+
+    private void go(Poll poll) {
+        var unused = propose.apply(poll.call).whenComplete((done, failure) -> came(poll, done, failure));
+    }
+
+    /** Handles the reply to a proposed poll. If it found nothing and has time left, it waits again. */
+    private void came(Poll poll, @Nullable Reply reply, @Nullable Throwable failure) {
+        List<Poll> through;
+        boolean again;
+        synchronized (this) {
+            claimed -= poll.wanted;
+            boolean vain = reply instanceof QueueReply.Received received
+                    && received.messages().isEmpty();
+            if (failure == null && poll.piggybacked == vain) {
+                piggybackingPays = !vain;
+            }
+            again = vain
+                    && !closed
+                    && steadyMillis.getAsLong() < poll.untilMillis
+                    && !poll.isUnheard()
+                    && isNewest(poll);
+            if (!again) {
+                newest.remove(poll.call.requestId(), poll);
+            } else {
+                parked.addFirst(poll);
+                count();
+                park(poll);
+            }
+            through = admit();
+        }
+        if (!again) {
+            poll.finish(reply, failure);
+        }
+        through.forEach(this::go);
+    }
+
+    private void park(Poll poll) {
+        poll.timeout = timer.newTimeout(
+                timeout -> leave(poll),
+                Math.max(1, poll.untilMillis - steadyMillis.getAsLong()),
+                TimeUnit.MILLISECONDS);
+        if (!poll.watched) {
+            poll.watched = true;
+            var unused = poll.result.whenComplete((done, failure) -> {
+                if (poll.result.isCancelled()) {
+                    leave(poll);
+                }
+            });
+        }
+    }
+
+    /** The empty reply, with the reason if messages exist but are held back. */
+    private Reply nothing() {
+        return new QueueReply.Received(List.of(), level.reason());
+    }
+
+    private void leave(Poll poll) {
+        boolean was;
+        Reply nothing;
+        synchronized (this) {
+            nothing = nothing();
+            was = removeParked(poll);
+            if (was) {
+                newest.remove(poll.call.requestId(), poll);
+                poll.unpark();
+            }
+        }
+        if (was) {
+            poll.result.complete(nothing);
+        }
+    }
+
+    private boolean removeParked(Poll poll) {
+        for (Iterator<Poll> each = parked.iterator(); each.hasNext(); ) {
+            if (each.next() == poll) {
+                each.remove();
+                count();
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Updates the counters. Call under the lock whenever a poll was added or removed. */
+    private void count() {
+        int now = parked.size();
+        limit.changed(now - waiting);
+        waiting = now;
+    }
+
+    /** Records the latest poll of a request id, and returns the previous one if it is still here. */
+    private @Nullable Poll remember(Poll poll) {
+        RequestId id = poll.call.requestId();
+        return id.equals(RequestId.NONE) ? null : newest.put(id, poll);
+    }
+
+    private boolean isNewest(Poll poll) {
+        Poll newer = newest.get(poll.call.requestId());
+        return newer == null || newer == poll;
+    }
+
+    private void watchDue() {
+        if (level.dueMillis() == Long.MAX_VALUE || (dueTimeout != null && dueTimeoutMillis <= level.dueMillis())) {
+            return;
+        }
+        cancelDue();
+        dueTimeoutMillis = level.dueMillis();
+        dueTimeout = timer.newTimeout(
+                timeout -> due(), Math.max(1, dueTimeoutMillis - logMillis.getAsLong()), TimeUnit.MILLISECONDS);
+    }
+
+    private void due() {
+        List<Poll> through;
+        synchronized (this) {
+            dueTimeout = null;
+            dueTimeoutMillis = Long.MAX_VALUE;
+            through = admit();
+        }
+        through.forEach(this::go);
+    }
+
+    private void cancelDue() {
+        if (dueTimeout != null) {
+            dueTimeout.cancel();
+            dueTimeout = null;
+            dueTimeoutMillis = Long.MAX_VALUE;
+        }
+    }
+
+    private static ProposeFailure gone() {
+        return ProposeFailure.notLeader("the resource is no longer served here", Optional.empty());
+    }
+}

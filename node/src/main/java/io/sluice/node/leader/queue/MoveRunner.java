@@ -1,0 +1,73 @@
+package io.sluice.node.leader.queue;
+
+import io.sluice.node.command.Query;
+import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Reply;
+import io.sluice.node.leader.Duty;
+import io.sluice.node.leader.LeaderContext;
+import io.sluice.node.leader.TimedDuty;
+import io.sluice.node.machine.Effect;
+import io.sluice.node.model.Limits;
+import io.sluice.node.model.ResourceId;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+
+/**
+ * Advances the moves out of the resources of one led tablet by proposing each step when it is due. The state machine
+ * decides how much a step moves, so a superfluous step has no effect.
+ */
+public final class MoveRunner implements TimedDuty.Step {
+    private static final CompletableFuture<Reply> DONE = CompletableFuture.completedFuture(Reply.Done.DONE);
+
+    /** Short enough that the limit per step does not restrict a move's maximum rate. */
+    private static final long TICK_MILLIS = 100;
+
+    private final LeaderContext context;
+
+    private MoveRunner(LeaderContext context) {
+        this.context = context;
+    }
+
+    public static Duty duty(LeaderContext context) {
+        return new TimedDuty(context, TICK_MILLIS, new MoveRunner(context));
+    }
+
+    @Override
+    public void dueTime(Effect effect, BiConsumer<ResourceId, Long> due) {
+        if (effect instanceof Effect.Moving next) {
+            due.accept(next.resource(), next.nextMillis());
+        }
+    }
+
+    @Override
+    public CompletableFuture<Boolean> run(ResourceId resource) {
+        return context.propose(new QueueCommand.ContinueMove(resource))
+                .thenCompose(reply -> reply instanceof QueueReply.SelectiveMoveStep pick
+                        ? search(resource, pick, new SelectedMessages(pick))
+                        : DONE)
+                .thenApply(done -> false);
+    }
+
+    /** Searches for the messages that a selective move takes, without blocking the log, and proposes to move them. */
+    private CompletableFuture<Reply> search(
+            ResourceId resource, QueueReply.SelectiveMoveStep pick, SelectedMessages so) {
+        Query read = new QueueQuery.Browse(
+                resource,
+                pick.selection().filter(),
+                so.next(),
+                OptionalLong.empty(),
+                so.wanted(),
+                Limits.MOVED_BYTES_PER_ENTRY_MAX,
+                Limits.BROWSE_SCANNED_MAX);
+        return context.tablets().query(context.tablet(), read).thenCompose(reply -> {
+            if (!(reply instanceof QueueReply.Browsed seen)) {
+                return DONE;
+            }
+            SelectedMessages more = so.with(seen);
+            return more.isEnough() ? context.propose(more.command(resource)) : search(resource, pick, more);
+        });
+    }
+}

@@ -1,0 +1,32 @@
+package io.sluice.node.machine;
+
+import io.sluice.node.command.Command;
+import io.sluice.node.command.Query;
+import io.sluice.node.command.Reply;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.state.View;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** What one kind adds to the machine of a tablet. Each method ignores what belongs to other kinds. */
+public interface KindRules {
+    /** Applies a command; empty if it belongs to another kind. */
+    Optional<Reply> apply(Command command, ApplyContext context);
+
+    /** Answers a query; empty if it belongs to another kind. */
+    Optional<Reply> query(Query query, ReadContext context);
+
+    /** Removes every row of a resource. */
+    default void drop(ResourceId resource, ApplyContext context) {}
+
+    /** Runs bounded clean-up that is due in a resource. */
+    default void sweep(ResourceId resource, ApplyContext context) {}
+
+    /** Adds to a reply what the rows hold and the log does not carry. */
+    default Reply fill(View view, Command command, Reply reply) {
+        return reply;
+    }
+
+    /** Reports the effects that describe the rows as they are; a new leader starts from these. */
+    default void hints(ReadContext context, Consumer<Effect> consumer) {}
+}

@@ -1,0 +1,116 @@
+package io.sluice.node.machine;
+
+import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.TabletQuery;
+import io.sluice.node.command.TabletReply;
+import io.sluice.node.machine.part.Inbox;
+import io.sluice.node.machine.part.Outbox;
+import io.sluice.node.model.Format;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.tablet.FormatRow;
+import io.sluice.node.state.tablet.TabletTables;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The commands and queries that every tablet supports, whatever it stores. */
+final class TabletRules implements TabletCommand.Rules<ApplyContext, Reply>, TabletQuery.Rules<ReadContext, Reply> {
+    private final List<KindRules> kinds;
+    private final List<OutboxRules> addressees;
+
+    TabletRules(List<KindRules> kinds, List<OutboxRules> addressees) {
+        this.kinds = kinds;
+        this.addressees = addressees;
+    }
+
+    /** Delivers a message to its resource; false if this tablet does not have it. */
+    boolean arrive(OutboxMessage message, TabletId from, ApplyContext context) {
+        return addressees.stream().anyMatch(one -> one.arrive(message, from, context));
+    }
+
+    void hints(ReadContext context, Consumer<Effect> consumer) {
+        kinds.forEach(kind -> kind.hints(context, consumer));
+        Outbox.destinations(context.view()).forEach(to -> consumer.accept(new Effect.Outgoing(to)));
+    }
+
+    @Override
+    public Reply unfinished(TabletQuery.Unfinished query, ReadContext context) {
+        List<TabletReply.PendingWork> moving = new ArrayList<>();
+        List<TabletReply.PendingWork> scheduled = new ArrayList<>();
+        hints(context, hint -> {
+            if (hint instanceof Effect.Moving move) {
+                moving.add(new TabletReply.PendingWork(move.resource(), move.nextMillis()));
+            } else if (hint instanceof Effect.Scheduled schedule) {
+                scheduled.add(new TabletReply.PendingWork(schedule.resource(), schedule.nextMillis()));
+            }
+        });
+        return new TabletReply.Unfinished(Outbox.destinations(context.view()), moving, scheduled);
+    }
+
+    @Override
+    public Reply outbox(TabletQuery.Outbox query, ReadContext context) {
+        return Outbox.front(context.view(), query);
+    }
+
+    @Override
+    public Reply dropResource(TabletCommand.DropResource command, ApplyContext context) {
+        kinds.forEach(kind -> kind.drop(command.resource(), context));
+        return Reply.Done.DONE;
+    }
+
+    @Override
+    public Reply sweep(TabletCommand.Sweep command, ApplyContext context) {
+        kinds.forEach(kind -> kind.sweep(command.resource(), context));
+        return Reply.Done.DONE;
+    }
+
+    @Override
+    public Reply accept(TabletCommand.Accept command, ApplyContext context) {
+        return new TabletReply.Accepted(Inbox.take(
+                context.tx(),
+                command.from(),
+                command.first(),
+                command.messages(),
+                message -> arrive(message, command.from(), context)));
+    }
+
+    @Override
+    public Reply settle(TabletCommand.Settle command, ApplyContext context) {
+        for (Outbox.Settled settled : Outbox.settle(context.tx(), command.to(), command.first() + command.count())) {
+            boolean refused = command.refused().contains(settled.sequence());
+            Optional<TabletCommand.Replacement> replacement = command.replacements().stream()
+                    .filter(one -> refused && one.sequence() == settled.sequence())
+                    .findFirst();
+            addressees.forEach(one -> replacement.ifPresentOrElse(
+                    to -> one.redirected(settled.message(), to.resource(), to.tablet(), context),
+                    () -> one.settled(settled.message(), refused, context)));
+        }
+        if (Outbox.waiting(context.tx(), command.to()) > 0) {
+            context.outgoing(command.to());
+        }
+        return Reply.Done.DONE;
+    }
+
+    @Override
+    public Reply pass(TabletCommand.NoOp command, ApplyContext context) {
+        return Reply.Done.DONE;
+    }
+
+    @Override
+    public Reply raiseFormat(TabletCommand.RaiseFormat command, ApplyContext context) {
+        Format.requireKnown(command.format());
+        if (command.format() > context.nextFormat()) {
+            context.raiseFormat(command.format());
+            context.tx()
+                    .put(
+                            TabletTables.FORMAT,
+                            new Keys.Only(),
+                            new FormatRow(command.format(), context.moment().index()));
+        }
+        return Reply.Done.DONE;
+    }
+}

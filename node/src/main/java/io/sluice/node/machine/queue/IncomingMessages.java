@@ -1,0 +1,87 @@
+package io.sluice.node.machine.queue;
+
+import io.sluice.node.command.MessageSnapshot;
+import io.sluice.node.command.RedriveId;
+import io.sluice.node.command.RedriveSource;
+import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.machine.queue.fifo.FifoArrivals;
+import io.sluice.node.machine.queue.ledger.QueueLedger;
+import io.sluice.node.machine.queue.ledger.Traces;
+import io.sluice.node.machine.queue.standard.HeldMessages;
+import io.sluice.node.machine.queue.standard.StandardSends;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.state.queue.MessageRow;
+import io.sluice.node.state.queue.QueueTables;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Adds dead letters and moved messages to their new queue, be it standard or FIFO. */
+final class IncomingMessages {
+    private IncomingMessages() {}
+
+    /** Delivers a new dead letter to the dead-letter queue. */
+    static void deadLetter(
+            MessageSnapshot snapshot,
+            ResourceId from,
+            TabletId tablet,
+            String name,
+            QueueLedger to,
+            ApplyContext context) {
+        MessageSnapshot dead = snapshot.plain()
+                .from(snapshot.origin()
+                        .deadLetterOf(from, tablet, name, snapshot.receiveCount(), snapshot.deadLetter()));
+        restore(dead, name, to, context);
+    }
+
+    /** Adds a dead letter with its full history, be it new or returned after a redrive had taken it away. */
+    static void restore(MessageSnapshot snapshot, String from, QueueLedger to, ApplyContext context) {
+        if (to.settings().isFifo()) {
+            FifoArrivals.dead(snapshot, to, context);
+        } else {
+            new StandardSends(to, context).arrive(snapshot);
+            to.close(context);
+        }
+        Traces.arrived(last(to), snapshot.origin(), from, to, context);
+    }
+
+    /** Sequence of the message that arrived last. */
+    private static long last(QueueLedger to) {
+        return to.settings().isFifo() ? to.nextSequence() - 1 : QueueTables.ARRIVED_SPACE | (to.arrivalsNext() - 1);
+    }
+
+    /**
+     * Delivers a message of a move. If the move selected its messages, the new message has a row of its own that
+     * records what it was, so that another redrive can undo the move; undoing restores it as it was.
+     *
+     * @param from name of the queue that it comes from
+     */
+    static void moved(
+            MessageSnapshot snapshot, Optional<RedriveId> by, String from, QueueLedger to, ApplyContext context) {
+        if (snapshot.deadLetter().isPresent()) {
+            restore(snapshot, from, to, context);
+            return;
+        }
+        Optional<RedriveSource> source = by.map(redrive -> new RedriveSource(redrive, snapshot.withoutPayload()));
+        if (to.settings().isFifo()) {
+            FifoArrivals.moved(snapshot, source, to, context);
+            Traces.came(last(to), from, to, context);
+            return;
+        }
+        if (source.isPresent()) {
+            HeldMessages held = new HeldMessages(to, context.tx(), context.nowMillis());
+            long sequence = new StandardSends(to, held, context)
+                    .show(
+                            new MessageRow(context.nowMillis(), snapshot.payload(), Optional.empty(), source),
+                            snapshot.group(),
+                            snapshot.priority());
+            Traces.came(sequence, from, to, context);
+            to.close(context);
+            return;
+        }
+        long sequence = new StandardSends(to, context)
+                .append(snapshot.payload(), 0, OptionalLong.empty(), snapshot.group(), snapshot.priority());
+        Traces.came(sequence, from, to, context);
+        to.close(context);
+    }
+}

@@ -1,0 +1,42 @@
+package io.sluice.node.machine.queue.departure;
+
+import io.sluice.node.command.MessageOrigin;
+import io.sluice.node.command.MessageSnapshot;
+import io.sluice.node.command.RedriveSource;
+import java.util.Optional;
+
+/** Removes visible messages from one queue for a move, and returns them with their full history. */
+public interface MessageRemoval {
+    /** Sequence of the next visible message. */
+    Optional<Long> next();
+
+    /** Identity of a message and where it comes from. */
+    MessageOrigin origin(long sequence);
+
+    /** Removes the message that {@link #next} names. */
+    MessageSnapshot takeNext(long sequence);
+
+    /**
+     * Whether a message can be removed now, wherever it stands: it exists, is visible, and is not past its own time to
+     * live.
+     */
+    boolean canTake(long sequence);
+
+    /** Whether a message that cannot be removed now may be later: it is in flight or delayed. */
+    boolean isHeldBack(long sequence);
+
+    /** How often a message was received, in any queue. */
+    long receives(long sequence);
+
+    /** The message group of an existing message, if it has one. */
+    Optional<String> group(long sequence);
+
+    /** Removes a message that {@link #canTake} allows. */
+    MessageSnapshot take(long sequence);
+
+    /** What a message was before a redrive brought it here. */
+    Optional<RedriveSource> redriven(long sequence);
+
+    /** Number of messages that can be removed now, possibly too low; 0 only when there is none. */
+    long available();
+}

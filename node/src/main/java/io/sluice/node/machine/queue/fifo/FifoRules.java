@@ -1,0 +1,192 @@
+package io.sluice.node.machine.queue.fifo;
+
+import io.sluice.node.command.Outgoing;
+import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Receipt;
+import io.sluice.node.command.RejectionCode;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.ThrottleReason;
+import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.machine.queue.departure.MessageLifetimes;
+import io.sluice.node.machine.queue.ledger.QueueLedger;
+import io.sluice.node.machine.queue.ledger.QueueSettings;
+import io.sluice.node.machine.queue.ledger.SendKeys;
+import io.sluice.node.machine.queue.ledger.Traces;
+import io.sluice.node.model.Limits;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.Tx;
+import io.sluice.node.state.queue.FifoEntryRow;
+import io.sluice.node.state.queue.FifoTables;
+import io.sluice.node.state.queue.TenantTables;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** The rules of FIFO queues where they differ from standard ones, as in Amazon SQS. */
+public final class FifoRules {
+    private FifoRules() {}
+
+    /** A message without a group or a deduplication id rejects the whole command (AWS-validated behaviour). */
+    public static Reply send(QueueCommand.Send command, FifoQueue queue, ApplyContext context) {
+        QueueSettings settings = queue.ledger().base().settings();
+        for (Outgoing message : command.messages()) {
+            if (message.groupId().isEmpty()) {
+                return new Reply.Rejected(RejectionCode.GROUP_REQUIRED, "");
+            }
+            if (!settings.knows(message.priority())) {
+                return new Reply.Rejected(RejectionCode.NO_PRIORITIES, "");
+            }
+            if (message.deduplicationId().isEmpty() || (message.byContent() && !settings.deduplicatesByContent())) {
+                return new Reply.Rejected(RejectionCode.DEDUPLICATION_REQUIRED, "");
+            }
+        }
+        queue.messages().showDelayed();
+        List<Reply> replies = new ArrayList<>(command.messages().size());
+        SendKeys keys = new SendKeys(queue.ledger().base(), context.tx(), context.nowMillis());
+        for (Outgoing message : command.messages()) {
+            replies.add(keys.once(message.key(), () -> send(message, queue, settings.sizeBytesMax())));
+        }
+        keys.save();
+        return new QueueReply.Sent(replies);
+    }
+
+    private static Reply send(Outgoing message, FifoQueue queue, long sizeBytesMax) {
+        if (message.sizeBytes() > sizeBytesMax) {
+            return new Reply.Rejected(RejectionCode.MESSAGE_TOO_LONG, Long.toString(sizeBytesMax));
+        }
+        Optional<Reply> tooLong = MessageLifetimes.lifetimeProblem(
+                message.ttlMillis(), queue.ledger().base().settings());
+        if (tooLong.isPresent()) {
+            return tooLong.get();
+        }
+        OptionalLong original = queue.memory().original(message);
+        if (original.isPresent()) {
+            return new QueueReply.SentOne(original.getAsLong());
+        }
+        long sequence = queue.messages().append(message);
+        QueueLedger base = queue.ledger().base();
+        base.setPrompt(queue.retention().sent(base.prompt(), sequence));
+        queue.memory().sent(message, sequence);
+        return new QueueReply.SentOne(sequence);
+    }
+
+    public static Reply receive(QueueCommand.Receive command, FifoQueue queue, ApplyContext context) {
+        // Deliver nothing while messages past their retention may be left.
+        return settle(queue)
+                ? new FifoDeliveries(queue, context).receive(command)
+                : new QueueReply.Received(List.of(), ThrottleReason.EXPIRING);
+    }
+
+    /** A receipt deletes only while its lease lasts; deleting a message that is already gone succeeds. */
+    public static Reply delete(QueueCommand.Delete command, FifoQueue queue, ApplyContext context) {
+        List<Reply> replies = new ArrayList<>(command.receipts().size());
+        for (Receipt receipt : command.receipts()) {
+            Optional<FifoEntryRow> row = queue.messages().find(receipt.sequence());
+            if (command.strict() && !leases(receipt, queue.messages())) {
+                replies.add(new Reply.Rejected(RejectionCode.LEASE_LOST, ""));
+            } else if (row.isPresent() && !queue.messages().holds(row.get(), receipt.lease())) {
+                replies.add(new Reply.Rejected(RejectionCode.RECEIPT_EXPIRED, ""));
+            } else {
+                row.ifPresent(held -> {
+                    queue.messages().remove(receipt.sequence(), held);
+                    Traces.deleted(receipt, queue.ledger().base(), context);
+                });
+                replies.add(Reply.Done.DONE);
+            }
+        }
+        return new QueueReply.Settled(replies);
+    }
+
+    public static Reply changeVisibility(QueueCommand.ChangeVisibility command, FifoQueue queue, long nowMillis) {
+        List<Reply> replies = new ArrayList<>(command.changes().size());
+        for (QueueCommand.VisibilityChange change : command.changes()) {
+            replies.add(
+                    command.strict() && !leases(change.receipt(), queue.messages())
+                            ? new Reply.Rejected(RejectionCode.LEASE_LOST, "")
+                            : hide(change, command.reason(), queue.messages(), nowMillis));
+        }
+        return new QueueReply.Settled(replies);
+    }
+
+    private static boolean leases(Receipt receipt, FifoMessages messages) {
+        return messages.find(receipt.sequence())
+                .filter(row -> messages.holds(row, receipt.lease()))
+                .isPresent();
+    }
+
+    private static Reply hide(
+            QueueCommand.VisibilityChange change, String reason, FifoMessages messages, long nowMillis) {
+        long sequence = change.receipt().sequence();
+        Optional<FifoEntryRow> row = messages.find(sequence);
+        if (row.isEmpty()) {
+            return new Reply.Rejected(RejectionCode.MESSAGE_GONE, "");
+        }
+        if (row.get().leases() != change.receipt().lease()) {
+            return new Reply.Rejected(RejectionCode.RECEIPT_EXPIRED, "");
+        }
+        if (!messages.holds(row.get(), change.receipt().lease())) {
+            return new Reply.Rejected(RejectionCode.NOT_IN_FLIGHT, "");
+        }
+        long dueMillis = nowMillis + change.visibilityMillis();
+        if (dueMillis > row.get().lastReceivedMillis() + Limits.VISIBILITY_MILLIS_MAX) {
+            return new Reply.Rejected(
+                    RejectionCode.HIDDEN_TOO_LONG, Long.toString(Limits.VISIBILITY_MILLIS_MAX / 1000));
+        }
+        messages.extend(sequence, row.get(), dueMillis, reason);
+        return Reply.Done.DONE;
+    }
+
+    /** A changed delay applies to delayed messages; a message whose old delay is over stays visible. */
+    public static void beforeChange(QueueLedger ledger, ApplyContext context) {
+        FifoQueue queue = FifoQueue.open(ledger, context);
+        queue.messages().showDelayed();
+        queue.close();
+    }
+
+    /** A purged queue has no groups and forgets deduplication and attempt ids (AWS-validated behaviour). */
+    public static void purge(FifoQueue queue, Tx tx) {
+        FifoLedger ledger = queue.ledger();
+        clear(ledger.queue(), tx);
+        ledger.readyFloor = ledger.nextReady;
+        ledger.offered = 0;
+        ledger.firstDelayed = ledger.base().nextSequence();
+        ledger.ripeSentMillis = Long.MAX_VALUE;
+        ledger.oldestFloor = ledger.base().nextSequence();
+        ledger.memoryFloor = ledger.nextMemory;
+        ledger.memoryMillis = Long.MAX_VALUE;
+        ledger.parked = 0;
+        ledger.review = Optional.empty();
+    }
+
+    /** Removes the rows that only FIFO queues have, except the counters. */
+    public static void clear(ResourceId queue, Tx tx) {
+        ResourceId next = new ResourceId(queue.value() + 1);
+        Keys.InResource from = new Keys.InResource(queue, 0);
+        Keys.InResource to = new Keys.InResource(next, 0);
+        tx.deleteRange(FifoTables.NAMES, new Keys.TextIn(queue, ""), new Keys.TextIn(next, ""));
+        tx.deleteRange(FifoTables.GROUPS, from, to);
+        tx.deleteRange(FifoTables.ENTRIES, from, to);
+        tx.deleteRange(FifoTables.LINES, new Keys.InLine(queue, 0, 0), new Keys.InLine(next, 0, 0));
+        tx.deleteRange(FifoTables.READY, from, to);
+        tx.deleteRange(FifoTables.PARKED, from, to);
+        tx.deleteRange(TenantTables.WAKES, new Keys.Due(queue, 0, 0), new Keys.Due(next, 0, 0));
+        tx.deleteRange(FifoTables.MEMORY, new Keys.TextIn(queue, ""), new Keys.TextIn(next, ""));
+        tx.deleteRange(FifoTables.MEMORY_LOG, from, to);
+    }
+
+    /** Processes what is due, a bounded number of each kind; false when messages past their retention may be left. */
+    public static boolean settle(FifoQueue queue) {
+        ApplyContext context = queue.context();
+        boolean allOver =
+                MessageLifetimes.expire(queue.ledger().base(), new FifoMessageRemoval(queue, context.tx()), context);
+        boolean allDropped = queue.retention().expire() && allOver;
+        queue.messages().settle();
+        queue.messages().showDelayed();
+        queue.groups().wake();
+        queue.memory().forget();
+        return allDropped;
+    }
+}

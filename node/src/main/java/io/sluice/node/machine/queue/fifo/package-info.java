@@ -1,0 +1,5 @@
+/** FIFO queues and their message groups. */
+@NullMarked
+package io.sluice.node.machine.queue.fifo;
+
+import org.jspecify.annotations.NullMarked;

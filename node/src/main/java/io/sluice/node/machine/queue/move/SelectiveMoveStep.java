@@ -1,0 +1,200 @@
+package io.sluice.node.machine.queue.move;
+
+import io.sluice.node.command.BrowseCursor;
+import io.sluice.node.command.MessageSnapshot;
+import io.sluice.node.command.MoveState;
+import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.command.QueueCommand.Destination;
+import io.sluice.node.command.QueueCommand.MoveSelected;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.RedriveSource;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.Selection;
+import io.sluice.node.command.SelectiveMove;
+import io.sluice.node.command.SelectivePass;
+import io.sluice.node.command.TraceEvent;
+import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.machine.queue.departure.MessageRemoval;
+import io.sluice.node.machine.queue.ledger.QueueLedger;
+import io.sluice.node.machine.queue.ledger.Traces;
+import io.sluice.node.model.Limits;
+import io.sluice.node.state.queue.MoveRow;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One step of a move that selects its messages. Only the leader scans for them, so {@link #next} tells it where to
+ * continue and how many may leave, and a command brings what it found. The command names where its scan started: if it
+ * does not follow the step before, it does nothing.
+ */
+public final class SelectiveMoveStep {
+    private final QueueLedger ledger;
+    private final MessageRemoval removal;
+    private final ApplyContext context;
+    private final long number;
+    private long arrived;
+    private long left;
+    private boolean channelFull;
+    private String failure = "";
+    private final List<String> targets = new ArrayList<>();
+
+    public SelectiveMoveStep(QueueLedger ledger, MessageRemoval removal, ApplyContext context, long number) {
+        this.ledger = ledger;
+        this.removal = removal;
+        this.context = context;
+        this.number = number;
+    }
+
+    /** Where the leader must scan, and for how many messages; empty while none may leave. */
+    public Optional<Reply> next(MoveRow row) {
+        if (row.state() != MoveState.RUNNING || row.left() == 0) {
+            Moves.put(ledger.queue(), number, Moves.ended(row, removal.available()), context);
+            return Optional.empty();
+        }
+        if (context.nowMillis() >= row.startedMillis() + Limits.MOVE_MILLIS_MAX) {
+            Moves.put(ledger.queue(), number, row.failed(Moves.TOO_LONG), context);
+            return Optional.empty();
+        }
+        long most = most(row);
+        context.moving(ledger.queue(), Moves.nextMillis(row));
+        return most == 0
+                ? Optional.empty()
+                : Optional.of(
+                        new QueueReply.SelectiveMoveStep(number, row.selection().orElseThrow(), (int) most));
+    }
+
+    private long paidMillis(MoveRow row) {
+        return Math.max(row.paidMillis(), context.nowMillis() - MoveStep.CREDIT_MILLIS_MAX);
+    }
+
+    private long most(MoveRow row) {
+        if (row.selection().orElseThrow().pass().notBeforeMillis() > context.nowMillis()) {
+            return 0;
+        }
+        long allowed = (context.nowMillis() - paidMillis(row)) * Moves.perSecond(row) / 1000;
+        return Math.min(allowed, Limits.MOVED_PER_ENTRY_MAX);
+    }
+
+    /** Moves the messages that the leader found. */
+    public void take(MoveSelected command, MoveRow row) {
+        SelectiveMove selection = row.selection().orElseThrow();
+        boolean follows = row.state() == MoveState.RUNNING
+                && !selection.done()
+                && selection.cursor().equals(command.from())
+                && context.nowMillis() >= selection.pass().notBeforeMillis();
+        if (!follows) {
+            context.moving(ledger.queue(), Moves.nextMillis(row));
+            return;
+        }
+        targets.addAll(selection.targets());
+        SkippedMessages skipped = new SkippedMessages(selection.pass());
+        long most = most(row);
+        int tried = 0;
+        for (long sequence : command.sequences()) {
+            if (channelFull || !failure.isEmpty()) {
+                break;
+            }
+            if (skipped.isMeant(sequence)) {
+                attempt(sequence, row, most, skipped);
+            }
+            tried++;
+        }
+        MoveRow counted = row.counted(arrived, left, paidMillis(row) + Moves.costMillis(row, arrived + left))
+                .picking(after(command, selection, skipped, tried - 1));
+        MoveRow after = failure.isEmpty() ? Moves.ended(counted, removal.available()) : counted.failed(failure);
+        Moves.put(ledger.queue(), number, after, context);
+    }
+
+    private void attempt(long sequence, MoveRow row, long most, SkippedMessages skipped) {
+        Optional<String> group = removal.group(sequence);
+        boolean canTake = removal.canTake(sequence);
+        if (undoes(row) && removal.receives(sequence) > 0) {
+            // Somebody has received it since the redrive that this one undoes.
+            return;
+        }
+        if (canTake && arrived + left < most && !skipped.blocks(group)) {
+            move(sequence, row);
+        } else if (canTake || removal.isHeldBack(sequence)) {
+            skipped.passOver(group);
+        }
+    }
+
+    /**
+     * Where the selection continues: before a message whose outbox channel was full, otherwise after the scanned range.
+     */
+    private SelectiveMove after(MoveSelected command, SelectiveMove selection, SkippedMessages skipped, int last) {
+        long nowMillis = context.nowMillis();
+        SelectivePass pass =
+                skipped.after(arrived + left > 0 ? nowMillis : selection.pass().progressMillis());
+        if (channelFull) {
+            BrowseCursor at =
+                    SkippedMessages.before(command, command.sequences().get(last));
+            return new SelectiveMove(
+                    selection.filter(),
+                    at,
+                    selection.scanned() + last,
+                    false,
+                    targets,
+                    pass.waiting(nowMillis + Limits.OUTBOX_CHANNEL_RETRY_MILLIS));
+        }
+        SelectiveMove on = new SelectiveMove(
+                selection.filter(), command.next(), selection.scanned() + command.scanned(), false, targets, pass);
+        // The end of a scan alone does not end the pass: the scanning node may have seen fewer messages than there are.
+        boolean over = skipped.isFull()
+                || command.next().reaches(pass.until())
+                || (!command.more() && pass.until().equals(BrowseCursor.END));
+        if (!over) {
+            return on;
+        }
+        boolean inVain = nowMillis - pass.progressMillis() >= Limits.PASSES_MILLIS_MAX;
+        return pass.passedOver() == 0 || inVain ? on.ended() : on.again(nowMillis + Limits.PASS_MILLIS);
+    }
+
+    private void move(long sequence, MoveRow row) {
+        Optional<Destination> to = row.destination().or(() -> Moves.source(removal.origin(sequence)));
+        if (to.isEmpty()) {
+            failure = Moves.NO_SOURCE;
+            return;
+        }
+
+        boolean itself = to.get().queue().equals(ledger.queue());
+        if (itself) {
+            failure = Moves.NO_DESTINATION;
+            return;
+        }
+        if (Moves.isChannelFull(to.get(), context.tx())) {
+            channelFull = true;
+            return;
+        }
+        Optional<RedriveSource> source = removal.redriven(sequence);
+        MessageSnapshot taken = removal.take(sequence);
+        MessageSnapshot snapshot =
+                undoes(row) && source.isPresent() ? source.get().snapshot().restoredDeadLetter(taken.payload()) : taken;
+        Traces.left(taken, TraceEvent.Kind.MOVED, to.get().name(), ledger, context);
+        if (!targets.contains(to.get().name()) && targets.size() < Limits.PICK_TARGETS_MAX) {
+            targets.add(to.get().name());
+        }
+        OutboxMessage message = new OutboxMessage.Message(
+                ledger.queue(),
+                ledger.settings().row().name(),
+                to.get().queue(),
+                number,
+                snapshot,
+                true,
+                to.get().name());
+        if (context.deliver(to.get().tablet(), message)) {
+            arrived++;
+        } else {
+            left++;
+        }
+    }
+
+    /** Whether the move undoes another redrive. */
+    private static boolean undoes(MoveRow row) {
+        return row.selection()
+                .flatMap(selection -> selection.filter().selection())
+                .flatMap(Selection::broughtBy)
+                .isPresent();
+    }
+}

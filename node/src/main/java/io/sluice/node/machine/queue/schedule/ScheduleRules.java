@@ -1,0 +1,253 @@
+package io.sluice.node.machine.queue.schedule;
+
+import io.sluice.node.command.Outgoing;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Recurrence;
+import io.sluice.node.command.RejectionCode;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.ScheduleCommand;
+import io.sluice.node.command.ScheduleCommand.Following;
+import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.machine.queue.departure.MessageLifetimes;
+import io.sluice.node.machine.queue.fifo.FifoLedger;
+import io.sluice.node.machine.queue.ledger.QueueLedger;
+import io.sluice.node.machine.queue.ledger.QueueSettings;
+import io.sluice.node.machine.queue.ledger.SendKeys;
+import io.sluice.node.model.Limits;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.queue.ScheduleRow;
+import io.sluice.node.state.queue.ScheduleTables;
+import io.sluice.node.state.queue.ScheduledMessageRow;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The rules of schedules. The entry that processes a due time sends the message and also advances or ends the schedule,
+ * so each due time sends once, however often and by whomever the run is proposed.
+ */
+public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, Reply> {
+    @Override
+    public Reply schedule(ScheduleCommand.Schedule command, ApplyContext context) {
+        Optional<QueueLedger> ledger = QueueLedger.of(context, command.queue());
+        if (ledger.isEmpty()) {
+            return new Reply.Rejected(RejectionCode.RESOURCE_MISSING, "");
+        }
+        if (command.message().key().isEmpty()) {
+            return add(command, ledger.get().settings(), context);
+        }
+        SendKeys keys = new SendKeys(ledger.get(), context.tx(), context.nowMillis());
+        Reply reply = keys.once(
+                command.message().key(), () -> add(command, ledger.get().settings(), context));
+        keys.save();
+        ledger.get().store(context.tx());
+        context.level(FifoLedger.levelOf(context.tx(), ledger.get(), context.nowMillis()));
+        return reply;
+    }
+
+    private static Reply add(ScheduleCommand.Schedule command, QueueSettings settings, ApplyContext context) {
+        ScheduleStore book = ScheduleStore.of(command.queue(), context.tx());
+        Optional<Reply> refusal = refusal(command, settings, book, context);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        Outgoing message = command.message();
+        ScheduleRow row = new ScheduleRow(
+                book.nextNumber(),
+                command.dueMillis(),
+                command.recurrence(),
+                0,
+                context.nowMillis(),
+                message.sizeBytes(),
+                message.groupId(),
+                message.priority());
+        book.add(
+                command.id(),
+                row,
+                new ScheduledMessageRow(message.payload(), message.deduplicationId(), message.ttlMillis()));
+        book.close(context);
+        return new QueueReply.Scheduled(command.id(), command.dueMillis());
+    }
+
+    private static Optional<Reply> refusal(
+            ScheduleCommand.Schedule command, QueueSettings settings, ScheduleStore book, ApplyContext context) {
+        if (settings.isFifo() && command.message().groupId().isEmpty()) {
+            return Optional.of(new Reply.Rejected(RejectionCode.GROUP_REQUIRED, ""));
+        }
+        if (command.message().sizeBytes() > settings.sizeBytesMax()) {
+            return Optional.of(
+                    new Reply.Rejected(RejectionCode.MESSAGE_TOO_LONG, Long.toString(settings.sizeBytesMax())));
+        }
+        Optional<Reply> lifetime =
+                MessageLifetimes.lifetimeProblem(command.message().ttlMillis(), settings);
+        if (lifetime.isPresent()) {
+            return lifetime;
+        }
+        if (!settings.knows(command.message().priority())) {
+            return Optional.of(new Reply.Rejected(RejectionCode.NO_PRIORITIES, ""));
+        }
+        if (tooFar(command.dueMillis(), context)) {
+            return Optional.of(new Reply.Rejected(RejectionCode.SCHEDULED_TOO_FAR, ""));
+        }
+        if (book.get(command.id()).isPresent()) {
+            return Optional.of(new Reply.Rejected(RejectionCode.SCHEDULE_EXISTS, command.id()));
+        }
+        return book.count() >= Limits.SCHEDULES_MAX
+                ? Optional.of(new Reply.Rejected(RejectionCode.SCHEDULES_FULL, ""))
+                : Optional.empty();
+    }
+
+    private static boolean tooFar(long dueMillis, ApplyContext context) {
+        return dueMillis > context.nowMillis() + Limits.SCHEDULE_AHEAD_MILLIS_MAX;
+    }
+
+    @Override
+    public Reply cancel(ScheduleCommand.Cancel command, ApplyContext context) {
+        if (QueueLedger.of(context, command.queue()).isEmpty()) {
+            return new Reply.Rejected(RejectionCode.RESOURCE_MISSING, "");
+        }
+        ScheduleStore book = ScheduleStore.of(command.queue(), context.tx());
+        Optional<ScheduleRow> row = book.get(command.id());
+        if (row.isEmpty()) {
+            return new Reply.Rejected(RejectionCode.SCHEDULE_MISSING, command.id());
+        }
+        book.remove(command.id(), row.get());
+        book.close(context);
+        return Reply.Done.DONE;
+    }
+
+    @Override
+    public Reply reschedule(ScheduleCommand.Reschedule command, ApplyContext context) {
+        if (QueueLedger.of(context, command.queue()).isEmpty()) {
+            return new Reply.Rejected(RejectionCode.RESOURCE_MISSING, "");
+        }
+        ScheduleStore book = ScheduleStore.of(command.queue(), context.tx());
+        Optional<ScheduleRow> row = book.get(command.id());
+        if (row.isEmpty()) {
+            return new Reply.Rejected(RejectionCode.SCHEDULE_MISSING, command.id());
+        }
+        if (tooFar(command.dueMillis(), context)) {
+            return new Reply.Rejected(RejectionCode.SCHEDULED_TOO_FAR, "");
+        }
+        ScheduleRow moved = command.recurrence()
+                .map(rule -> row.get().by(rule, command.dueMillis()))
+                .orElseGet(() -> row.get().next(command.dueMillis(), row.get().runs()));
+        book.move(command.id(), row.get(), moved);
+        book.close(context);
+        return new QueueReply.Scheduled(command.id(), command.dueMillis());
+    }
+
+    @Override
+    public Reply run(ScheduleCommand.Run command, ApplyContext context) {
+        Optional<QueueLedger> ledger = QueueLedger.of(context, command.queue());
+        if (ledger.isEmpty()) {
+            // The leader asks because it missed the deletion of the queue.
+            context.scheduled(command.queue(), Long.MAX_VALUE);
+            return new Reply.Rejected(RejectionCode.RESOURCE_MISSING, "");
+        }
+        ScheduleStore book = ScheduleStore.of(command.queue(), context.tx());
+        List<String> due = pass(command, book, context);
+        SortedMap<Long, Following> following = new TreeMap<>();
+        command.following().forEach(one -> following.put(one.schedule(), one));
+        ScheduledSends sends = new ScheduledSends(ledger.get(), context);
+        Run run = new Run(book, sends, Math.min(command.asOfMillis(), context.nowMillis()));
+        due.forEach(id -> run.take(id, following));
+        sends.close();
+        book.close(context);
+        return new QueueReply.Ran(run.taken);
+    }
+
+    /**
+     * Ids of the due schedules in the order of their due times, a bounded number; raises the lower bound of due times
+     * past them.
+     */
+    private static List<String> pass(ScheduleCommand.Run command, ScheduleStore book, ApplyContext context) {
+        List<String> due = new ArrayList<>();
+        long[] floor = {Long.MAX_VALUE};
+        if (book.dueFloorMillis() > context.nowMillis()) {
+            return due;
+        }
+        context.tx()
+                .scan(
+                        ScheduleTables.DUE,
+                        new Keys.Due(command.queue(), book.dueFloorMillis(), 0),
+                        new Keys.Due(command.queue(), Long.MAX_VALUE, 0),
+                        (key, row) -> {
+                            if (key.dueMillis() > context.nowMillis() || due.size() == Limits.SCHEDULED_PER_TURN_MAX) {
+                                floor[0] = key.dueMillis();
+                                return false;
+                            }
+                            due.add(row.id());
+                            return true;
+                        });
+        book.passed(floor[0]);
+        return due;
+    }
+
+    /** The schedules that one command runs. */
+    private static final class Run {
+        private final ScheduleStore book;
+        private final ScheduledSends sends;
+        private final long asOfMillis;
+        private long bytes;
+        private long taken;
+
+        Run(ScheduleStore book, ScheduledSends sends, long asOfMillis) {
+            this.book = book;
+            this.sends = sends;
+            this.asOfMillis = asOfMillis;
+        }
+
+        /** Processes one due time, or leaves it for a later entry. */
+        void take(String id, SortedMap<Long, Following> following) {
+            ScheduleRow row =
+                    book.get(id).orElseThrow(() -> new IllegalStateException("a schedule is due and gone: " + id));
+            Optional<Following> next =
+                    Optional.ofNullable(following.get(row.number())).filter(one -> isPlausible(one, row));
+            boolean recurs = row.recurrence().isPresent();
+            if (bytes >= Limits.SCHEDULED_BYTES_PER_TURN_MAX || (recurs && next.isEmpty())) {
+                book.left(row.dueMillis());
+                return;
+            }
+            taken++;
+            boolean skips = recurs && isSkipped(row.recurrence().orElseThrow(), row.dueMillis());
+            if (!skips) {
+                bytes += row.sizeBytes();
+                sends.send(id, row, book.message(row));
+            }
+            long runs = row.runs() + (skips ? 0 : 1);
+            OptionalLong nextMillis = next.isPresent() ? next.get().nextMillis() : OptionalLong.empty();
+            if (goesOn(row, runs, nextMillis)) {
+                book.move(id, row, row.next(nextMillis.getAsLong(), runs));
+            } else {
+                book.remove(id, row);
+            }
+        }
+
+        /**
+         * Only the leader can evaluate the recurrence rule, but its result must be for this due time and lead to a
+         * later one.
+         */
+        private static boolean isPlausible(Following one, ScheduleRow row) {
+            return one.dueMillis() == row.dueMillis() && one.nextMillis().orElse(Long.MAX_VALUE) > row.dueMillis();
+        }
+
+        private boolean isSkipped(Recurrence rule, long dueMillis) {
+            return switch (rule.missed()) {
+                case SKIP -> dueMillis < asOfMillis - Limits.MISSED_AFTER_MILLIS;
+                case RUN_ONCE -> false;
+            };
+        }
+
+        private static boolean goesOn(ScheduleRow row, long runs, OptionalLong nextMillis) {
+            return row.recurrence()
+                    .filter(rule -> nextMillis.isPresent()
+                            && nextMillis.getAsLong() <= rule.endMillis().orElse(Long.MAX_VALUE)
+                            && runs < rule.runsMax().orElse(Long.MAX_VALUE))
+                    .isPresent();
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.sluice.node.machine.queue.standard;
+
+import io.sluice.node.machine.queue.ledger.QueueLedger;
+import io.sluice.node.machine.queue.ledger.Traces;
+import io.sluice.node.model.Limits;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.Tx;
+import io.sluice.node.state.queue.QueueTables;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongConsumer;
+
+/**
+ * Expires messages of one standard queue that came from other queues and keep their identity, send time and receive
+ * count. They are visible at once, whatever the queue's delay. Their send times do not rise with their sequences, so
+ * each has its own row in an expiry index.
+ */
+final class Arrivals {
+    private final QueueLedger ledger;
+    private final Tx tx;
+
+    Arrivals(QueueLedger ledger, Tx tx) {
+        this.ledger = ledger;
+        this.tx = tx;
+    }
+
+    /** Removes a message from the expiry index; call this before removing the message. */
+    void forget(long sequence) {
+        long sentMillis = tx.get(QueueTables.MESSAGES, new Keys.InResource(ledger.queue(), sequence))
+                .orElseThrow(() -> new IllegalStateException("a held message is not there: " + sequence))
+                .sentMillis();
+        tx.delete(QueueTables.ARRIVALS, new Keys.Due(ledger.queue(), sentMillis, sequence));
+        ledger.uncountArrival();
+    }
+
+    /** Removes messages past their retention; returns the rest of the budget, 0 when more may be there. */
+    int expire(LongConsumer remove, long nowMillis, int budget) {
+        long keptMillis = ledger.settings().retentionMillis() + Limits.EXPIRY_SPAN_MILLIS;
+        if (ledger.arrivalsCount() == 0 || ledger.arrivalsFloorMillis() > nowMillis - keptMillis) {
+            return budget;
+        }
+        List<Keys.Due> expired = new ArrayList<>();
+        long[] floorMillis = {Long.MAX_VALUE};
+        tx.scan(
+                QueueTables.ARRIVALS,
+                new Keys.Due(ledger.queue(), ledger.arrivalsFloorMillis(), 0),
+                new Keys.Due(ledger.queue(), Long.MAX_VALUE, -1L),
+                (key, empty) -> {
+                    if (key.dueMillis() > nowMillis - keptMillis || expired.size() == budget) {
+                        floorMillis[0] = key.dueMillis();
+                        return false;
+                    }
+                    expired.add(key);
+                    return true;
+                });
+        for (Keys.Due key : expired) {
+            remove.accept(key.number());
+            Traces.expired(key.number(), nowMillis, ledger, tx);
+        }
+        ledger.setArrivalsFloorMillis(floorMillis[0]);
+        return budget - expired.size();
+    }
+}

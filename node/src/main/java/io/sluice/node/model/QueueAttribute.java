@@ -1,0 +1,141 @@
+package io.sluice.node.model;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The attributes of queues with their names, types, ranges and defaults. */
+public enum QueueAttribute {
+    DELAY_SECONDS("DelaySeconds", number(0, 900, 0), Shown.ALWAYS),
+    MAXIMUM_MESSAGE_SIZE("MaximumMessageSize", number(1024, 1_048_576, 1_048_576), Shown.ALWAYS),
+    MESSAGE_RETENTION_PERIOD("MessageRetentionPeriod", number(60, 1_209_600, 345_600), Shown.ALWAYS),
+    RECEIVE_MESSAGE_WAIT_TIME_SECONDS("ReceiveMessageWaitTimeSeconds", number(0, 20, 0), Shown.ALWAYS),
+    VISIBILITY_TIMEOUT("VisibilityTimeout", number(0, 43_200, 30), Shown.ALWAYS),
+    POLICY("Policy", Kind.TEXT),
+    REDRIVE_POLICY("RedrivePolicy", Kind.TEXT),
+    REDRIVE_ALLOW_POLICY("RedriveAllowPolicy", Kind.TEXT),
+    KMS_MASTER_KEY_ID("KmsMasterKeyId", Kind.TEXT),
+    KMS_DATA_KEY_REUSE_PERIOD_SECONDS("KmsDataKeyReusePeriodSeconds", number(60, 86_400, 300), Shown.UNLESS_DEFAULT),
+    SQS_MANAGED_SSE_ENABLED("SqsManagedSseEnabled", choice(Kind.FLAG, "true", "false"), Shown.ALWAYS),
+    /** Not in AWS: how long message traces are kept, in seconds. */
+    TRACE_RETENTION_PERIOD("TraceRetentionPeriod", number(0, 1_209_600, 0), Shown.IF_SET),
+    /** Not in AWS: whether messages that exceed their own time to live are moved to the dead-letter queue. */
+    DEAD_LETTER_EXPIRED("DeadLetterExpired", choice(Kind.FLAG, "false", "true"), Shown.IF_SET),
+    /** Not in AWS: how long an idempotency key is remembered by default, in seconds. */
+    IDEMPOTENCY_WINDOW("IdempotencyWindow", number(1, 604_800, 86_400), Shown.IF_SET),
+    /** Not in AWS, where the limit is fixed: maximum number of messages in flight. */
+    IN_FLIGHT_LIMIT(Limits.IN_FLIGHT_ATTRIBUTE, number(1, Limits.IN_FLIGHT_MAX, Limits.IN_FLIGHT_MAX), Shown.IF_SET),
+    /** Not in AWS: whether messages can have priorities. */
+    MESSAGE_PRIORITIES("MessagePriorities", choice(Kind.FLAG, "false", "true"), Shown.IF_SET),
+    FIFO_QUEUE("FifoQueue", new Values(Kind.FIFO, 0, 0, List.of("true"), ""), Shown.IF_SET),
+    CONTENT_BASED_DEDUPLICATION("ContentBasedDeduplication", choice(Kind.FIFO, "false", "true"), Shown.ALWAYS),
+    DEDUPLICATION_SCOPE("DeduplicationScope", choice(Kind.FIFO, "queue", "messageGroup"), Shown.ALWAYS),
+    FIFO_THROUGHPUT_LIMIT("FifoThroughputLimit", choice(Kind.FIFO, "perQueue", "perMessageGroupId"), Shown.ALWAYS),
+    QUEUE_ARN("QueueArn", Kind.COMPUTED),
+    CREATED_TIMESTAMP("CreatedTimestamp", Kind.COMPUTED),
+    LAST_MODIFIED_TIMESTAMP("LastModifiedTimestamp", Kind.COMPUTED),
+    APPROXIMATE_NUMBER_OF_MESSAGES("ApproximateNumberOfMessages", Kind.COMPUTED),
+    APPROXIMATE_NUMBER_OF_MESSAGES_NOT_VISIBLE("ApproximateNumberOfMessagesNotVisible", Kind.COMPUTED),
+    APPROXIMATE_NUMBER_OF_MESSAGES_DELAYED("ApproximateNumberOfMessagesDelayed", Kind.COMPUTED);
+
+    /** Requests all attributes. */
+    public static final String ALL = "All";
+
+    private final String awsName;
+
+    @SuppressWarnings("ImmutableEnumChecker") // its list is immutable
+    private final Values values;
+
+    private final Shown shown;
+
+    QueueAttribute(String awsName, Kind kind) {
+        this(awsName, new Values(kind, 0, 0, List.of(), ""), Shown.IF_SET);
+    }
+
+    QueueAttribute(String awsName, Values values, Shown shown) {
+        this.awsName = awsName;
+        this.values = values;
+        this.shown = shown;
+    }
+
+    /** Determines how a value is validated. */
+    public enum Kind {
+        /** An integer within a range. */
+        NUMBER,
+        FLAG,
+        /** A text or JSON document with its own rules; an empty one removes the attribute. */
+        TEXT,
+        /** Only for FIFO queues. */
+        FIFO,
+        /** Computed by the queue; cannot be set. */
+        COMPUTED
+    }
+
+    /** When GetQueueAttributes returns the attribute. */
+    private enum Shown {
+        ALWAYS,
+        IF_SET,
+        UNLESS_DEFAULT
+    }
+
+    private record Values(Kind kind, long least, long greatest, List<String> choices, String byDefault) {}
+
+    private static Values number(long least, long greatest, long byDefault) {
+        return new Values(Kind.NUMBER, least, greatest, List.of(), Long.toString(byDefault));
+    }
+
+    private static Values choice(Kind kind, String byDefault, String other) {
+        return new Values(kind, 0, 0, List.of(byDefault, other), byDefault);
+    }
+
+    public static Optional<QueueAttribute> named(String name) {
+        return Arrays.stream(values())
+                .filter(attribute -> attribute.awsName.equals(name))
+                .findFirst();
+    }
+
+    public String awsName() {
+        return awsName;
+    }
+
+    public Kind kind() {
+        return values.kind();
+    }
+
+    public boolean isOnlyForFifo() {
+        return kind() == Kind.FIFO;
+    }
+
+    /** Whether the number is within the attribute's range. */
+    public boolean holds(long value) {
+        return value >= values.least() && value <= values.greatest();
+    }
+
+    /** Whether the text is one of the attribute's choices. */
+    public boolean allows(String value) {
+        return values.choices().contains(value);
+    }
+
+    /** The stored value or the default; empty if there is neither. */
+    public String in(Map<String, String> stored) {
+        return stored.getOrDefault(awsName, values.byDefault());
+    }
+
+    public long numberIn(Map<String, String> stored) {
+        return Long.parseLong(in(stored));
+    }
+
+    public boolean isTrueIn(Map<String, String> stored) {
+        return in(stored).equals("true");
+    }
+
+    /** The value that GetQueueAttributes returns; empty if it omits the attribute. */
+    public String shownIn(Map<String, String> stored) {
+        return switch (shown) {
+            case ALWAYS -> in(stored);
+            case IF_SET -> stored.getOrDefault(awsName, "");
+            case UNLESS_DEFAULT -> in(stored).equals(values.byDefault()) ? "" : in(stored);
+        };
+    }
+}
