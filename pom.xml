@@ -9,7 +9,7 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>sluice</name>
-  <description>Durable, clustered messaging: queues now, topics and streams later.</description>
+  <description>Durable, clustered messaging: queues, topics and streams.</description>
 
   <licenses>
     <license>

@@ -161,8 +161,8 @@ edge:
   # Maximum time that the node works on a call, 30s to 1h, even if the client sets a longer deadline.
   deadlineMax: 1m
 
-  # Maximum size of a request, 2MB to 64MB. The bodies and attributes of a message batch are limited to 1MB in total.
-  messageBytesMax: 4MB
+  # Maximum size of a request, 2MB to 64MB. The largest PutRecords, 10MB of data, needs 14MB as JSON.
+  messageBytesMax: 16MB
 
   # Maximum number of open gRPC connections, 1 to 100000. The node closes further connections immediately.
   connectionsMax: 10000

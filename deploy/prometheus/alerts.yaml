@@ -141,3 +141,11 @@ groups:
         annotations:
           summary: "{{ $labels.node }}: the system clock, or the time in its queues, is off by {{ $value }} s"
           runbook: deploy/runbooks/SluiceClockOff.md
+
+      - alert: SluiceTopicDrops
+        expr: sum(increase(sluice_topic_deliveries_total{job="sluice", outcome="dropped"}[10m])) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "topics dropped {{ $value }} messages that neither their queue nor a dead-letter queue took"
+          runbook: deploy/runbooks/SluiceTopicDrops.md

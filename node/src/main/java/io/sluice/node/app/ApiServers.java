@@ -1,9 +1,11 @@
 package io.sluice.node.app;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sluice.node.app.config.NodeConfig;
 import io.sluice.node.cluster.ClusterAdministration;
 import io.sluice.node.command.CatalogReply;
+import io.sluice.node.edge.AccessMode;
 import io.sluice.node.edge.AdminEndpoint;
 import io.sluice.node.edge.EdgeConfig;
 import io.sluice.node.edge.EdgeServer;
@@ -14,8 +16,16 @@ import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.CertificateAuthenticator;
 import io.sluice.node.edge.keys.AccessKeyOperations;
+import io.sluice.node.edge.queue.Pauses;
 import io.sluice.node.edge.queue.QueueEndpoint;
 import io.sluice.node.edge.queue.message.Receipts;
+import io.sluice.node.edge.queue.routing.QueueRouting;
+import io.sluice.node.edge.resource.PolicyCache;
+import io.sluice.node.edge.resource.ServiceParts;
+import io.sluice.node.edge.stream.StreamEndpoint;
+import io.sluice.node.edge.topic.EnvelopeSigner;
+import io.sluice.node.edge.topic.TopicEndpoint;
+import io.sluice.node.edge.topic.TopicFanout;
 import io.sluice.node.edge.wire.Proxies;
 import io.sluice.node.edge.wire.WireEndpoint;
 import io.sluice.node.edge.wire.shape.Models;
@@ -24,6 +34,9 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,23 +64,23 @@ final class ApiServers {
         shutdown.add("edge-rounds", tasks::close);
         AccessSetup access = AccessSetup.of(config, edge, dataDir, running, random, tasks);
         Authenticator callers = known(tls, edge.account(), NodeSettings.scopes(config.tls()), access.callers());
-        QueueEndpoint queues = new QueueEndpoint(new QueueEndpoint.Parts(
-                running.members().self(),
+        ServiceParts parts = new ServiceParts(
                 running.router(),
+                edge.region(),
                 callers,
-                edge.addresses(),
-                new Receipts(() -> running.catalog().cluster().map(CatalogReply.Cluster::secret)),
                 ids,
                 edge.times(),
                 node -> running.members().address(node).grpc(),
-                NodeSettings.pauses(config.edge(), access.mode()),
                 timer,
-                running.clock()::millis));
+                running.clock()::millis);
+        QueueEndpoint queues = queues(parts, edge, running, NodeSettings.pauses(config.edge(), access.mode()));
+        TopicEndpoint topics = topics(parts, edge, running, access.mode(), http);
+        StreamEndpoint streams = new StreamEndpoint(parts, running.tablets()::queryStale, readers(shutdown));
         ApiMetrics metrics = new ApiMetrics(meters);
         EdgeServer server = new EdgeServer(
                 edge,
                 tls,
-                List.of(queues),
+                List.of(queues, topics, streams),
                 new AdminEndpoint(
                         administration(running),
                         ids,
@@ -84,7 +97,10 @@ final class ApiServers {
         }
         shutdown.add("edge", server::close);
         http.serve(new WireEndpoint(new WireEndpoint.Parts(
-                List.of(new WireEndpoint.Served(Models.sqs(), queues.bindService())),
+                List.of(
+                        new WireEndpoint.Served(Models.sqs(), queues.bindService()),
+                        new WireEndpoint.Served(Models.sns(), topics.bindService()),
+                        new WireEndpoint.Served(Models.kinesis(), streams.bindService())),
                 metrics,
                 new SecureRandom(),
                 config.edge().publicUrl().isEmpty() ? NodeSettings.scheme(config) : "",
@@ -98,6 +114,52 @@ final class ApiServers {
                 .addKeyValue("port", config.self().httpPort())
                 .log(access.mode().sentence());
         return server;
+    }
+
+    private static QueueEndpoint queues(
+            ServiceParts parts, EdgeConfig edge, ReplicationServices.Running running, Pauses pauses) {
+        return new QueueEndpoint(new QueueEndpoint.Parts(
+                running.members().self(),
+                parts.router(),
+                parts.callers(),
+                edge.addresses(),
+                new Receipts(() -> secret(running)),
+                parts.ids(),
+                parts.times(),
+                parts.grpcAddresses(),
+                pauses,
+                parts.timer(),
+                parts.clockMillis()));
+    }
+
+    /** Also lets the deliveries of topics begin. */
+    private static TopicEndpoint topics(
+            ServiceParts parts,
+            EdgeConfig edge,
+            ReplicationServices.Running running,
+            AccessMode mode,
+            HttpApiServer http) {
+        EnvelopeSigner signer = new EnvelopeSigner(() -> secret(running));
+        http.serveCertificate(signer::certificate);
+        Optional<PolicyCache> policies = mode == AccessMode.KEYS
+                ? Optional.of(new PolicyCache(parts.router(), QueueRouting.POLICIES))
+                : Optional.empty();
+        running.fanouts()
+                .complete(TopicFanout.factory(
+                        new TopicFanout.Parts(edge.region(), edge.publicUrl(), signer, policies, parts.clockMillis())));
+        return new TopicEndpoint(parts);
+    }
+
+    private static Optional<String> secret(ReplicationServices.Running running) {
+        return running.catalog().cluster().map(CatalogReply.Cluster::secret);
+    }
+
+    /** Reads of shards may wait for the disk, so they leave the network's threads. */
+    private static Executor readers(ShutdownSequence shutdown) {
+        ExecutorService readers = Executors.newFixedThreadPool(
+                Runtime.getRuntime().availableProcessors(), new DefaultThreadFactory("shard-reader", true));
+        shutdown.add("shard-readers", readers::shutdownNow);
+        return readers;
     }
 
     /** If clients may present certificates, a certificate identifies the caller before anything else does. */

@@ -19,6 +19,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContext;
 import io.sluice.node.app.config.HttpSettings;
 import io.sluice.node.edge.EdgeTls;
+import io.sluice.node.edge.topic.EnvelopeSigner;
 import io.sluice.node.edge.wire.WireDates;
 import java.net.InetSocketAddress;
 import java.time.Clock;
@@ -57,6 +58,7 @@ final class HttpApiServer implements AutoCloseable {
     private final WireDates dates = new WireDates(Clock.systemUTC());
     private final HttpRejections rejections = new HttpRejections(dates);
     private volatile HttpService aws = this::unavailable;
+    private volatile Supplier<Optional<String>> certificate = Optional::empty;
     private final Server server;
 
     /**
@@ -96,6 +98,7 @@ final class HttpApiServer implements AutoCloseable {
                 .service("/metrics", offLoop(() -> HttpResponse.of(HttpStatus.OK, PROMETHEUS, registry.scrape())))
                 .service("/healthz", offLoop(() -> verdict("live", alive.get(), List.of())))
                 .service("/readyz", offLoop(() -> verdict("ready", ready.reasons(), ready.notices())))
+                .service(EnvelopeSigner.CERTIFICATE_PATH, offLoop(this::certificate))
                 .serviceUnder("/", (context, request) -> aws.serve(context, request))
                 .build();
     }
@@ -122,6 +125,18 @@ final class HttpApiServer implements AutoCloseable {
     /** Starts to serve AWS requests with this service. */
     void serve(HttpService service) {
         aws = service;
+    }
+
+    /** Serves the certificate that verifies the envelopes of topics, once there is one. */
+    void serveCertificate(Supplier<Optional<String>> pem) {
+        certificate = pem;
+    }
+
+    private HttpResponse certificate() {
+        return certificate
+                .get()
+                .map(pem -> HttpResponse.of(MediaType.PLAIN_TEXT_UTF_8, pem))
+                .orElseGet(() -> rejections.of(HttpStatus.SERVICE_UNAVAILABLE));
     }
 
     /** Answers AWS requests with 503 from now on. */

@@ -16,7 +16,9 @@ import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.Tablets;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -32,11 +34,11 @@ final class QueueMeters {
     private static final int READS_MAX = 10_000;
 
     private final Source source;
-    private final MultiGauge messages;
-    private final MultiGauge limits;
-    private final MultiGauge kept;
-    private final MultiGauge ages;
-    private final MultiGauge keys;
+    private final GaugeFamily messages;
+    private final GaugeFamily limits;
+    private final GaugeFamily kept;
+    private final GaugeFamily ages;
+    private final GaugeFamily keys;
     private final AtomicInteger omitted = new AtomicInteger();
 
     /** What the meters read from this node. */
@@ -96,23 +98,22 @@ final class QueueMeters {
 
     QueueMeters(Source source, MeterRegistry registry) {
         this.source = source;
-        this.messages = MultiGauge.builder("sluice.queue.messages")
-                .description("messages of a queue by state: visible, in_flight, delayed")
-                .register(registry);
-        this.limits = MultiGauge.builder("sluice.queue.in.flight.limit")
-                .description("messages of a queue that may be in flight at once")
-                .register(registry);
-        this.kept = MultiGauge.builder("sluice.queue.withheld")
-                .description(
-                        "visible messages of a queue that a pause, a parking or a limit of its owner keeps back now")
-                .register(registry);
-        this.ages = MultiGauge.builder("sluice.queue.oldest.age")
+        this.messages = new GaugeFamily(
+                registry, "sluice.queue.messages", "messages of a queue by state: visible, in_flight, delayed");
+        this.limits = new GaugeFamily(
+                registry, "sluice.queue.in.flight.limit", "messages of a queue that may be in flight at once");
+        this.kept = new GaugeFamily(
+                registry,
+                "sluice.queue.withheld",
+                "visible messages of a queue that a pause, a parking or a limit of its owner keeps back now");
+        this.ages = new GaugeFamily(MultiGauge.builder("sluice.queue.oldest.age")
                 .baseUnit("seconds")
                 .description("age of the oldest message of a queue, whatever its state; 0 when it is empty")
-                .register(registry);
-        this.keys = MultiGauge.builder("sluice.queue.idempotency.keys")
-                .description("idempotency keys that a queue remembers, of those that remember some")
-                .register(registry);
+                .register(registry));
+        this.keys = new GaugeFamily(
+                registry,
+                "sluice.queue.idempotency.keys",
+                "idempotency keys that a queue remembers, of those that remember some");
         Gauge.builder("sluice.queues.omitted", omitted, AtomicInteger::get)
                 .description("queues that this node leads and does not show, for it shows " + QUEUES_MAX
                         + ", those with messages first")
@@ -121,29 +122,29 @@ final class QueueMeters {
 
     /** Updates all meters; blocks during the reads. */
     void measure() {
-        List<MultiGauge.Row<?>> depths = new ArrayList<>();
-        List<MultiGauge.Row<?>> most = new ArrayList<>();
-        List<MultiGauge.Row<?>> withheld = new ArrayList<>();
-        List<MultiGauge.Row<?>> oldest = new ArrayList<>();
-        List<MultiGauge.Row<?>> remembered = new ArrayList<>();
+        Map<Tags, Number> depths = new HashMap<>();
+        Map<Tags, Number> most = new HashMap<>();
+        Map<Tags, Number> withheld = new HashMap<>();
+        Map<Tags, Number> oldest = new HashMap<>();
+        Map<Tags, Number> remembered = new HashMap<>();
         for (Measured each : choose()) {
             QueueReply.QueueDescribed queue = each.queue();
             Tags tags = Tags.of("queue", queue.name());
-            depths.add(MultiGauge.Row.of(tags.and("state", "visible"), queue.visible()));
-            depths.add(MultiGauge.Row.of(tags.and("state", "in_flight"), queue.inFlight()));
-            depths.add(MultiGauge.Row.of(tags.and("state", "delayed"), queue.delayed()));
-            most.add(MultiGauge.Row.of(tags, QueueAttribute.IN_FLIGHT_LIMIT.numberIn(queue.attributes())));
-            withheld.add(MultiGauge.Row.of(tags, queue.withheld()));
-            oldest.add(MultiGauge.Row.of(tags, each.ageSeconds()));
+            depths.put(tags.and("state", "visible"), queue.visible());
+            depths.put(tags.and("state", "in_flight"), queue.inFlight());
+            depths.put(tags.and("state", "delayed"), queue.delayed());
+            most.put(tags, QueueAttribute.IN_FLIGHT_LIMIT.numberIn(queue.attributes()));
+            withheld.put(tags, queue.withheld());
+            oldest.put(tags, each.ageSeconds());
             if (queue.keys() > 0) {
-                remembered.add(MultiGauge.Row.of(tags, queue.keys()));
+                remembered.put(tags, queue.keys());
             }
         }
-        messages.register(depths, true);
-        limits.register(most, true);
-        kept.register(withheld, true);
-        ages.register(oldest, true);
-        keys.register(remembered, true);
+        messages.show(depths);
+        limits.show(most);
+        kept.show(withheld);
+        ages.show(oldest);
+        keys.show(remembered);
     }
 
     /** A queue on a tablet that this node leads. */

@@ -29,8 +29,13 @@ import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.queue.browse.PayloadFilters;
 import io.sluice.node.leader.CatalogDuties;
 import io.sluice.node.leader.FormatDuty;
+import io.sluice.node.leader.KindDuties;
 import io.sluice.node.leader.Leadership;
 import io.sluice.node.leader.queue.QueueDuties;
+import io.sluice.node.leader.stream.StreamDuties;
+import io.sluice.node.leader.topic.DeliveryMeters;
+import io.sluice.node.leader.topic.Fanout;
+import io.sluice.node.leader.topic.TopicDuties;
 import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.LostData;
@@ -98,6 +103,7 @@ final class ReplicationServices {
     private final CompletableFuture<Tablets> tabletsLater = new CompletableFuture<>();
     private final CompletableFuture<CatalogCache> catalogLater = new CompletableFuture<>();
     private final CompletableFuture<Router> routerLater = new CompletableFuture<>();
+    private final CompletableFuture<Fanout.Factory> fanoutsLater = new CompletableFuture<>();
 
     ReplicationServices(
             NodeConfig config,
@@ -127,7 +133,8 @@ final class ReplicationServices {
             ReplicaComparison comparison,
             DiskWatch disks,
             HashedWheelTimer timer,
-            ClusterClock clock) {
+            ClusterClock clock,
+            CompletableFuture<Fanout.Factory> fanouts) {
         /** Why this node is not ready for requests yet; empty if it is. */
         Optional<String> obstacle() {
             Optional<CatalogReply.Cluster> cluster = catalog.cluster();
@@ -189,10 +196,7 @@ final class ReplicationServices {
         // The queue of this executor needs no limit of its own: there are at most two tasks per term of a tablet, one
         // per pair of tablets with outbox messages, and one per queue with due work, and none is submitted again before
         // it has ended.
-        ExecutorService leading = Executors.newSingleThreadExecutor(new DefaultThreadFactory("leader", true));
-        shutdown.add("leader-work", leading::shutdownNow);
-        Leadership leadership = new Leadership(
-                tabletsLater::join, catalogLater::join, routerLater::join, timer, leading, List.of(new QueueDuties()));
+        Leadership leadership = leadership(timer);
         RaftHost host = RaftHost.start(
                 NodeSettings.raft(config, clusterId, members, dataDir.resolve("raft"), tls),
                 new RaftParts(
@@ -224,9 +228,24 @@ final class ReplicationServices {
                 new ReplicaKeeper(members, host, catalog, router),
                 new CatalogDuties(host, router, status, transfers, () -> form(clusterId, members)),
                 new FormatDuty(members, host, router, status),
-                new QueueMeters(leadership, host, meters));
+                new QueueMeters(leadership, host, meters),
+                new JournalMeters(host, meters));
         ReplicaComparison comparison = new ReplicaComparison(members, links, digests, timer);
-        return new Running(members, host, catalog, router, status, transfers, comparison, disks, timer, clock);
+        return new Running(
+                members, host, catalog, router, status, transfers, comparison, disks, timer, clock, fanoutsLater);
+    }
+
+    private Leadership leadership(HashedWheelTimer timer) {
+        ExecutorService leading = Executors.newSingleThreadExecutor(new DefaultThreadFactory("leader", true));
+        shutdown.add("leader-work", leading::shutdownNow);
+        ExecutorService delivering = Executors.newFixedThreadPool(
+                Runtime.getRuntime().availableProcessors(), new DefaultThreadFactory("topic-delivery", true));
+        shutdown.add("topic-delivery", delivering::shutdownNow);
+        List<KindDuties> kinds = List.of(
+                new QueueDuties(),
+                new TopicDuties(fanoutsLater, delivering, DeliveryMeters.of(meters)),
+                new StreamDuties());
+        return new Leadership(tabletsLater::join, catalogLater::join, routerLater::join, timer, leading, kinds);
     }
 
     private HashedWheelTimer timer() {
@@ -289,7 +308,12 @@ final class ReplicationServices {
     }
 
     private void startRounds(
-            DiskWatch disks, ReplicaKeeper keeper, CatalogDuties duties, FormatDuty formats, QueueMeters queueMeters) {
+            DiskWatch disks,
+            ReplicaKeeper keeper,
+            CatalogDuties duties,
+            FormatDuty formats,
+            QueueMeters queueMeters,
+            JournalMeters journalMeters) {
         PeriodicTasks tasks = new PeriodicTasks(LOG);
         shutdown.add("rounds", tasks::close);
         tasks.every(DISKS_MILLIS, "disk-watch", disks::ask);
@@ -297,6 +321,7 @@ final class ReplicationServices {
         tasks.every(DUTIES_MILLIS, "catalog-duties", duties::round);
         tasks.every(FORMAT_MILLIS, "formats", formats::round);
         tasks.every(METERS_MILLIS, "queue-meters", queueMeters::measure);
+        tasks.every(METERS_MILLIS, "journal-meters", journalMeters::measure);
     }
 
     private CatalogCommand.Form form(String clusterId, Members members) {

@@ -61,4 +61,15 @@ public final class Bytes {
     public String toString() {
         return size + " bytes";
     }
+
+    /** These bytes followed by others. */
+    public Bytes concat(Bytes suffix) {
+        if (suffix.size == 0) {
+            return this;
+        }
+        return new Bytes(ByteBuffer.allocate(size + suffix.size)
+                .put(buffer())
+                .put(suffix.buffer())
+                .array());
+    }
 }

@@ -78,7 +78,7 @@ public sealed interface CatalogCommand extends Command {
 
         @Override
         public int formatMin() {
-            return early ? Format.SECOND : Format.FIRST;
+            return Math.max(name.kind().formatMin(), early ? Format.SECOND : Format.FIRST);
         }
 
         @Override

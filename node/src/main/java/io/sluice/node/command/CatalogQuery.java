@@ -53,6 +53,11 @@ public sealed interface CatalogQuery extends Query {
     /** Finds an active resource in the catalog by name. Replies with {@link CatalogReply.Placed} or rejects. */
     record Locate(ResourceName name) implements CatalogQuery {
         @Override
+        public int formatMin() {
+            return name.kind().formatMin();
+        }
+
+        @Override
         public <T, R> R accept(Rules<T, R> rules, T read) {
             return rules.locate(this, read);
         }
@@ -65,6 +70,11 @@ public sealed interface CatalogQuery extends Query {
      */
     record ListNames(ResourceKind kind, String account, String prefix, String after, int namesMax)
             implements CatalogQuery {
+        @Override
+        public int formatMin() {
+            return kind.formatMin();
+        }
+
         @Override
         public <T, R> R accept(Rules<T, R> rules, T read) {
             return rules.listNames(this, read);

@@ -9,7 +9,8 @@ import java.util.function.ObjIntConsumer;
  * Everything that a tablet's log can contain. The log carries commands, not their results: every replica applies the
  * same command to the same state at the same log time and gets the same rows (ADR 0004).
  */
-public sealed interface Command permits CatalogCommand, QueueCommand, ScheduleCommand, TabletCommand {
+public sealed interface Command
+        permits CatalogCommand, QueueCommand, ScheduleCommand, TabletCommand, TopicCommand, StreamCommand {
     <R> R match(Cases<R> cases);
 
     /**
@@ -63,5 +64,9 @@ public sealed interface Command permits CatalogCommand, QueueCommand, ScheduleCo
         R schedule(ScheduleCommand command);
 
         R tablet(TabletCommand command);
+
+        R topic(TopicCommand command);
+
+        R stream(StreamCommand command);
     }
 }

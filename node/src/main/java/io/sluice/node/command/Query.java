@@ -3,7 +3,7 @@ package io.sluice.node.command;
 import io.sluice.node.model.Format;
 
 /** Everything that a tablet can be asked without a change. A reply reflects a single applied index. */
-public sealed interface Query permits CatalogQuery, TabletQuery, QueueQuery {
+public sealed interface Query permits CatalogQuery, TabletQuery, QueueQuery, TopicQuery, StreamQuery {
     <R> R match(Cases<R> cases);
 
     /**
@@ -29,5 +29,9 @@ public sealed interface Query permits CatalogQuery, TabletQuery, QueueQuery {
         R tablet(TabletQuery query);
 
         R queue(QueueQuery query);
+
+        R topic(TopicQuery query);
+
+        R stream(StreamQuery query);
     }
 }

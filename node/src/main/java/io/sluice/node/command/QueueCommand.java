@@ -39,7 +39,7 @@ public sealed interface QueueCommand extends Command {
 
         R startMove(StartMove command, T context);
 
-        R movePicked(MoveSelected command, T context);
+        R moveSelected(MoveSelected command, T context);
 
         R continueMove(ContinueMove command, T context);
 
@@ -332,7 +332,7 @@ public sealed interface QueueCommand extends Command {
 
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
-            return rules.movePicked(this, context);
+            return rules.moveSelected(this, context);
         }
     }
 

@@ -76,7 +76,21 @@ public enum RejectionCode {
     /** No access key with this id exists. */
     ACCESS_KEY_MISSING(104),
     /** An access key with this id exists. */
-    ACCESS_KEY_EXISTS(105);
+    ACCESS_KEY_EXISTS(105),
+    /** The topic has no such subscription. */
+    SUBSCRIPTION_MISSING(120),
+    /** The topic has the maximum number of subscriptions. */
+    TOO_MANY_SUBSCRIPTIONS(121),
+    /** The topic has the maximum number of filter policies. */
+    TOO_MANY_FILTERS(122),
+    /** Too many bytes of the topic wait for delivery. */
+    BACKLOG_FULL(123),
+    /** The resource exists with other tags. */
+    TAGS_DIFFER(124),
+    /** The resource exists already. */
+    RESOURCE_EXISTS(125),
+    /** An earlier change of the resource is not complete. */
+    RESOURCE_BUSY(126);
 
     private final int number;
 

@@ -4,7 +4,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Results of commands and queries. A rejection is also a reply. */
-public sealed interface Reply permits Reply.Done, Reply.Rejected, Reply.Tags, CatalogReply, TabletReply, QueueReply {
+public sealed interface Reply
+        permits Reply.Done, Reply.Rejected, Reply.Tags, CatalogReply, TabletReply, QueueReply, TopicReply, StreamReply {
     <R> R match(Cases<R> cases);
 
     /** Whether a retry must get this reply again. False if the command changed nothing, so that it may run again. */
@@ -30,6 +31,10 @@ public sealed interface Reply permits Reply.Done, Reply.Rejected, Reply.Tags, Ca
         R tablet(TabletReply reply);
 
         R queue(QueueReply reply);
+
+        R topic(TopicReply reply);
+
+        R stream(StreamReply reply);
     }
 
     /** The command succeeded and has no result. */
@@ -48,6 +53,10 @@ public sealed interface Reply permits Reply.Done, Reply.Rejected, Reply.Tags, Ca
      * @param detail value for the error message, such as a name or a limit
      */
     record Rejected(RejectionCode code, String detail) implements Reply {
+        public Rejected(RejectionCode code) {
+            this(code, "");
+        }
+
         @Override
         public boolean isKept() {
             return false;

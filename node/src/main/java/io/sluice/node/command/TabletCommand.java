@@ -4,6 +4,7 @@ import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import java.util.List;
+import java.util.function.ObjIntConsumer;
 
 /** Commands that every tablet supports, whatever it stores. */
 public sealed interface TabletCommand extends Command {
@@ -23,6 +24,8 @@ public sealed interface TabletCommand extends Command {
         R accept(Accept command, T context);
 
         R settle(Settle command, T context);
+
+        R deliver(Deliver command, T context);
 
         R pass(NoOp command, T context);
 
@@ -118,6 +121,34 @@ public sealed interface TabletCommand extends Command {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.raiseFormat(this, context);
+        }
+    }
+
+    /**
+     * Delivers records of a journal. Idempotent: each cursor takes each number once. Replies {@link
+     * TabletReply.Accepted} with the ids of the targets that this tablet does not have.
+     */
+    record Deliver(DeliveryBatch batch) implements TabletCommand {
+        @Override
+        public int formatMin() {
+            return Format.THIRD;
+        }
+
+        @Override
+        public boolean addsData() {
+            return true;
+        }
+
+        @Override
+        public void addedMessages(ObjIntConsumer<ResourceId> consumer) {
+            batch.targets()
+                    .forEach(target ->
+                            consumer.accept(target.resource(), target.items().size()));
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.deliver(this, context);
         }
     }
 }

@@ -35,7 +35,7 @@ public record EdgeConfig(
         Duration stopTime) {
     private static final String ACCOUNT_DEFAULT = "000000000000";
     private static final String REGION_DEFAULT = "us-east-1";
-    private static final int MESSAGE_BYTES_MAX = 4 << 20;
+    private static final int MESSAGE_BYTES_MAX = 16 << 20;
     private static final int CONNECTIONS_MAX = 10_000;
     private static final int CALLS_PER_CONNECTION_MAX = 10_000;
 

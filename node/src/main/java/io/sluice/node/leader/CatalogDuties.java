@@ -11,6 +11,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.Tablets;
 import io.sluice.peer.v1.ReplicaReport;
@@ -107,10 +108,14 @@ public final class CatalogDuties {
                         retired.tablet(),
                         e.toString());
                 silent.add(retired.tablet());
-                continue;
             }
-            execute(TabletId.CATALOG, new CatalogCommand.Forget(retired.resource()));
         }
+        Set<ResourceId> dropped = new TreeSet<>();
+        all.forEach(retired -> dropped.add(retired.resource()));
+        all.stream()
+                .filter(retired -> silent.contains(retired.tablet()))
+                .forEach(retired -> dropped.remove(retired.resource()));
+        dropped.forEach(resource -> execute(TabletId.CATALOG, new CatalogCommand.Forget(resource)));
     }
 
     private void balance(CatalogReply.Cluster cluster, SortedMap<NodeId, StatusResponse> statuses) {

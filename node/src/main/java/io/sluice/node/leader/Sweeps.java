@@ -25,6 +25,8 @@ final class Sweeps implements TimedDuty.Step {
     public void dueTime(Effect effect, BiConsumer<ResourceId, Long> due) {
         if (effect instanceof Effect.Level level) {
             due.accept(level.resource(), level.dueMillis());
+        } else if (effect instanceof Effect.Due sweep) {
+            due.accept(sweep.resource(), sweep.millis());
         }
     }
 

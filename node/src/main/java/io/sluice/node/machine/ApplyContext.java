@@ -21,6 +21,7 @@ public final class ApplyContext {
     private final SortedMap<ResourceId, Effect> moving = new TreeMap<>();
     private final SortedMap<ResourceId, Effect> scheduled = new TreeMap<>();
     private final SortedMap<TabletId, Effect> outgoing = new TreeMap<>();
+    private final SortedMap<ResourceId, Effect> undelivered = new TreeMap<>();
     private final LocalDelivery local;
     private final List<ResourceName> changedNames = new ArrayList<>();
     private boolean catalogChanged;
@@ -55,6 +56,19 @@ public final class ApplyContext {
     /** Reports how many messages a resource can deliver; the last report of an entry counts. */
     public void level(Effect.Level level) {
         byResource.put(level.resource(), level);
+    }
+
+    /** Reports when a resource needs its next sweep; the last report of an entry counts. */
+    public void due(ResourceId resource, long millis) {
+        byResource.put(resource, new Effect.Due(resource, millis));
+    }
+
+    public void unconfirmed(ResourceId resource, long millis) {
+        byResource.put(resource, new Effect.Unconfirmed(resource, millis));
+    }
+
+    public void undelivered(ResourceId resource) {
+        undelivered.put(resource, new Effect.Undelivered(resource));
     }
 
     public void gone(ResourceId resource) {
@@ -123,6 +137,7 @@ public final class ApplyContext {
         effects.addAll(moving.values());
         effects.addAll(scheduled.values());
         effects.addAll(outgoing.values());
+        effects.addAll(undelivered.values());
         if (catalogChanged) {
             effects.add(new Effect.CatalogChanged(List.copyOf(changedNames)));
         }

@@ -27,6 +27,18 @@ public sealed interface Effect {
         }
     }
 
+    /** A resource needs a sweep at a log time; {@link Long#MAX_VALUE} for never. */
+    record Due(ResourceId resource, long millis) implements Effect {}
+
+    /** The journal of a resource has records to deliver. */
+    record Undelivered(ResourceId resource) implements Effect {}
+
+    /**
+     * A change in the catalog has not reached all tablets of a resource. The leader takes it over at a log time, which
+     * is {@link Long#MAX_VALUE} once the change is complete.
+     */
+    record Unconfirmed(ResourceId resource, long millis) implements Effect {}
+
     /** A resource is gone: waiting polls should end. */
     record Gone(ResourceId resource) implements Effect {}
 

@@ -1,10 +1,12 @@
 package io.sluice.node.machine;
 
 import io.sluice.node.command.Command;
+import io.sluice.node.command.DeliveryItem;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.state.View;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -15,6 +17,11 @@ public interface KindRules {
 
     /** Answers a query; empty if it belongs to another kind. */
     Optional<Reply> query(Query query, ReadContext context);
+
+    /** Adds records of a journal to a resource; false if this kind has no such resource. */
+    default boolean deliver(ResourceId resource, List<DeliveryItem> items, ApplyContext context) {
+        return false;
+    }
 
     /** Removes every row of a resource. */
     default void drop(ResourceId resource, ApplyContext context) {}

@@ -11,7 +11,7 @@ import java.util.Optional;
 @FunctionalInterface
 public interface PayloadFilter {
     /** Whether a message matches at a log time. */
-    Verdict judge(BrowseEntry message, long nowMillis);
+    Verdict evaluate(BrowseEntry message, long nowMillis);
 
     /** Result of filtering one message. */
     enum Verdict {

@@ -5,6 +5,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TabletQuery;
 import io.sluice.node.command.TabletReply;
+import io.sluice.node.machine.part.DeliveryCursors;
 import io.sluice.node.machine.part.Inbox;
 import io.sluice.node.machine.part.Outbox;
 import io.sluice.node.model.Format;
@@ -59,6 +60,7 @@ final class TabletRules implements TabletCommand.Rules<ApplyContext, Reply>, Tab
     @Override
     public Reply dropResource(TabletCommand.DropResource command, ApplyContext context) {
         kinds.forEach(kind -> kind.drop(command.resource(), context));
+        DeliveryCursors.drop(context.tx(), command.resource());
         return Reply.Done.DONE;
     }
 
@@ -93,6 +95,14 @@ final class TabletRules implements TabletCommand.Rules<ApplyContext, Reply>, Tab
             context.outgoing(command.to());
         }
         return Reply.Done.DONE;
+    }
+
+    @Override
+    public Reply deliver(TabletCommand.Deliver command, ApplyContext context) {
+        return new TabletReply.Accepted(DeliveryCursors.deliver(
+                context.tx(),
+                command.batch(),
+                (resource, items) -> kinds.stream().anyMatch(kind -> kind.deliver(resource, items, context))));
     }
 
     @Override

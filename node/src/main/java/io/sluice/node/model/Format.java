@@ -11,8 +11,11 @@ public final class Format {
 
     public static final int SECOND = 2;
 
+    /** Adds journals, topics and streams. */
+    public static final int THIRD = 3;
+
     /** The newest version that this release supports. */
-    public static final int NEWEST = SECOND;
+    public static final int NEWEST = THIRD;
 
     private Format() {}
 

@@ -207,5 +207,35 @@ public final class Limits {
     /** Parked tenants per standard queue. Limited because a parked tenant is remembered even without messages. */
     public static final int TENANTS_PARKED_MAX = 10_000;
 
+    /** Bytes of a journal that one query reads, unless a single batch is larger. Entries wait meanwhile. */
+    public static final int JOURNAL_READ_BYTES_MAX = 512 * 1024;
+
+    /** Batches that one command removes from a journal. */
+    public static final int TRIMMED_BATCHES_MAX = 1_000;
+
+    /** Bytes after which a command removes no further batch from a journal. */
+    public static final int TRIMMED_BYTES_MAX = 4 << 20;
+
+    /** Messages of a topic that are delivered in one round. */
+    public static final int DELIVERY_ROUND_MAX = 500;
+
+    /** Undelivered bytes of a topic above which publishers are throttled. */
+    public static final long TOPIC_BACKLOG_BYTES_MAX = 256L << 20;
+
+    /** Subscriptions of one topic. */
+    public static final int SUBSCRIPTIONS_MAX = 10_000;
+
+    /** Filter policies of one topic, as on AWS. */
+    public static final int FILTER_POLICIES_MAX = 200;
+
+    /** Shards of one stream. */
+    public static final int SHARDS_MAX = 1_000;
+
+    /** Shortest retention period of a stream, and that of a new one. */
+    public static final int RETENTION_HOURS_MIN = 24;
+
+    /** Longest retention period of a stream. */
+    public static final int RETENTION_HOURS_MAX = 8_760;
+
     private Limits() {}
 }

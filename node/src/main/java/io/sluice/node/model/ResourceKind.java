@@ -3,7 +3,11 @@ package io.sluice.node.model;
 /** Kind of a resource. The number is stored on disk and must never change. */
 public enum ResourceKind {
     /** A queue as in Amazon SQS. */
-    QUEUE(1, "sqs");
+    QUEUE(1, "sqs"),
+    /** A topic as in Amazon SNS. */
+    TOPIC(2, "sns"),
+    /** A stream as in Amazon Kinesis Data Streams. */
+    STREAM(3, "kinesis");
 
     private final int number;
     private final String service;
@@ -20,6 +24,21 @@ public enum ResourceKind {
 
     public int number() {
         return number;
+    }
+
+    /** Lowest format version that knows this kind. */
+    public int formatMin() {
+        return this == QUEUE ? Format.FIRST : Format.THIRD;
+    }
+
+    /** Whether a resource may have rows on every tablet, the catalog included. */
+    public boolean spansTablets() {
+        return this == STREAM;
+    }
+
+    /** What stands before the name in an ARN. */
+    public String arnPrefix() {
+        return this == STREAM ? "stream/" : "";
     }
 
     public static ResourceKind of(int number) {

@@ -61,10 +61,10 @@ final class FreeSpace {
     }
 
     void check() throws IOException {
-        judge(Files.getFileStore(directory).getUsableSpace());
+        evaluate(Files.getFileStore(directory).getUsableSpace());
     }
 
-    void judge(long freeBytes) {
+    void evaluate(long freeBytes) {
         if (!low && freeBytes < freeBytesMin) {
             low = true;
             LOG.error(

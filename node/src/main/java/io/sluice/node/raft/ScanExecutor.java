@@ -61,10 +61,10 @@ final class ScanExecutor implements AutoCloseable {
                 });
         threads.allowCoreThreadTimeOut(true);
         this.refused = Counter.builder("sluice.scans.refused")
-                .description("looks through resources that were refused because too many were waiting")
+                .description("scans that were refused because too many were waiting")
                 .register(meters);
         Gauge.builder("sluice.scans.running", threads, ThreadPoolExecutor::getActiveCount)
-                .description("looks through resources that are under way")
+                .description("scans that are running")
                 .register(meters);
     }
 

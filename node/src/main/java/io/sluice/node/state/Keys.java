@@ -35,6 +35,11 @@ public final class Keys {
 
     /** Key that is a resource id. */
     public record OfResource(ResourceId resource) implements Comparable<OfResource> {
+        /** With {@link #END}, the bounds of a scan over all resources. */
+        public static final OfResource FIRST = new OfResource(new ResourceId(0));
+
+        public static final OfResource END = new OfResource(new ResourceId(-1L));
+
         @Override
         public int compareTo(OfResource other) {
             return resource.compareTo(other.resource);

@@ -112,7 +112,20 @@ public enum TableId {
     /** Access keys by id. */
     ACCESS_KEYS(104, false),
     /** Active message move tasks, by the name of their source. */
-    ACTIVE_MOVES(106, false);
+    ACTIVE_MOVES(106, false),
+    JOURNALS(107, false),
+    JOURNAL_BATCHES(108, true),
+    JOURNAL_CURSORS(109, false),
+    TOPICS(128, false),
+    TOPIC_STATES(129, false),
+    SUBSCRIPTIONS(130, false),
+    FORMER_SUBSCRIPTIONS(131, false),
+    SUBSCRIBED_ENDPOINTS(132, false),
+    TOPIC_DEDUPLICATION(133, false),
+    TOPIC_DEDUPLICATION_LOG(134, false),
+    STREAMS(112, false),
+    SHARDS(113, false),
+    HOSTED_SHARDS(114, false);
 
     private final int number;
     private final boolean packed;

@@ -47,7 +47,7 @@ final class DiskLayer {
     }
 
     /** Creates a snapshot with a copy of the active write buffer on top. Only between entries. */
-    SnapshotView still(WriteBuffer copy) {
+    SnapshotView snapshot(WriteBuffer copy) {
         // Read before the disk, as above.
         WriteBuffer above = frozen;
         return new SnapshotView(copy, above, disk.snapshot());

@@ -117,7 +117,7 @@ public final class RocksStore implements AutoCloseable {
      */
     public <R> R scan(Function<View, R> read) {
         return held(closeLock.readLock(), () -> {
-            try (SnapshotView rows = held(lock.readLock(), () -> diskLayer.still(active.copy()))) {
+            try (SnapshotView rows = held(lock.readLock(), () -> diskLayer.snapshot(active.copy()))) {
                 return read.apply(rows);
             }
         });

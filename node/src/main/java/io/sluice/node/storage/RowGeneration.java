@@ -80,7 +80,7 @@ final class RowGeneration implements Tx {
 
     private <K extends Comparable<K>, V> Layer<K, V> changed(Table<K, V> table) {
         if (!forEntries) {
-            throw new IllegalStateException("a look changes nothing");
+            throw new IllegalStateException("a query must not write");
         }
         return active.of(table);
     }

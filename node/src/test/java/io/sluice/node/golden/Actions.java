@@ -64,6 +64,7 @@ final class Actions {
                         .or(() -> schedules.query(line))
                         .or(() -> groups.query(line))
                         .or(() -> delivery.query(line))
+                        .or(() -> new JournalActions(queues).query(line))
                         .or(() -> KeyActions.query(line));
         };
     }
@@ -113,6 +114,7 @@ final class Actions {
                         .or(() -> schedules.command(line))
                         .or(() -> groups.command(line))
                         .or(() -> delivery.command(line))
+                        .or(() -> new JournalActions(queues).command(line))
                         .orElseGet(() -> catalog(line));
         };
     }
@@ -228,7 +230,10 @@ final class Actions {
     }
 
     private static ResourceName name(ScriptLine line) {
-        return new ResourceName(ResourceKind.QUEUE, line.find("account").orElse(ACCOUNT), line.text("name"));
+        return new ResourceName(
+                ResourceKind.valueOf(line.find("kind").orElse("QUEUE")),
+                line.find("account").orElse(ACCOUNT),
+                line.text("name"));
     }
 
     private static ResourceId resource(ScriptLine line) {

@@ -108,6 +108,11 @@ final class CodecGoldenTest {
             add(text, row, CatalogTables.RESOURCES.rows().encode(row));
         }
 
+        for (ResourceKind kind : ResourceKind.values()) {
+            ResourceRow row =
+                    new ResourceRow(new ResourceName(kind, "", ""), TabletId.CATALOG, ResourceRow.State.ACTIVE);
+            add(text, kind, CatalogTables.RESOURCES.rows().encode(row));
+        }
         Golden.check(Golden.resources().resolve("codec/rows.txt"), text.toString());
         assertThat(TableTypes.all().stream().<Table<?, ?>>map(TableTypes.Typed::table))
                 .containsExactlyElementsOf(Machines.TABLES);

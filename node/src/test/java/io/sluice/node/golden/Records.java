@@ -9,6 +9,7 @@ import io.sluice.node.command.Rate;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
 import io.sluice.node.state.Keys;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
@@ -60,7 +61,7 @@ final class Records {
         if (type.equals(long.class)) {
             return randomValues.number();
         }
-        if (type.equals(int.class)) {
+        if (type.equals(int.class) || type.equals(Integer.class)) {
             return randomValues.count();
         }
         if (type.equals(boolean.class) || type.equals(Boolean.class)) {
@@ -82,6 +83,9 @@ final class Records {
     }
 
     private Object named(Class<?> type) {
+        if (type.equals(ResourceKind.class)) { // so that a new kind changes no recorded sample
+            return randomValues.one(List.of(ResourceKind.QUEUE));
+        }
         if (type.isEnum()) {
             return randomValues.one(Arrays.asList(type.getEnumConstants()));
         }

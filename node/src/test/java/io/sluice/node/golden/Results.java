@@ -9,8 +9,10 @@ import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.ReceiveFailure;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.ScheduleEntry;
+import io.sluice.node.command.StreamReply;
 import io.sluice.node.command.TabletReply;
 import io.sluice.node.command.ThrottleReason;
+import io.sluice.node.command.TopicReply;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
@@ -34,36 +36,6 @@ final class Results
         this.beginMillis = beginMillis;
         this.names = names;
         this.moving = new MoveResults(names, this::time, this::deadLetter);
-    }
-
-    String of(Effect effect) {
-        return "  effect: "
-                + (effect instanceof Effect.Level level
-                        ? "%s has %d%s%s, more at %s, polls wait %s"
-                                .formatted(
-                                        names.apply(level.resource()),
-                                        level.visible(),
-                                        level.limited() ? " within its limit" : "",
-                                        withheld(level.reason()),
-                                        time(level.dueMillis()),
-                                        ScriptLine.seconds(level.waitMillis()))
-                        : other(effect));
-    }
-
-    private String other(Effect effect) {
-        if (effect instanceof Effect.Gone gone) {
-            return names.apply(gone.resource()) + " is gone";
-        }
-        if (effect instanceof Effect.Outgoing outgoing) {
-            return "parcels wait for " + outgoing.to();
-        }
-        if (effect instanceof Effect.Scheduled scheduled) {
-            return "a schedule of %s is due at %s"
-                    .formatted(names.apply(scheduled.resource()), time(scheduled.nextMillis()));
-        }
-        return effect instanceof Effect.Moving move
-                ? "the move out of %s goes on at %s".formatted(names.apply(move.resource()), time(move.nextMillis()))
-                : "the catalog changed";
     }
 
     @Override
@@ -153,7 +125,7 @@ final class Results
                 + withheld(reply.reason());
     }
 
-    private static String withheld(ThrottleReason reason) {
+    static String withheld(ThrottleReason reason) {
         return reason == ThrottleReason.NOTHING ? "" : ", withheld by " + reason;
     }
 
@@ -471,5 +443,19 @@ final class Results
     @Override
     public String queue(QueueReply reply) {
         return reply.accept(this);
+    }
+
+    @Override
+    public String topic(TopicReply reply) {
+        return reply.accept(new JournalResults(this::time));
+    }
+
+    @Override
+    public String stream(StreamReply reply) {
+        return reply.accept(new JournalResults(this::time));
+    }
+
+    String of(Effect effect) {
+        return new EffectResults(names, this::time).of(effect);
     }
 }

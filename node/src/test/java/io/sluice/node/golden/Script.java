@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -21,12 +22,10 @@ record Script(Path path, List<Step> steps) {
 
     static List<Path> all() {
         Path root = Golden.resources();
-        try (Stream<Path> queue = Files.list(root.resolve("queue"));
-                Stream<Path> fifo = Files.list(root.resolve("fifo"));
-                Stream<Path> schedule = Files.list(root.resolve("schedule"));
-                Stream<Path> catalog = Files.list(root.resolve("catalog"))) {
-            return Stream.of(queue, fifo, schedule, catalog)
-                    .flatMap(paths -> paths)
+        Set<String> kinds = Set.of("catalog", "fifo", "queue", "schedule", "stream", "topic");
+        try (Stream<Path> paths = Files.walk(root)) {
+            return paths.filter(path ->
+                            kinds.contains(root.relativize(path).getName(0).toString()))
                     .filter(path -> path.toString().endsWith(".txt"))
                     .sorted()
                     .toList();

@@ -95,10 +95,10 @@ final class Stage {
                 result.add("applied " + store.read(machine::applied).index());
             }
             case "rows" -> store.read(AllRows::counts).forEach((table, count) -> result.add(table + " " + count));
-            case "levels" ->
+            case "levels", "hints" ->
                 store.read(view -> {
                     machine.hints(view, BEGIN_MILLIS, hint -> {
-                        if (hint instanceof Effect.Level) {
+                        if (hint instanceof Effect.Level || scriptLine.verb().equals("hints")) {
                             result.add(results.of(hint));
                         }
                     });

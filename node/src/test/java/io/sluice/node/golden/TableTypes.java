@@ -2,13 +2,16 @@ package io.sluice.node.golden;
 
 import io.sluice.node.state.Table;
 import io.sluice.node.state.catalog.CatalogTables;
+import io.sluice.node.state.journal.JournalTables;
 import io.sluice.node.state.queue.FifoTables;
 import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.state.queue.ScheduleTables;
 import io.sluice.node.state.queue.SendKeyTables;
 import io.sluice.node.state.queue.TenantTables;
 import io.sluice.node.state.queue.TraceTables;
+import io.sluice.node.state.stream.StreamTables;
 import io.sluice.node.state.tablet.TabletTables;
+import io.sluice.node.state.topic.TopicTables;
 import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -31,7 +34,10 @@ final class TableTypes {
                         SendKeyTables.class,
                         TenantTables.class,
                         ScheduleTables.class,
-                        TraceTables.class)
+                        TraceTables.class,
+                        JournalTables.class,
+                        TopicTables.class,
+                        StreamTables.class)
                 .flatMap(holder -> Stream.of(holder.getDeclaredFields()))
                 .filter(field -> field.getType().equals(Table.class))
                 .<Typed<?, ?>>map(TableTypes::typed)

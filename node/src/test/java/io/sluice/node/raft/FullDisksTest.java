@@ -78,7 +78,7 @@ class FullDisksTest {
 
         space.heard(Set.of(new NodeId("n2")));
         assertThat(guard.refusal(RequestId.NONE, send)).isEmpty();
-        space.judge(99);
+        space.evaluate(99);
         assertThat(guard.refusal(RequestId.NONE, send))
                 .hasValueSatisfying(why -> assertThat(why.kind()).isEqualTo(ProposeFailure.Kind.DISK_FULL))
                 .hasValueSatisfying(why -> assertThat(why).hasMessageContaining("[n1, n2]"));
@@ -86,7 +86,7 @@ class FullDisksTest {
         assertThat(guard.refusal(RequestId.NONE, send))
                 .as("another node takes the lead")
                 .hasValueSatisfying(why -> assertThat(why.kind()).isEqualTo(ProposeFailure.Kind.NOT_LEADER));
-        space.judge(125);
+        space.evaluate(125);
         assertThat(guard.refusal(RequestId.NONE, send)).isEmpty();
     }
 
@@ -96,7 +96,7 @@ class FullDisksTest {
         RequestId done = new RequestId(1, 2);
         DiskGuard guard =
                 new DiskGuard(space, query -> Optional.of(new QueueReply.Readiness(true, false, 0, 0)), done::equals);
-        space.judge(0);
+        space.evaluate(0);
 
         assertThat(guard.refusal(RequestId.NONE, new QueueCommand.Create(QUEUE, "q", new TreeMap<>(), new TreeMap<>())))
                 .isEmpty();

@@ -60,13 +60,13 @@ class SmallPartsTest {
     void spaceIsLowBelowTheMarkAndFineAQuarterAboveIt() {
         FreeSpace space = new FreeSpace(Path.of("."), 100, new NodeId("n1"), 3);
 
-        space.judge(100);
+        space.evaluate(100);
         assertThat(space.isLow()).isFalse();
-        space.judge(99);
+        space.evaluate(99);
         assertThat(space.isLow()).isTrue();
-        space.judge(124);
+        space.evaluate(124);
         assertThat(space.isLow()).isTrue();
-        space.judge(125);
+        space.evaluate(125);
         assertThat(space.isLow()).isFalse();
     }
 

@@ -27,7 +27,7 @@ final class CommandChecker {
         this.nowMillis = nowMillis;
     }
 
-    void judge(QueueCommand command, Reply reply) {
+    void evaluate(QueueCommand command, Reply reply) {
         QueueModel queue = queues.get(command.queue());
         if (command instanceof QueueCommand.Create create) {
             create(Optional.ofNullable(queue), create, reply);
@@ -48,9 +48,9 @@ final class CommandChecker {
             }
         } else if (command instanceof QueueCommand.Receive receive) {
             if (queue.isFifo()) {
-                new FifoReceiveChecker(queue, nowMillis).judge(receive, reply);
+                new FifoReceiveChecker(queue, nowMillis).evaluate(receive, reply);
             } else {
-                new ReceiveChecker(queue, nowMillis).judge(receive, reply);
+                new ReceiveChecker(queue, nowMillis).evaluate(receive, reply);
             }
         } else if (command instanceof QueueCommand.Delete delete) {
             delete(queue, delete, reply);

@@ -41,7 +41,7 @@ final class FifoChecker {
     }
 
     private void send(Outgoing message, Reply result) {
-        if (queue.keys.judge(message, result, nowMillis)) {
+        if (queue.keys.evaluate(message, result, nowMillis)) {
             return;
         }
         if (message.sizeBytes() > queue.sizeBytesMax()) {

@@ -24,7 +24,7 @@ final class FifoReceiveChecker {
         this.nowMillis = nowMillis;
     }
 
-    void judge(QueueCommand.Receive receive, Reply reply) {
+    void evaluate(QueueCommand.Receive receive, Reply reply) {
         queue.expire(nowMillis);
         Rule.CONTRACT.holds(reply instanceof QueueReply.Received, "a receive is answered as one: ", reply);
         List<QueueReply.ReceivedOne> received = ((QueueReply.Received) reply).messages();
@@ -90,7 +90,7 @@ final class FifoReceiveChecker {
             throw new Rule.BrokenRule(keptBack(given), given.size() + " received, though there are " + available);
         }
         Rule.CONTRACT.holds(given.size() <= most, given.size(), " received, though allowed are ", most);
-        // A receive does not come to the groups that their limits have shut.
+        // A receive does not come to the groups that their limits have throttled.
         boolean satisfied = given.size() >= asked || queue.limits.ever();
         for (int i = 0; i < given.size(); i++) {
             Message message = given.get(i);

@@ -70,11 +70,11 @@ final class FifoRowsCheck {
     }
 
     private void counters() {
-        long shut = groups.values().stream()
+        long throttled = groups.values().stream()
                 .filter(row -> row.wakeMillis() != 0)
                 .mapToLong(row -> row.fresh() + row.returned())
                 .sum();
-        holds(base.tenants().shut() == shut, "what is shut is counted: ", base);
+        holds(base.tenants().throttled() == throttled, "what is throttled is counted: ", base);
         holds(base.leased() == count(State.LEASED), "leased are counted: ", base);
         holds(base.delayed() == count(State.DELAYED), "delayed are counted: ", base);
         holds(base.returned() == count(State.RETURNED) + count(State.FRESH), "visible are counted: ", base);

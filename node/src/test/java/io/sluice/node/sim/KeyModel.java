@@ -21,7 +21,7 @@ final class KeyModel {
     private record Kept(long untilMillis, Bytes content, long sequence) {}
 
     /** Judges what is sent under a key that is remembered; false when it is to be judged as any other send. */
-    boolean judge(Outgoing message, Reply result, long nowMillis) {
+    boolean evaluate(Outgoing message, Reply result, long nowMillis) {
         Optional<Kept> first = message.key()
                 .flatMap(key -> Optional.ofNullable(kept.get(key.key())))
                 .filter(one -> one.untilMillis() > nowMillis);

@@ -26,7 +26,11 @@ final class Mistakes {
 
     /** Mistakes of every kind. */
     static List<Mistake> all() {
-        return Stream.of(ofQueues().stream(), Stream.of(MoveMutation.values()), Stream.of(ScheduleMutation.values()))
+        return Stream.of(
+                        ofQueues().stream(),
+                        Stream.of(MoveMutation.values()),
+                        Stream.of(ScheduleMutation.values()),
+                        Stream.of(JournalMutation.values()))
                 .<Mistake>flatMap(some -> some)
                 .toList();
     }

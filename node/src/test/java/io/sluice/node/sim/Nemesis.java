@@ -11,6 +11,7 @@ final class Nemesis {
     final List<Kept> snapshots = new ArrayList<>();
     int crashes;
     int elections;
+    long skewMillisMax = 600_000;
 
     private final DeterministicTasks tasks;
     private final SeededRandom random;
@@ -73,7 +74,7 @@ final class Nemesis {
 
     private long skew() {
         int what = random.below(10);
-        return what < 3 ? 0 : what < 8 ? random.between(-300, 300) : random.between(-600_000, 600_000);
+        return what < 3 ? 0 : what < 8 ? random.between(-300, 300) : random.between(-skewMillisMax, skewMillisMax);
     }
 
     private void crash(SimulatedReplica replica) {

@@ -127,7 +127,7 @@ final class QueueOracle implements ReplyChecker {
         if (item.command() instanceof TabletCommand tablet) {
             tablet(tablet, reply);
         } else if (item.command() instanceof QueueCommand queue) {
-            new CommandChecker(queues, nowMillis, coverage).judge(queue, reply);
+            new CommandChecker(queues, nowMillis, coverage).evaluate(queue, reply);
         }
         boolean nothingDone = reply instanceof Reply.Rejected
                 || (reply instanceof QueueReply.Received received

@@ -21,7 +21,7 @@ final class ReceiveChecker {
         this.nowMillis = nowMillis;
     }
 
-    void judge(QueueCommand.Receive receive, Reply reply) {
+    void evaluate(QueueCommand.Receive receive, Reply reply) {
         queue.expire(nowMillis);
         queue.ordered &= queue.settle(nowMillis);
         Range inFlight = queue.count(nowMillis, message -> message.inFlight(nowMillis));

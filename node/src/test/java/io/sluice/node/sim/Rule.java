@@ -54,6 +54,22 @@ enum Rule {
     F8_INDEPENDENCE,
     /** A release makes all that is left of its batch visible at once. */
     F9_RELEASE,
+    /** An acknowledged record is readable once, where its put said. */
+    S1_DURABILITY,
+    /** Sequence numbers rise, and all readers see the same. */
+    S2_SHARD_ORDER,
+    /** Records of one call keep their order within a shard. */
+    S5_BATCH_ORDER,
+    /** An iterator begins exactly where it was asked to. */
+    S6_ITERATORS,
+    /** Records stay for the retention period, and expired ones never return. */
+    S11_RETENTION,
+    /** Each matching subscription gets exactly one copy. */
+    T1_COMPLETENESS,
+    /** Nobody else gets one, by the subscriptions at the time of the publish. */
+    T2_SOUNDNESS,
+    /** FIFO topics deduplicate and keep the order. */
+    T4_FIFO,
     /** What is visible again is given in the order in which it became so. */
     RETURNS_IN_ORDER,
     /** A dead letter tells how each of its receives failed. */

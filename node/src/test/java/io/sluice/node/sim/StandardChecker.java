@@ -23,7 +23,7 @@ final class StandardChecker {
         for (int i = 0; i < send.messages().size(); i++) {
             Outgoing message = send.messages().get(i);
             Reply result = results.get(i);
-            if (queue.keys.judge(message, result, nowMillis)) {
+            if (queue.keys.evaluate(message, result, nowMillis)) {
                 continue;
             }
             if (message.sizeBytes() > queue.sizeBytesMax()) {

@@ -49,17 +49,17 @@ final class TenantRowsCheck {
             holds(in == strand.containsValue(sequence), "visible is in its strand: ", sequence);
             holds(row.rank().tenant() == 0 || tenants.containsKey(row.rank().tenant()), "has a tenant: ", row);
         });
-        long shut = 0;
+        long throttled = 0;
         long rotas = 0;
         for (Map.Entry<Long, TenantRow> one : tenants.entrySet()) {
             tenant(one.getKey(), one.getValue(), held, base);
-            shut += one.getValue().shut();
+            throttled += one.getValue().throttled();
             rotas += one.getValue().backlogs().stream()
                     .filter(backlog -> backlog.place() != 0)
                     .count();
         }
         holds(base.tenants().visible() == stranded.size(), "what is in strands is counted: ", base);
-        holds(base.tenants().shut() == shut, "what is shut is counted: ", base);
+        holds(base.tenants().throttled() == throttled, "what is throttled is counted: ", base);
         rotas(rotas);
         loose();
         wakes(base);
@@ -76,7 +76,7 @@ final class TenantRowsCheck {
             SortedMap<Long, Long> there = backlog(new Rank(number, backlog.priority()));
             holds(there.size() == backlog.count() && backlog.count() > 0, "a strand is counted: ", row);
             holds(there.firstKey() >= backlog.floor(), "the floor of a strand: ", row);
-            boolean open = row.shut() == 0;
+            boolean open = row.throttled() == 0;
             holds(open == (backlog.place() != 0), "whoever may give something is in the rota: ", row);
             holds(
                     backlog.place() == 0 || backlog.turns() == TenantTables.turns(backlog.priority(), row.leased()),
@@ -85,8 +85,8 @@ final class TenantRowsCheck {
             visible += backlog.count();
         }
         holds(count(own, MessageStateRow.State.RETURNED) == visible, "visible are counted: ", row);
-        holds(row.shut() == 0 || row.shut() == visible, "all is shut or nothing: ", row);
-        holds(row.parkedMillis() == 0 || row.shut() == visible, "a parked one is shut: ", row);
+        holds(row.throttled() == 0 || row.throttled() == visible, "all is throttled or nothing: ", row);
+        holds(row.parkedMillis() == 0 || row.throttled() == visible, "a parked one is throttled: ", row);
         holds(
                 visible + row.leased() + row.delayed() > 0 || row.parkedMillis() != 0 || row.wakeMillis() != 0,
                 "a tenant without messages has no row: ",

@@ -216,7 +216,7 @@ class RocksStoreTest {
                     ((Tx) view).put(NAMES, new Keys.Text("a"), new Row(1, 1));
                     return 0;
                 }))
-                .hasMessageContaining("a look changes nothing");
+                .hasMessageContaining("a query must not write");
     }
 
     private void fill(long from, long to) {

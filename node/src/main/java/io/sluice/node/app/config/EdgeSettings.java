@@ -65,7 +65,7 @@ public record EdgeSettings(
                 Duration.ofSeconds(20),
                 Duration.ofSeconds(10),
                 Duration.ofSeconds(60),
-                DataSize.ofMegabytes(4),
+                DataSize.ofMegabytes(16),
                 10_000,
                 10_000,
                 Pause.AUTO,

@@ -4,7 +4,9 @@ import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.ScheduleCommand;
+import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.TopicCommand;
 import io.sluice.node.model.LaterFormatException;
 import io.sluice.record.v1.CommandRecord;
 
@@ -24,6 +26,20 @@ final class CommandCodec {
         @Override
         public CommandRecord schedule(ScheduleCommand command) {
             return ScheduleCodec.toRecord(command);
+        }
+
+        @Override
+        public CommandRecord topic(TopicCommand command) {
+            return CommandRecord.newBuilder()
+                    .setTopic(TopicCommandCodec.toRecord(command))
+                    .build();
+        }
+
+        @Override
+        public CommandRecord stream(StreamCommand command) {
+            return CommandRecord.newBuilder()
+                    .setStream(StreamCommandCodec.toRecord(command))
+                    .build();
         }
 
         @Override
@@ -53,7 +69,8 @@ final class CommandCodec {
                     PUT_KEY,
                     DROP_KEY,
                     NOTE_KEY_USES -> CatalogCommandCodec.fromRecord(record);
-            case DROP_RESOURCE, SWEEP, ACCEPT, SETTLE, PASS, RAISE_FORMAT -> TabletCommandCodec.fromRecord(record);
+            case DROP_RESOURCE, SWEEP, ACCEPT, SETTLE, DELIVER, PASS, RAISE_FORMAT ->
+                TabletCommandCodec.fromRecord(record);
             case QUEUE_CREATE,
                     QUEUE_CONFIGURE,
                     QUEUE_SEND,
@@ -72,6 +89,8 @@ final class CommandCodec {
                     QUEUE_UNTAG,
                     QUEUE_POLICY -> QueueCommandCodec.fromRecord(record);
             case SCHEDULE, SCHEDULE_CANCEL, RESCHEDULE, SCHEDULE_RUN -> ScheduleCodec.fromRecord(record);
+            case TOPIC -> TopicCommandCodec.fromRecord(record.getTopic());
+            case STREAM -> StreamCommandCodec.fromRecord(record.getStream());
             case COMMAND_NOT_SET -> throw new LaterFormatException("a command is unknown here");
         };
     }

@@ -5,7 +5,9 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.TabletQuery;
+import io.sluice.node.command.TopicQuery;
 import io.sluice.node.model.LaterFormatException;
 import io.sluice.record.v1.QueryRecord;
 
@@ -36,6 +38,8 @@ public final class QueryCodec {
                         TRACE,
                         BROWSE,
                         GRAVES -> QueueQueryCodec.fromRecord(record);
+                case TOPIC -> TopicQueryCodec.fromRecord(record.getTopic());
+                case STREAM -> StreamQueryCodec.fromRecord(record.getStream());
                 case QUERY_NOT_SET -> throw new LaterFormatException("a query is unknown here");
             };
         } catch (InvalidProtocolBufferException e) {
@@ -49,6 +53,20 @@ public final class QueryCodec {
         @Override
         public QueryRecord catalog(CatalogQuery query) {
             return CatalogQueryCodec.toRecord(query);
+        }
+
+        @Override
+        public QueryRecord topic(TopicQuery query) {
+            return QueryRecord.newBuilder()
+                    .setTopic(TopicQueryCodec.toRecord(query))
+                    .build();
+        }
+
+        @Override
+        public QueryRecord stream(StreamQuery query) {
+            return QueryRecord.newBuilder()
+                    .setStream(StreamQueryCodec.toRecord(query))
+                    .build();
         }
 
         @Override

@@ -60,7 +60,7 @@ final class QueueCommandCodec {
             case QUEUE_PURGE_EARLY ->
                 new QueueCommand.Purge(ResourceIdCodec.fromRecord(record.getQueuePurgeEarly()), true);
             case START_MOVE -> startMove(record.getStartMove());
-            case MOVE_PICKED -> movePicked(record.getMovePicked());
+            case MOVE_PICKED -> moveSelected(record.getMovePicked());
             case MOVE_ON -> new QueueCommand.ContinueMove(ResourceIdCodec.fromRecord(record.getMoveOn()));
             case CANCEL_MOVE ->
                 new QueueCommand.CancelMove(
@@ -124,7 +124,7 @@ final class QueueCommandCodec {
                         : Optional.empty());
     }
 
-    private static QueueCommand movePicked(MovePickedRecord record) {
+    private static QueueCommand moveSelected(MovePickedRecord record) {
         return new QueueCommand.MoveSelected(
                 new ResourceId(record.getQueue()),
                 record.getNumber(),
@@ -309,7 +309,7 @@ final class QueueCommandCodec {
         }
 
         @Override
-        public CommandRecord movePicked(QueueCommand.MoveSelected command, CommandRecord.Builder record) {
+        public CommandRecord moveSelected(QueueCommand.MoveSelected command, CommandRecord.Builder record) {
             return record.setMovePicked(MovePickedRecord.newBuilder()
                             .setQueue(command.queue().value())
                             .setNumber(command.number())

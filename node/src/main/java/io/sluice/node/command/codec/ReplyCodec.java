@@ -5,7 +5,9 @@ import io.sluice.node.command.Bytes;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.StreamReply;
 import io.sluice.node.command.TabletReply;
+import io.sluice.node.command.TopicReply;
 import io.sluice.node.model.LaterFormatException;
 import io.sluice.record.v1.ReplyRecord;
 import io.sluice.record.v1.TagsRecord;
@@ -57,6 +59,8 @@ public final class ReplyCodec {
                     RAN,
                     TRACED,
                     BROWSED -> QueueReplyCodec.fromRecord(record);
+            case TOPIC -> TopicReplyCodec.fromRecord(record.getTopic());
+            case STREAM -> StreamReplyCodec.fromRecord(record.getStream());
             case REPLY_NOT_SET -> throw new LaterFormatException("a reply is unknown here");
         };
     }
@@ -67,6 +71,20 @@ public final class ReplyCodec {
         @Override
         public ReplyRecord catalog(CatalogReply reply) {
             return CatalogReplyCodec.toRecord(reply);
+        }
+
+        @Override
+        public ReplyRecord topic(TopicReply reply) {
+            return ReplyRecord.newBuilder()
+                    .setTopic(TopicReplyCodec.toRecord(reply))
+                    .build();
+        }
+
+        @Override
+        public ReplyRecord stream(StreamReply reply) {
+            return ReplyRecord.newBuilder()
+                    .setStream(StreamReplyCodec.toRecord(reply))
+                    .build();
         }
 
         @Override

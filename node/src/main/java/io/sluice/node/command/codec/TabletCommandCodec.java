@@ -29,6 +29,7 @@ final class TabletCommandCodec {
                         record.getAccept().getFirst(),
                         OutboxMessageCodec.fromRecords(record.getAccept().getParcelsList()));
             case SETTLE -> settle(record.getSettle());
+            case DELIVER -> new TabletCommand.Deliver(JournalCodec.fromRecord(record.getDeliver()));
             case PASS -> new TabletCommand.NoOp();
             case RAISE_FORMAT ->
                 new TabletCommand.RaiseFormat(record.getRaiseFormat().getFormat());
@@ -86,6 +87,11 @@ final class TabletCommandCodec {
                                             .build())
                                     .toList()))
                     .build();
+        }
+
+        @Override
+        public CommandRecord deliver(TabletCommand.Deliver command, CommandRecord.Builder record) {
+            return record.setDeliver(JournalCodec.toRecord(command.batch())).build();
         }
 
         @Override

@@ -39,7 +39,15 @@ public record Action(String name, String comparable) {
             "sqs:startmessagemovetask",
             "sqs:tagqueue",
             "sqs:undoredrive",
-            "sqs:untagqueue");
+            "sqs:untagqueue",
+            "sns:createtopic",
+            "sns:getsubscriptionattributes",
+            "sns:listsubscriptions",
+            "sns:listtopics",
+            "sns:setsubscriptionattributes",
+            "sns:tagresource",
+            "sns:unsubscribe",
+            "sns:untagresource");
 
     private Action(String name) {
         this(name, name.toLowerCase(Locale.ROOT));

@@ -25,7 +25,7 @@ public final class PolicyEvaluator {
      *
      * @param policy the resource's policy, if it has one
      */
-    public static Verdict judge(RequestContext call, Optional<Policy> policy) {
+    public static Verdict evaluate(RequestContext call, Optional<Policy> policy) {
         Identity identity = call.caller().identity();
         if (identity.trusted()) {
             return Verdict.ALLOWED;
@@ -43,6 +43,11 @@ public final class PolicyEvaluator {
     /** True if a policy could allow this request on another account's resource; if not, the policy need not be read. */
     public static boolean dependsOnPolicy(RequestContext call) {
         return isInScope(call) && !call.action().isOwnerOnly();
+    }
+
+    /** Whether a policy lets a service act for one of its resources, such as SNS for a topic. */
+    public static boolean allowsService(RequestContext call, Policy policy) {
+        return policy.about(call) == Finding.ALLOWED;
     }
 
     private static boolean isOwn(RequestContext call) {

@@ -10,12 +10,13 @@ import java.util.regex.Pattern;
  * @param everybody whether it includes everybody, even anonymous callers
  * @param names accounts and ARNs; other kinds, such as services, are ignored because they never call this cluster
  */
-record Principals(boolean everybody, List<String> names) {
+record Principals(boolean everybody, List<String> names, List<String> services) {
     private static final String EVERYBODY = "*";
     private static final Pattern ACCOUNT = Pattern.compile("[0-9]{12}");
 
     Principals {
         names = List.copyOf(names);
+        services = List.copyOf(services);
     }
 
     /** How a statement's principals match a caller. */
@@ -30,13 +31,17 @@ record Principals(boolean everybody, List<String> names) {
 
     static Principals of(JsonNode principal) {
         if (principal.isTextual()) {
-            return new Principals(principal.asText().equals(EVERYBODY), List.of());
+            return new Principals(principal.asText().equals(EVERYBODY), List.of(), List.of());
         }
         List<String> names = PolicyValues.texts(principal.path("AWS"));
-        return new Principals(names.contains(EVERYBODY), names);
+        return new Principals(names.contains(EVERYBODY), names, PolicyValues.texts(principal.path("Service")));
     }
 
-    Match match(Identity identity) {
+    Match match(RequestContext call) {
+        Identity identity = call.caller().identity();
+        if (call.isFromService()) {
+            return everybody || services.contains(identity.name()) ? Match.CALLER : Match.NOBODY;
+        }
         if (everybody || names.contains(identity.arn())) {
             return Match.CALLER;
         }

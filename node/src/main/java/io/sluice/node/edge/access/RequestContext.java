@@ -11,15 +11,27 @@ import java.util.Optional;
  * @param arn ARN of the resource
  * @param owner account that owns the resource
  * @param now time of the decision
+ * @param sourceArn the resource for which a service calls; empty if a user calls
  */
-public record RequestContext(Caller caller, Action action, String arn, String owner, Instant now) {
+public record RequestContext(Caller caller, Action action, String arn, String owner, Instant now, String sourceArn) {
+    public RequestContext(Caller caller, Action action, String arn, String owner, Instant now) {
+        this(caller, action, arn, owner, now, "");
+    }
+
+    boolean isFromService() {
+        return !sourceArn.isEmpty();
+    }
+
     /** The value of a condition key, if the request has one; keys are case-insensitive. */
     Optional<String> value(String key) {
         Identity identity = caller.identity();
         return switch (key.toLowerCase(Locale.ROOT)) {
             case "aws:principalarn" -> Optional.of(identity.arn());
             case "aws:principalaccount" -> Optional.of(identity.account());
-            case "aws:principaltype" -> Optional.of("User");
+            case "aws:principaltype" -> Optional.of(isFromService() ? "Service" : "User");
+            case "aws:sourcearn" -> Optional.of(sourceArn).filter(any -> isFromService());
+            case "aws:sourceaccount", "aws:sourceowner" ->
+                Optional.of(identity.account()).filter(any -> isFromService());
             case "aws:username" -> Optional.of(identity.name());
             case "aws:userid" -> Optional.of(identity.credential());
             case "aws:resourceaccount" -> Optional.of(owner);

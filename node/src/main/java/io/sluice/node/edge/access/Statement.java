@@ -55,7 +55,7 @@ record Statement(
         if (!about) {
             return Principals.Match.NOBODY;
         }
-        Principals.Match named = principals.match(call.caller().identity());
+        Principals.Match named = principals.match(call);
         if (!notPrincipal) {
             return named;
         }

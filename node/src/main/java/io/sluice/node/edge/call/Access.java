@@ -36,7 +36,7 @@ public final class Access {
     }
 
     private static Validated<Action> decided(RequestContext call, Optional<Policy> policy) {
-        Verdict verdict = PolicyEvaluator.judge(call, policy);
+        Verdict verdict = PolicyEvaluator.evaluate(call, policy);
         return verdict == Verdict.ALLOWED ? Validated.good(call.action()) : Validated.bad(denied(call, verdict));
     }
 

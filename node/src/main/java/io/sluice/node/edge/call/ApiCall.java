@@ -17,6 +17,7 @@ public final class ApiCall {
     private final Caller caller;
     private final Action action;
     private final Optional<String> origin;
+    private final boolean grpc;
     private volatile boolean cancelled;
     private volatile @Nullable CompletableFuture<?> awaited;
     private volatile @Nullable TabletId tablet;
@@ -29,11 +30,12 @@ public final class ApiCall {
      * @param action the operation, as policies name it
      * @param origin see {@link #origin}
      */
-    public ApiCall(long deadlineNanos, Caller caller, Action action, Optional<String> origin) {
+    public ApiCall(long deadlineNanos, Caller caller, Action action, Optional<String> origin, boolean grpc) {
         this.deadlineNanos = deadlineNanos;
         this.caller = caller;
         this.action = action;
         this.origin = origin;
+        this.grpc = grpc;
     }
 
     public Caller caller() {
@@ -112,5 +114,10 @@ public final class ApiCall {
         if (action != null) {
             action.run();
         }
+    }
+
+    /** True over gRPC, which accepts names where AWS's protocols require ARNs. */
+    public boolean isGrpc() {
+        return grpc;
     }
 }

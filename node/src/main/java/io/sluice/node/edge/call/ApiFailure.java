@@ -13,6 +13,10 @@ public final class ApiFailure extends RuntimeException {
         this.error = error;
     }
 
+    public ApiFailure(ErrorShape shape, String text) {
+        this(new ApiError(shape, text));
+    }
+
     public ApiError error() {
         return error;
     }

@@ -10,6 +10,9 @@ public record CallId(long client, long call) {
     /** Maximum number of commands of one call. */
     static final int STEPS_MAX = 8;
 
+    /** Odd, so that different parts have different multiples. */
+    private static final long PART_MULTIPLIER = 0x9E3779B97F4A7C15L;
+
     /** Request id of the call's nth command, counted from 0. */
     public RequestId step(int step) {
         return new RequestId(client, call | (step & (STEPS_MAX - 1)));
@@ -18,5 +21,10 @@ public record CallId(long client, long call) {
     /** Request id of a call with a single command. */
     public RequestId only() {
         return step(0);
+    }
+
+    /** The id of one part of a call that is split into any number of commands. */
+    public RequestId part(int part) {
+        return new RequestId(client ^ (part * PART_MULTIPLIER), call);
     }
 }

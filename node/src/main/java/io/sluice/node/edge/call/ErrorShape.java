@@ -58,7 +58,31 @@ public enum ErrorShape {
     SERVICE_UNAVAILABLE("ServiceUnavailable", "ServiceUnavailable", false),
     REQUEST_TIMEOUT("RequestTimeout", "RequestTimeout", false),
     /** A bug in the node. */
-    INTERNAL_FAILURE("InternalFailure", "InternalFailure", false);
+    INTERNAL_FAILURE("InternalFailure", "InternalFailure", false),
+    /** SNS: a parameter is invalid. */
+    INVALID_PARAMETER("InvalidParameterException", "InvalidParameter", true),
+    /** SNS: the topic or subscription does not exist. */
+    NOT_FOUND("NotFoundException", "NotFound", true),
+    /** SNS: the cluster has no room for another topic. */
+    TOPIC_LIMIT_EXCEEDED("TopicLimitExceededException", "TopicLimitExceeded", true),
+    /** SNS: the topic has too many subscriptions. */
+    SUBSCRIPTION_LIMIT_EXCEEDED("SubscriptionLimitExceededException", "SubscriptionLimitExceeded", true),
+    /** SNS: the topic has too many filter policies. */
+    FILTER_POLICY_LIMIT_EXCEEDED("FilterPolicyLimitExceededException", "FilterPolicyLimitExceeded", true),
+    /** SNS: the topic has too many tags. */
+    TAG_LIMIT_EXCEEDED("TagLimitExceededException", "TagLimitExceeded", true),
+    /** SNS and Kinesis: a field violates a constraint of the service model. */
+    VALIDATION("ValidationException", "Validation", true),
+    /** Kinesis: a parameter is invalid. */
+    INVALID_ARGUMENT("InvalidArgumentException", "InvalidArgument", true),
+    /** Kinesis: the stream exists already, or is being changed. */
+    RESOURCE_IN_USE("ResourceInUseException", "ResourceInUse", true),
+    /** Kinesis: too many streams, shards or tags. */
+    LIMIT_EXCEEDED("LimitExceededException", "LimitExceeded", true),
+    /** Kinesis: the shard iterator is older than five minutes. */
+    EXPIRED_ITERATOR("ExpiredIteratorException", "ExpiredIterator", true),
+    /** Kinesis: a dry run would have succeeded. */
+    DRY_RUN_OPERATION("DryRunOperationException", "DryRunOperation", true);
 
     private final String shapeName;
     private final String queryCode;

@@ -10,10 +10,16 @@ public final class StatusMapping {
     public static final Metadata.Key<String> ERROR_CODE =
             Metadata.Key.of("sluice-error-code", Metadata.ASCII_STRING_MARSHALLER);
 
+    /** Clients take 8 KiB of trailers, and an error may quote a long input. */
+    private static final int TEXT_BYTES_MAX = 6_000;
+
+    /** Percent-encoding makes at most this many bytes of a character. */
+    private static final int ESCAPED_BYTES = 9;
+
     private StatusMapping() {}
 
     public static Status status(ApiError error) {
-        return code(error.shape()).toStatus().withDescription(error.text());
+        return code(error.shape()).toStatus().withDescription(shortened(error.text()));
     }
 
     public static Metadata trailers(ApiError error) {
@@ -35,20 +41,32 @@ public final class StatusMapping {
 
     private static Status.Code code(ErrorShape shape) {
         return switch (shape) {
-            case QUEUE_DOES_NOT_EXIST, RESOURCE_NOT_FOUND -> Status.Code.NOT_FOUND;
+            case QUEUE_DOES_NOT_EXIST, RESOURCE_NOT_FOUND, NOT_FOUND -> Status.Code.NOT_FOUND;
             case ACCESS_DENIED -> Status.Code.PERMISSION_DENIED;
             case MISSING_AUTHENTICATION_TOKEN,
                     UNRECOGNIZED_CLIENT,
                     INCOMPLETE_SIGNATURE,
                     INVALID_SIGNATURE,
                     REQUEST_EXPIRED -> Status.Code.UNAUTHENTICATED;
-            case QUEUE_NAME_EXISTS -> Status.Code.ALREADY_EXISTS;
-            case QUEUE_DELETED_RECENTLY, PURGE_QUEUE_IN_PROGRESS, MESSAGE_NOT_INFLIGHT, OVER_LIMIT ->
-                Status.Code.FAILED_PRECONDITION;
+            case QUEUE_NAME_EXISTS, RESOURCE_IN_USE -> Status.Code.ALREADY_EXISTS;
+            case QUEUE_DELETED_RECENTLY,
+                    PURGE_QUEUE_IN_PROGRESS,
+                    MESSAGE_NOT_INFLIGHT,
+                    OVER_LIMIT,
+                    TOPIC_LIMIT_EXCEEDED,
+                    SUBSCRIPTION_LIMIT_EXCEEDED,
+                    FILTER_POLICY_LIMIT_EXCEEDED,
+                    TAG_LIMIT_EXCEEDED,
+                    LIMIT_EXCEEDED,
+                    EXPIRED_ITERATOR,
+                    DRY_RUN_OPERATION -> Status.Code.FAILED_PRECONDITION;
             case UNSUPPORTED_OPERATION -> Status.Code.UNIMPLEMENTED;
             case RECEIPT_HANDLE_IS_INVALID,
                     INVALID_PARAMETER_VALUE,
                     MISSING_PARAMETER,
+                    INVALID_PARAMETER,
+                    VALIDATION,
+                    INVALID_ARGUMENT,
                     INVALID_ATTRIBUTE_NAME,
                     INVALID_ATTRIBUTE_VALUE,
                     INVALID_MESSAGE_CONTENTS,
@@ -63,5 +81,17 @@ public final class StatusMapping {
             case REQUEST_TIMEOUT -> Status.Code.DEADLINE_EXCEEDED;
             case INTERNAL_FAILURE -> Status.Code.INTERNAL;
         };
+    }
+
+    private static String shortened(String text) {
+        int bytes = 0;
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            bytes += c >= ' ' && c < '~' && c != '%' ? 1 : ESCAPED_BYTES;
+            if (bytes > TEXT_BYTES_MAX) {
+                return text.substring(0, i) + "...";
+            }
+        }
+        return text;
     }
 }

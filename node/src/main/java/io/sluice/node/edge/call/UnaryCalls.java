@@ -64,11 +64,10 @@ public final class UnaryCalls<Q, R> implements ServerCallHandler<Q, R> {
      * @param origin see {@link ApiCall#origin}
      */
     public Begun<R> begin(Q request, Caller caller, Optional<String> origin) {
-        return begin(request, deadlineNanos.applyAsLong(request), caller, origin);
+        return begin(request, new ApiCall(deadlineNanos.applyAsLong(request), caller, action, origin, false));
     }
 
-    private Begun<R> begin(Q request, long deadline, Caller caller, Optional<String> origin) {
-        ApiCall begun = new ApiCall(deadline, caller, action, origin);
+    private Begun<R> begin(Q request, ApiCall begun) {
         try {
             return new Begun<>(begun, operation.run(begun, request));
         } catch (RuntimeException e) {
@@ -128,7 +127,7 @@ public final class UnaryCalls<Q, R> implements ServerCallHandler<Q, R> {
                 refuse(thrown == null ? new IllegalStateException("no caller") : thrown, new Metadata());
                 return;
             }
-            Begun<R> begun = begin(message, deadline, known, Optional.empty());
+            Begun<R> begun = begin(message, new ApiCall(deadline, known, action, Optional.empty(), true));
             work = begun.call();
             if (call.isCancelled()) {
                 begun.call().cancel();

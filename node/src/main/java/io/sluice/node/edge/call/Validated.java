@@ -41,4 +41,11 @@ public sealed interface Validated<T> {
     default <R> Validated<R> then(Function<? super T, Validated<R>> next) {
         return match(next, Validated::bad);
     }
+
+    /** The value, or throws the error as an {@link ApiFailure}. */
+    default T orThrow() {
+        return match(value -> value, error -> {
+            throw new ApiFailure(error);
+        });
+    }
 }

@@ -1,13 +1,16 @@
 package io.sluice.node.edge.resource;
 
+import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** An Amazon Resource Name: {@code arn:partition:service:region:account:resource}. The resource may contain colons. */
 public record Arn(String service, String region, String account, String resource) {
     public static final int PARTS = 6;
     private static final int CHARS_MAX = 512;
+    private static final Pattern ACCOUNT = Pattern.compile("[0-9]{12}");
 
     /** Empty unless the text has all parts of an ARN. */
     public static Optional<Arn> parse(String text) {
@@ -23,6 +26,12 @@ public record Arn(String service, String region, String account, String resource
     }
 
     public static String of(String region, ResourceName name) {
-        return "arn:aws:" + name.kind().service() + ":" + region + ":" + name.account() + ":" + name.name();
+        return "arn:aws:" + name.kind().service() + ":" + region + ":" + name.account() + ":"
+                + name.kind().arnPrefix() + name.name();
+    }
+
+    /** Whether it has the service of a kind and a valid account. */
+    public boolean isOf(ResourceKind kind) {
+        return service.equals(kind.service()) && ACCOUNT.matcher(account).matches();
     }
 }

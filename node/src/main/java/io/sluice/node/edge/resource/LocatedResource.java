@@ -7,7 +7,7 @@ import io.sluice.node.model.TabletId;
 
 /** A resource with its name, its id and the tablet that stores it. */
 public record LocatedResource(ResourceName name, ResourceId id, TabletId tablet) {
-    static LocatedResource of(ResourceName name, CatalogReply.Placed placed) {
+    public static LocatedResource of(ResourceName name, CatalogReply.Placed placed) {
         return new LocatedResource(name, placed.resource(), placed.tablet());
     }
 

@@ -1,5 +1,6 @@
 package io.sluice.node.edge.resource;
 
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.Validated;
 import java.nio.charset.StandardCharsets;
@@ -31,5 +32,10 @@ public final class PageTokens {
         } catch (IllegalArgumentException notBase64) {
             return Validated.bad(invalid);
         }
+    }
+
+    /** The token of the page after this one; empty if there is none. */
+    public static String next(CatalogReply.Names page) {
+        return page.more() ? of(page.names().get(page.names().size() - 1).name()) : "";
     }
 }

@@ -4,6 +4,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.codec.BytesCodec;
 import io.sluice.record.v1.AttributeRecord;
+import io.sluice.record.v1.NotificationRecord;
 import io.sluice.record.v1.PayloadRecord;
 import java.io.IOException;
 import java.util.List;
@@ -44,7 +45,8 @@ public final class Payloads {
     /** Decodes a payload. The result refers to the payload's own bytes, which must not be modified. */
     public static PayloadRecord open(Bytes payload) {
         try {
-            return BytesCodec.parse(PayloadRecord.parser(), payload);
+            PayloadRecord record = BytesCodec.parse(PayloadRecord.parser(), payload);
+            return record.getNotification().getTopicArn().isEmpty() ? record : Notifications.asReceived(record);
         } catch (IOException e) {
             throw new IllegalStateException("unreadable payload", e);
         }
@@ -53,5 +55,15 @@ public final class Payloads {
     /** Converts a message attribute of a decoded payload. */
     public static UserAttribute attribute(AttributeRecord record) {
         return new UserAttribute(record.getName(), record.getDataType(), record.getValue(), record.getBinary());
+    }
+
+    /** Bytes that add these fields when they are appended to a payload. */
+    public static Bytes suffix(NotificationRecord fields) {
+        return fields.getSerializedSize() == 0
+                ? Bytes.EMPTY
+                : new Bytes(PayloadRecord.newBuilder()
+                        .setNotification(fields)
+                        .build()
+                        .toByteArray());
     }
 }

@@ -31,7 +31,7 @@ public final class PolicyCache {
     /** Where a kind keeps its policies: the query, and the text in its reply, which is empty if there is none. */
     public record Source(Function<ResourceId, Query> query, Function<Reply, String> text) {}
 
-    PolicyCache(Router router, Source source) {
+    public PolicyCache(Router router, Source source) {
         this.source = source;
         this.router = router;
     }
@@ -49,7 +49,7 @@ public final class PolicyCache {
     }
 
     /** The policy of a resource; empty if it has none or if the resource was deleted. */
-    CompletableFuture<Optional<Policy>> of(LocatedResource resource) {
+    public CompletableFuture<Optional<Policy>> of(LocatedResource resource) {
         Kept known = kept.get(resource);
         if (known == null || !known.isFresh()) {
             if (kept.size() >= KEPT_MAX) {
@@ -71,5 +71,10 @@ public final class PolicyCache {
                             : before.read().getNow(null);
                     return last != null && last.text().equals(text) ? last : Read.of(text);
                 });
+    }
+
+    /** Reads the policy from its leader, whatever is cached. */
+    public CompletableFuture<Optional<Policy>> current(LocatedResource resource) {
+        return ask(resource, kept.remove(resource)).thenApply(Read::policy);
     }
 }

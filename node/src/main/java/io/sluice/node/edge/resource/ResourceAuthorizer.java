@@ -111,7 +111,7 @@ public final class ResourceAuthorizer {
             return ApiFailure.future(Access.denied(asked, Verdict.NOT_ALLOWED));
         }
         Optional<LocatedResource> known = router.known(name).map(placed -> LocatedResource.of(name, placed));
-        return judged(asked, known.orElseGet(() -> new LocatedResource(name, NOBODY, router.decoyTablet(name))))
+        return evaluated(asked, known.orElseGet(() -> new LocatedResource(name, NOBODY, router.decoyTablet(name))))
                 .thenCompose(verdict -> verdict.match(
                         allowed -> CompletableFuture.completedFuture(known),
                         refusal -> call.await(router.query(
@@ -122,12 +122,12 @@ public final class ResourceAuthorizer {
     }
 
     private CompletableFuture<Optional<LocatedResource>> admitNew(RequestContext asked, LocatedResource resource) {
-        return judged(asked, resource)
+        return evaluated(asked, resource)
                 .thenCompose(verdict ->
                         verdict.compose(allowed -> CompletableFuture.completedFuture(Optional.of(resource))));
     }
 
-    private CompletableFuture<Validated<Action>> judged(RequestContext asked, LocatedResource resource) {
+    private CompletableFuture<Validated<Action>> evaluated(RequestContext asked, LocatedResource resource) {
         return policiesOfOthers.of(resource).thenApply(policy -> Access.ofResource(asked, policy));
     }
 

@@ -1,7 +1,9 @@
 package io.sluice.node.edge.resource;
 
+import io.sluice.node.cluster.Futures;
 import io.sluice.node.cluster.Router;
 import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Query;
@@ -12,8 +14,11 @@ import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -42,10 +47,26 @@ public class ResourceRouting {
 
     /** Finds a resource by name, if it exists, for callers who may perform this action on it. */
     public CompletableFuture<Optional<LocatedResource>> find(ApiCall call, Action action, ResourceName name) {
-        return authorizer.authorize(call, action, name, () -> find(call, name));
+        return authorizer.authorize(call, action, name, () -> findListed(call, name));
     }
 
-    private CompletableFuture<Optional<LocatedResource>> find(ApiCall call, ResourceName name) {
+    /** Reserves a name as step 0 of a call, even if it was deleted just now. */
+    public CompletableFuture<Reply> reserve(ApiCall call, ResourceName name, CallId id) {
+        return permit(call, name)
+                .thenCompose(
+                        allowed -> execute(call, TabletId.CATALOG, id.step(0), new CatalogCommand.Reserve(name, true)));
+    }
+
+    /** A page of the caller's resources of a kind, if the caller may list them. */
+    public CompletableFuture<CatalogReply.Names> names(ApiCall call, ResourceKind kind, String after, int countMax) {
+        Query list = new CatalogQuery.ListNames(kind, call.account(), "", after, countMax);
+        return permit(call, new ResourceName(kind, call.account(), "*"))
+                .thenCompose(allowed -> query(call, TabletId.CATALOG, list))
+                .thenApply(CatalogReply.Names.class::cast);
+    }
+
+    /** Finds a resource without checking access, for a listing that was permitted as a whole. */
+    public CompletableFuture<Optional<LocatedResource>> findListed(ApiCall call, ResourceName name) {
         return call.await(router.locate(name, call.deadlineNanos())).thenApply(reply -> {
             if (reply instanceof Reply.Rejected rejected && rejected.code() == RejectionCode.RESOURCE_MISSING) {
                 return Optional.empty();
@@ -79,14 +100,23 @@ public class ResourceRouting {
      * cannot be deleted now, the leader of the catalog does it later.
      */
     public CompletableFuture<Reply> delete(ApiCall call, LocatedResource resource, CallId id) {
+        return delete(call, resource, id, List.of(resource.tablet()));
+    }
+
+    /** Deletes a resource that has rows on the given tablets. */
+    public CompletableFuture<Reply> delete(
+            ApiCall call, LocatedResource resource, CallId id, Collection<TabletId> tablets) {
         return execute(call, TabletId.CATALOG, id.step(0), new CatalogCommand.Retire(resource.id()))
                 .thenCompose(retired -> retired instanceof Reply.Rejected
                         ? CompletableFuture.completedFuture(retired)
-                        : drop(call, resource, id));
+                        : drop(call, resource, id, tablets));
     }
 
-    private CompletableFuture<Reply> drop(ApiCall call, LocatedResource resource, CallId id) {
-        return execute(call, resource, id.step(1), new TabletCommand.DropResource(resource.id()))
+    private CompletableFuture<Reply> drop(
+            ApiCall call, LocatedResource resource, CallId id, Collection<TabletId> tablets) {
+        return Futures.each(
+                        tablets,
+                        tablet -> execute(call, tablet, id.step(1), new TabletCommand.DropResource(resource.id())))
                 .thenCompose(dropped ->
                         execute(call, TabletId.CATALOG, id.step(2), new CatalogCommand.Forget(resource.id())))
                 .exceptionally(thrown -> {

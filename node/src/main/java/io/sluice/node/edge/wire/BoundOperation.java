@@ -20,16 +20,21 @@ final class BoundOperation {
     private final MethodDescriptor<?, ?> method;
     private final UnaryCalls<Message, Message> calls;
     private final Message prototype;
+    private final boolean emptyLists;
     private final TraceCarrier trace;
     private final MessagePlan request;
     private final Optional<MessagePlan> response;
     private final @Nullable FieldDescriptor requestId;
 
     private BoundOperation(
-            Operation operation, ServerMethodDefinition<?, ?> definition, UnaryCalls<Message, Message> calls) {
+            Operation operation,
+            ServerMethodDefinition<?, ?> definition,
+            UnaryCalls<Message, Message> calls,
+            boolean emptyLists) {
         this.operation = operation;
         this.method = definition.getMethodDescriptor();
         this.calls = calls;
+        this.emptyLists = emptyLists;
         this.prototype = prototype(method.getRequestMarshaller());
         this.request = MessagePlan.of(operation.input(), prototype.getDescriptorForType());
         this.response = operation
@@ -42,11 +47,11 @@ final class BoundOperation {
 
     /** Binds an operation to a method, which must be unary and have a field for each member. */
     @SuppressWarnings("unchecked") // generated methods have messages on both sides
-    static BoundOperation of(Operation operation, ServerMethodDefinition<?, ?> definition) {
+    static BoundOperation of(Operation operation, ServerMethodDefinition<?, ?> definition, boolean emptyLists) {
         if (!(definition.getServerCallHandler() instanceof UnaryCalls<?, ?> calls)) {
             throw new IllegalArgumentException(operation.name() + " is not a unary call");
         }
-        return new BoundOperation(operation, definition, (UnaryCalls<Message, Message>) calls);
+        return new BoundOperation(operation, definition, (UnaryCalls<Message, Message>) calls, emptyLists);
     }
 
     private static Message prototype(MethodDescriptor.Marshaller<?> marshaller) {
@@ -86,6 +91,6 @@ final class BoundOperation {
 
     /** Converts a reply to the operation's output; empty if the operation has none. */
     Optional<Structure> output(Message reply) {
-        return response.map(plan -> plan.read(reply));
+        return response.map(plan -> plan.read(reply, emptyLists));
     }
 }

@@ -24,11 +24,9 @@ record BoundService(ServiceModel model, Map<String, BoundOperation> operations, 
         Map<String, BoundOperation> operations = new HashMap<>();
         model.operations().forEach((name, operation) -> {
             ServerMethodDefinition<?, ?> method = methods.get(name);
-            if (method == null) {
-                throw new IllegalArgumentException(
-                        model.name() + " has " + name + ", and no method of ours is called so");
+            if (method != null) {
+                operations.put(name, BoundOperation.of(operation, method, model.writesEmptyLists()));
             }
-            operations.put(name, BoundOperation.of(operation, method));
         });
         return new BoundService(model, Map.copyOf(operations), new ErrorNames(model));
     }

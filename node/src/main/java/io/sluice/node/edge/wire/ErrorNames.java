@@ -5,6 +5,7 @@ import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.wire.shape.ServiceModel;
 import io.sluice.node.edge.wire.shape.ServiceModel.Fault;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Names of a service's errors on the wire. Names and statuses of errors in the model come from there. Errors of AWS's
@@ -32,7 +33,10 @@ final class ErrorNames {
     /** Converts the error of a call. */
     WireError of(ApiError error) {
         ErrorShape shape = error.shape();
-        Fault known = model.errors().get(shape.shapeName());
+        if (shape == ErrorShape.VALIDATION) {
+            return invalid(error.text());
+        }
+        Fault known = modelled(shape);
         if (known != null) {
             return new WireError(
                     ownNamespace + known.shape(), known.code(), known.status(), known.sender(), error.text());
@@ -72,6 +76,13 @@ final class ErrorNames {
     }
 
     WireError unknownOperation(String action) {
+        if (model.operations().containsKey(action)) {
+            return sender(
+                    "UnknownOperationException",
+                    "InvalidAction",
+                    BAD_REQUEST,
+                    "Sluice does not support " + action + ".");
+        }
         String text = action.isEmpty() ? "" : "The action " + action + " is not valid for this endpoint.";
         return sender("UnknownOperationException", "InvalidAction", BAD_REQUEST, text);
     }
@@ -87,6 +98,13 @@ final class ErrorNames {
                 "RequestEntityTooLarge",
                 TOO_LARGE,
                 "Request size exceeds " + bytesMax + " bytes.");
+    }
+
+    /** SNS and Kinesis end every name with "Exception", and SNS has its own name for denied access. */
+    private @Nullable Fault modelled(ErrorShape shape) {
+        Fault known = model.errors().get(shape.shapeName());
+        String other = shape == ErrorShape.ACCESS_DENIED ? "AuthorizationError" : shape.shapeName();
+        return known != null ? known : model.errors().get(other + "Exception");
     }
 
     private WireError sender(String type, String code, int status, String text) {

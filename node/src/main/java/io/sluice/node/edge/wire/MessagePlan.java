@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * its name in snake case, otherwise creation fails. Immutable.
  */
 final class MessagePlan {
+    /** The one list that Kinesis leaves out when it is empty. */
+    private static final String ONLY_AT_SHARD_END = "ChildShards";
+
     private final StructureShape shape;
     private final List<Part> parts;
 
@@ -154,10 +157,10 @@ final class MessagePlan {
     }
 
     /** Converts a message to a structure. */
-    Structure read(MessageOrBuilder message) {
+    Structure read(MessageOrBuilder message, boolean emptyLists) {
         Structure structure = new Structure(shape);
         for (Part part : parts) {
-            Value value = value(part, message);
+            Value value = value(part, message, emptyLists);
             if (value != null) {
                 structure.put(part.member(), value);
             }
@@ -169,38 +172,39 @@ final class MessagePlan {
      * Null for what AWS omits: empty lists, maps and strings, and unset fields with presence. Numbers and booleans
      * without presence are always sent.
      */
-    private static @Nullable Value value(Part part, MessageOrBuilder message) {
+    private static @Nullable Value value(Part part, MessageOrBuilder message, boolean emptyLists) {
         FieldDescriptor field = part.field();
         if (field.isRepeated()) {
-            return message.getRepeatedFieldCount(field) == 0 ? null : many(part, message);
+            boolean always = emptyLists && !part.member().name().equals(ONLY_AT_SHARD_END);
+            return always || message.getRepeatedFieldCount(field) > 0 ? many(part, message, emptyLists) : null;
         }
         if (field.hasPresence() && !message.hasField(field)) {
             return null;
         }
-        Value value = value(part, message.getField(field));
+        Value value = value(part, message.getField(field), emptyLists);
         boolean blank = value instanceof Value.Text text && text.text().isEmpty();
         return blank && !field.hasPresence() && !part.member().required() ? null : value;
     }
 
-    private static Value many(Part part, MessageOrBuilder message) {
+    private static Value many(Part part, MessageOrBuilder message, boolean emptyLists) {
         FieldDescriptor field = part.field();
         List<?> all = (List<?>) message.getField(field);
         if (!field.isMapField()) {
             List<Value> elements = new ArrayList<>(all.size());
-            all.forEach(one -> elements.add(value(part, one)));
+            all.forEach(one -> elements.add(value(part, one, emptyLists)));
             return new Value.Sequence(elements);
         }
         Map<String, Value> entries = new LinkedHashMap<>();
         for (Object one : all) {
             Message entry = (Message) one;
-            entries.put((String) entry.getField(keyOf(field)), value(part, entry.getField(valueOf(field))));
+            entries.put((String) entry.getField(keyOf(field)), value(part, entry.getField(valueOf(field)), emptyLists));
         }
         return new Value.Table(entries);
     }
 
-    private static Value value(Part part, Object plain) {
+    private static Value value(Part part, Object plain, boolean emptyLists) {
         if (part.inner() != null) {
-            return part.inner().read((Message) plain);
+            return part.inner().read((Message) plain, emptyLists);
         }
         if (plain instanceof String text) {
             return new Value.Text(text);

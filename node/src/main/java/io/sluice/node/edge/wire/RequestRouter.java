@@ -24,8 +24,6 @@ final class RequestRouter {
     private static final String FORM = "application/x-www-form-urlencoded";
     private static final String CBOR = "application/x-amz-cbor-1.1";
     private static final Pattern QUEUE_PATH = Pattern.compile("/[0-9]{12}/[^/]+/?");
-    /** The service whose queues have URLs. */
-    private static final String OF_QUEUES = "SQS";
 
     private static final byte[] NOTHING = new byte[0];
 
@@ -104,11 +102,13 @@ final class RequestRouter {
         if (service.isEmpty() || protocol.isEmpty()) {
             return new RoutedRequest.Unroutable(unknownOperation());
         }
+        String name = target.substring(target.indexOf('.') + 1);
+        String shown = service.get().model().operations().containsKey(name) ? name : "";
         return service.get()
-                .operation(target.substring(target.indexOf('.') + 1))
+                .operation(name)
                 .<RoutedRequest>map(operation -> new RoutedRequest.Call(service.get(), operation, protocol.get()))
                 .orElseGet(() -> new RoutedRequest.Refused(
-                        protocol.get(), service.get().errors().unknownOperation("")));
+                        protocol.get(), service.get().errors().unknownOperation(shown)));
     }
 
     private Optional<Protocol> document(WireRequest request, BoundService service) {
@@ -147,7 +147,7 @@ final class RequestRouter {
         }
         boolean valid = !ofQueue || !NOT_OF_A_QUEUE.contains(action.get());
         Form addressed = ofQueue ? addressed(form, request.path()) : form;
-        return ofVersion(request, form.parameter("Version").orElse(""), ofQueue)
+        return ofVersion(request, form.parameter("Version").orElse(""), action.get())
                 .filter(service -> valid)
                 .flatMap(service -> service.operation(action.get())
                         .<RoutedRequest>map(operation -> new RoutedRequest.Call(
@@ -169,7 +169,7 @@ final class RequestRouter {
      * signature selects one. A request without a version is accepted if only one service is left, or if it was sent to
      * a queue's URL.
      */
-    private Optional<BoundService> ofVersion(WireRequest request, String version, boolean ofQueue) {
+    private Optional<BoundService> ofVersion(WireRequest request, String version, String action) {
         List<BoundService> spoken = services.stream()
                 .filter(one -> !one.model().namespace().isEmpty())
                 .toList();
@@ -178,9 +178,7 @@ final class RequestRouter {
                 : scoped(request, spoken).map(List::of).orElse(spoken);
         return able.stream()
                 .filter(one -> one.model().version().equals(version)
-                        || (version.isEmpty()
-                                && (able.size() == 1
-                                        || (ofQueue && one.model().name().equals(OF_QUEUES)))))
+                        || (version.isEmpty() && one.operation(action).isPresent()))
                 .findFirst();
     }
 

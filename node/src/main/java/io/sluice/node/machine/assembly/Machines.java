@@ -7,16 +7,21 @@ import io.sluice.node.machine.catalog.CatalogInbox;
 import io.sluice.node.machine.catalog.CatalogMachine;
 import io.sluice.node.machine.queue.QueueInbox;
 import io.sluice.node.machine.queue.QueueMachine;
+import io.sluice.node.machine.stream.StreamMachine;
+import io.sluice.node.machine.topic.TopicMachine;
 import io.sluice.node.model.Format;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.catalog.CatalogTables;
+import io.sluice.node.state.journal.JournalTables;
 import io.sluice.node.state.queue.FifoTables;
 import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.state.queue.ScheduleTables;
 import io.sluice.node.state.queue.SendKeyTables;
 import io.sluice.node.state.queue.TenantTables;
 import io.sluice.node.state.queue.TraceTables;
+import io.sluice.node.state.stream.StreamTables;
 import io.sluice.node.state.tablet.TabletTables;
+import io.sluice.node.state.topic.TopicTables;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -31,7 +36,10 @@ public final class Machines {
                     SendKeyTables.ALL,
                     TenantTables.ALL,
                     ScheduleTables.ALL,
-                    TraceTables.ALL)
+                    TraceTables.ALL,
+                    JournalTables.ALL,
+                    TopicTables.ALL,
+                    StreamTables.ALL)
             .flatMap(List::stream)
             .toList();
 
@@ -52,7 +60,7 @@ public final class Machines {
      */
     public static Machine create(PayloadFilter.Maker filters, int firstFormat) {
         return new TabletMachine(
-                List.of(new QueueMachine(filters), new CatalogMachine()),
+                List.of(new QueueMachine(filters), new TopicMachine(), new StreamMachine(), new CatalogMachine()),
                 List.of(new QueueInbox(), new CatalogInbox()),
                 firstFormat);
     }

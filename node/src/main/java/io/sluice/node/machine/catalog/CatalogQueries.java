@@ -147,16 +147,13 @@ final class CatalogQueries implements CatalogQuery.Rules<ReadContext, Reply> {
     /** Retired resources, a bounded number; the duty that drops them asks again. */
     private static List<CatalogReply.Retired> retired(View view) {
         List<CatalogReply.Retired> retired = new ArrayList<>();
-        view.scan(
-                CatalogTables.RETIRED,
-                new Keys.OfResource(new ResourceId(0)),
-                new Keys.OfResource(new ResourceId(-1L)),
-                (key, empty) -> {
-                    TabletId tablet =
-                            resource(view, key.resource()).orElseThrow().tablet();
-                    retired.add(new CatalogReply.Retired(key.resource(), tablet));
-                    return retired.size() < RETIRED_MAX;
-                });
+        view.scan(CatalogTables.RETIRED, Keys.OfResource.FIRST, Keys.OfResource.END, (key, empty) -> {
+            ResourceRow row = resource(view, key.resource()).orElseThrow();
+            List<TabletId> tablets =
+                    row.name().kind().spansTablets() ? CatalogTables.readyTablets(view) : List.of(row.tablet());
+            tablets.forEach(tablet -> retired.add(new CatalogReply.Retired(key.resource(), tablet)));
+            return retired.size() < RETIRED_MAX;
+        });
         return retired;
     }
 

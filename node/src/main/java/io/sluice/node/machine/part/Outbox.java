@@ -46,7 +46,8 @@ public final class Outbox {
             settled.add(new Settled(
                     sequence,
                     tx.get(TabletTables.OUTBOX, key)
-                            .orElseThrow(() -> new IllegalStateException("parcel " + number + " of " + to + " is gone"))
+                            .orElseThrow(() ->
+                                    new IllegalStateException("outbox message " + number + " of " + to + " is gone"))
                             .message()));
             tx.delete(TabletTables.OUTBOX, key);
         }

@@ -47,7 +47,7 @@ final class DeliveryRules {
         }
         ThrottleReason all =
                 FifoLedger.levelOf(context.view(), ledger, context.nowMillis()).reason();
-        return all == ThrottleReason.NOTHING && ledger.shut() > 0 ? ThrottleReason.GROUPS : all;
+        return all == ThrottleReason.NOTHING && ledger.throttled() > 0 ? ThrottleReason.GROUPS : all;
     }
 
     static Reply describe(QueueQuery.DescribeDelivery query, ReadContext context) {

@@ -1,10 +1,16 @@
 package io.sluice.node.machine.queue;
 
+import io.sluice.node.command.DeliveryItem;
 import io.sluice.node.command.MessageSnapshot;
+import io.sluice.node.command.Outgoing;
+import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RedriveId;
 import io.sluice.node.command.RedriveSource;
+import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.fifo.FifoArrivals;
+import io.sluice.node.machine.queue.fifo.FifoRules;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.machine.queue.standard.HeldMessages;
@@ -13,6 +19,7 @@ import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.state.queue.MessageRow;
 import io.sluice.node.state.queue.QueueTables;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -83,5 +90,23 @@ final class IncomingMessages {
                 .append(snapshot.payload(), 0, OptionalLong.empty(), snapshot.group(), snapshot.priority());
         Traces.came(sequence, from, to, context);
         to.close(context);
+    }
+
+    /**
+     * Adds messages of a journal like sends; false if the queue is missing. Their source has acknowledged them after
+     * checking size and duplicates, so the queue does not check again.
+     */
+    static boolean delivered(ResourceId queue, List<DeliveryItem> items, ApplyContext context) {
+        List<Outgoing> messages = items.stream()
+                .map(item -> new Outgoing(item.payload(), 0, OptionalLong.empty(), item.groupId(), "", false))
+                .toList();
+        Reply reply = QueueRuleRunner.run(
+                new QueueCommand.Send(queue, messages),
+                context,
+                fifo -> FifoRules.append(messages, fifo),
+                (ledger, held) -> new QueueReply.Sent(messages.stream()
+                        .map(new StandardSends(ledger, held, context)::send)
+                        .toList()));
+        return reply instanceof QueueReply.Sent;
     }
 }

@@ -1,6 +1,7 @@
 package io.sluice.node.machine.queue;
 
 import io.sluice.node.command.Command;
+import io.sluice.node.command.DeliveryItem;
 import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
@@ -180,7 +181,7 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
     }
 
     @Override
-    public Reply movePicked(QueueCommand.MoveSelected command, ApplyContext context) {
+    public Reply moveSelected(QueueCommand.MoveSelected command, ApplyContext context) {
         return MoveRules.picked(command, context);
     }
 
@@ -216,6 +217,11 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
     @Override
     public Reply replacePolicy(QueueCommand.ReplacePolicy command, ApplyContext context) {
         return SettingsEdits.replacePolicy(command, context);
+    }
+
+    @Override
+    public boolean deliver(ResourceId resource, List<DeliveryItem> items, ApplyContext context) {
+        return IncomingMessages.delivered(resource, items, context);
     }
 
     @Override
@@ -266,9 +272,8 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
     @Override
     public void hints(ReadContext context, Consumer<Effect> consumer) {
         View view = context.view();
-        Keys.OfResource first = new Keys.OfResource(new ResourceId(0));
-        Keys.OfResource last = new Keys.OfResource(new ResourceId(-1L));
-        view.scan(QueueTables.SETTINGS, first, last, (key, row) -> {
+
+        view.scan(QueueTables.SETTINGS, Keys.OfResource.FIRST, Keys.OfResource.END, (key, row) -> {
             QueueLedger.of(view, key.resource())
                     .ifPresent(ledger -> consumer.accept(FifoLedger.levelOf(view, ledger, context.nowMillis())));
             return true;

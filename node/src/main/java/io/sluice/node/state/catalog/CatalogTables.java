@@ -2,10 +2,13 @@ package io.sluice.node.state.catalog;
 
 import io.sluice.node.command.AccessKey;
 import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
+import io.sluice.node.state.View;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The tables of the catalog. */
@@ -76,5 +79,17 @@ public final class CatalogTables {
     /** Prefix of the keys of all sources of a target. It ends with a blank, which no name contains. */
     public static String sourcesPrefix(ResourceName target) {
         return nameKey(target).value() + " ";
+    }
+
+    /** The tablets whose replicas all exist, in order, beginning with the catalog. */
+    public static List<TabletId> readyTablets(View view) {
+        List<TabletId> ready = new ArrayList<>();
+        view.scan(TABLETS, new Keys.OfNumber(0), new Keys.OfNumber(-1L), (key, row) -> {
+            if (row.ready()) {
+                ready.add(new TabletId((int) key.value()));
+            }
+            return true;
+        });
+        return ready;
     }
 }

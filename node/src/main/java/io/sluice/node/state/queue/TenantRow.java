@@ -11,7 +11,7 @@ import java.util.List;
  * @param parkedMillis log time at which it was parked; 0 if it is not parked
  * @param paidMicros log time in microseconds until which its rate is used up
  * @param wakeMillis log time at which its limits are checked again; 0 if not needed
- * @param shut number of its messages included in {@link TenantsCount#shut}
+ * @param throttled number of its messages included in {@link TenantsCount#throttled}
  */
 public record TenantRow(
         String name,
@@ -21,7 +21,7 @@ public record TenantRow(
         long parkedMillis,
         long paidMicros,
         long wakeMillis,
-        long shut) {
+        long throttled) {
     public TenantRow {
         backlogs = List.copyOf(backlogs);
     }

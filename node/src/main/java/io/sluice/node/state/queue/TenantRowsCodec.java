@@ -66,7 +66,7 @@ final class TenantRowsCodec {
                         .setParkedMillis(row.parkedMillis())
                         .setPaidMicros(row.paidMicros())
                         .setWakeMillis(row.wakeMillis())
-                        .setShut(row.shut());
+                        .setShut(row.throttled());
                 row.backlogs()
                         .forEach(one -> record.addStrands(StrandRecord.newBuilder()
                                 .setPriority(one.priority())
@@ -112,7 +112,7 @@ final class TenantRowsCodec {
 
     static TenantsRecord toRecord(TenantsCount count) {
         TenantsRecord.Builder record =
-                TenantsRecord.newBuilder().setVisible(count.visible()).setShut(count.shut());
+                TenantsRecord.newBuilder().setVisible(count.visible()).setShut(count.throttled());
         if (count.wakeMillis() != Long.MAX_VALUE) {
             record.setWakeMillis(count.wakeMillis());
         }

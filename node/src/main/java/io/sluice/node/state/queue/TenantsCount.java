@@ -4,11 +4,11 @@ package io.sluice.node.state.queue;
  * Counters of the messages that are indexed by tenant or priority, and of messages blocked by limits.
  *
  * @param visible number of visible messages with a tenant or a priority other than the default; 0 on a FIFO queue
- * @param shut number of visible messages that are blocked by the limits of their message group or tenant, or whose
+ * @param throttled number of visible messages that are blocked by the limits of their message group or tenant, or whose
  *     tenant is parked
  * @param wakeMillis lower bound of the log times at which limits are checked again; {@link Long#MAX_VALUE} if no check
  *     is due
  */
-public record TenantsCount(long visible, long shut, long wakeMillis) {
+public record TenantsCount(long visible, long throttled, long wakeMillis) {
     public static final TenantsCount NONE = new TenantsCount(0, 0, Long.MAX_VALUE);
 }

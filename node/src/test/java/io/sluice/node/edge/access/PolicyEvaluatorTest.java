@@ -32,13 +32,13 @@ final class PolicyEvaluatorTest {
         }
     }
 
-    private static Verdict judge(Caller caller, Action action, String... statements) {
+    private static Verdict evaluate(Caller caller, Action action, String... statements) {
         RequestContext call = new RequestContext(caller, action, ARN, OWNER, Instant.parse("2026-03-01T12:00:00Z"));
         Optional<Policy> policy = statements.length == 0
                 ? Optional.empty()
                 : Optional.of(Policy.parse(
                         "{\"Statement\":[" + String.join(",", statements).replace('\'', '"') + "]}"));
-        return PolicyEvaluator.judge(call, policy);
+        return PolicyEvaluator.evaluate(call, policy);
     }
 
     private static String statement(String effect, String principal, String rest) {
@@ -76,7 +76,7 @@ final class PolicyEvaluatorTest {
                 ? new String[0]
                 : new String[] {statement("Allow", principal, "'Action':'sqs:SendMessage','Resource':'" + ARN + "'")};
 
-        assertThat(judge(caller, SEND, statements)).isEqualTo(verdict);
+        assertThat(evaluate(caller, SEND, statements)).isEqualTo(verdict);
     }
 
     @ParameterizedTest
@@ -97,7 +97,7 @@ final class PolicyEvaluatorTest {
                 "'Action':'*','NotResource':'*'; NOT_ALLOWED",
             })
     void aStatementIsAboutTheActionsAndResourcesThatItNames(String rest, Verdict verdict) {
-        assertThat(judge(caller(OWNER, NOTHING), SEND, statement("Allow", "'*'", rest)))
+        assertThat(evaluate(caller(OWNER, NOTHING), SEND, statement("Allow", "'*'", rest)))
                 .isEqualTo(verdict);
     }
 
@@ -146,9 +146,9 @@ final class PolicyEvaluatorTest {
     void aConditionHoldsAsAwsHasIt(String conditions, boolean holds) {
         String rest = "'Action':'*','Condition':{" + conditions + "}";
 
-        assertThat(judge(caller(OWNER, NOTHING), SEND, statement("Allow", "'*'", rest)))
+        assertThat(evaluate(caller(OWNER, NOTHING), SEND, statement("Allow", "'*'", rest)))
                 .isEqualTo(holds ? Verdict.ALLOWED : Verdict.NOT_ALLOWED);
-        assertThat(judge(caller(OWNER, Scope.EVERYTHING), SEND, statement("Deny", "'*'", rest)))
+        assertThat(evaluate(caller(OWNER, Scope.EVERYTHING), SEND, statement("Deny", "'*'", rest)))
                 .isEqualTo(holds ? Verdict.DENIED : Verdict.ALLOWED);
     }
 
@@ -165,9 +165,9 @@ final class PolicyEvaluatorTest {
     void whatIsNotUnderstoodAllowsNothingAndDeniesAll(String condition) {
         String rest = "'Action':'*','Condition':{" + condition + "}";
 
-        assertThat(judge(caller(OWNER, NOTHING), SEND, statement("Allow", "'*'", rest)))
+        assertThat(evaluate(caller(OWNER, NOTHING), SEND, statement("Allow", "'*'", rest)))
                 .isEqualTo(Verdict.NOT_ALLOWED);
-        assertThat(judge(caller(OWNER, Scope.EVERYTHING), SEND, statement("Deny", "'*'", rest)))
+        assertThat(evaluate(caller(OWNER, Scope.EVERYTHING), SEND, statement("Deny", "'*'", rest)))
                 .isEqualTo(Verdict.DENIED);
     }
 
@@ -176,17 +176,17 @@ final class PolicyEvaluatorTest {
         String allow = statement("Allow", "'*'", "'Action':'*'");
         String deny = statement("Deny", "{'AWS':'" + OWNER + "'}", "'Action':'sqs:Send*'");
 
-        assertThat(judge(caller(OWNER, Scope.EVERYTHING), SEND, allow, deny)).isEqualTo(Verdict.DENIED);
-        assertThat(judge(caller(OWNER, Scope.EVERYTHING), SEND, deny, allow)).isEqualTo(Verdict.DENIED);
-        assertThat(judge(caller(OTHER, Scope.EVERYTHING), SEND, deny, allow)).isEqualTo(Verdict.ALLOWED);
+        assertThat(evaluate(caller(OWNER, Scope.EVERYTHING), SEND, allow, deny)).isEqualTo(Verdict.DENIED);
+        assertThat(evaluate(caller(OWNER, Scope.EVERYTHING), SEND, deny, allow)).isEqualTo(Verdict.DENIED);
+        assertThat(evaluate(caller(OTHER, Scope.EVERYTHING), SEND, deny, allow)).isEqualTo(Verdict.ALLOWED);
     }
 
     @Test
     void aDenialOfAllButSomeIsForTheOthers() {
         String deny = "{'Effect':'Deny','NotPrincipal':{'AWS':'arn:aws:iam::" + OWNER + ":user/ann'},'Action':'*'}";
 
-        assertThat(judge(caller(OWNER, Scope.EVERYTHING), SEND, deny)).isEqualTo(Verdict.ALLOWED);
-        assertThat(judge(caller(OTHER, Scope.EVERYTHING), SEND, deny)).isEqualTo(Verdict.DENIED);
+        assertThat(evaluate(caller(OWNER, Scope.EVERYTHING), SEND, deny)).isEqualTo(Verdict.ALLOWED);
+        assertThat(evaluate(caller(OTHER, Scope.EVERYTHING), SEND, deny)).isEqualTo(Verdict.DENIED);
     }
 
     @ParameterizedTest
@@ -206,15 +206,15 @@ final class PolicyEvaluatorTest {
         Action action = Action.of(ResourceKind.QUEUE, operation);
         String allow = statement("Allow", "'*'", "'Action':'*'");
 
-        assertThat(judge(caller(OTHER, Scope.EVERYTHING), action, allow)).isEqualTo(Verdict.NOT_ALLOWED);
-        assertThat(judge(caller(OWNER, NOTHING), action, allow)).isEqualTo(Verdict.ALLOWED);
+        assertThat(evaluate(caller(OTHER, Scope.EVERYTHING), action, allow)).isEqualTo(Verdict.NOT_ALLOWED);
+        assertThat(evaluate(caller(OWNER, NOTHING), action, allow)).isEqualTo(Verdict.ALLOWED);
     }
 
     @Test
     void inDevelopmentModeNothingIsDenied() {
         Caller anybody = Caller.development(OWNER);
 
-        assertThat(judge(anybody, SEND, statement("Deny", "'*'", "'Action':'*'")))
+        assertThat(evaluate(anybody, SEND, statement("Deny", "'*'", "'Action':'*'")))
                 .isEqualTo(Verdict.ALLOWED);
     }
 }

@@ -279,7 +279,7 @@ public final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
     }
 
     @Override
-    public Reply movePicked(QueueCommand.MoveSelected command, Object context) {
+    public Reply moveSelected(QueueCommand.MoveSelected command, Object context) {
         return Reply.Done.DONE;
     }
 

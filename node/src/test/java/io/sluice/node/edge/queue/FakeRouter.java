@@ -11,7 +11,9 @@ import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.ScheduleCommand;
+import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.TopicCommand;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
@@ -205,6 +207,16 @@ public final class FakeRouter implements Router {
 
     private Command.Cases<Reply> cases() {
         return new Command.Cases<>() {
+            @Override
+            public Reply topic(TopicCommand command) {
+                throw new AssertionError("queues send no " + command);
+            }
+
+            @Override
+            public Reply stream(StreamCommand command) {
+                throw new AssertionError("queues send no " + command);
+            }
+
             @Override
             public Reply catalog(CatalogCommand command) {
                 return FakeRouter.this.catalog(command);

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServiceDescriptor;
 import io.sluice.api.v1.QueueServiceGrpc;
+import io.sluice.api.v1.StreamServiceGrpc;
+import io.sluice.api.v1.TopicServiceGrpc;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.queue.QueueAttributeNames;
 import io.sluice.node.edge.wire.shape.Models;
@@ -16,6 +20,7 @@ import io.sluice.node.golden.Golden;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -45,6 +50,7 @@ final class SupportPageTest {
 
     @Test
     void thePageSaysWhatTheModelsAndTheBindingsSay() throws IOException {
+        assertThat(methods).containsAll(sqs.operations().keySet());
         JsonNode differences = new ObjectMapper()
                 .readTree(root.resolve("node/src/main/models/sqs-differences.json")
                         .toFile());
@@ -67,7 +73,29 @@ final class SupportPageTest {
                         .collect(Collectors.joining(", ")))
                 .append(".\n");
 
+        page.append(section(Models.sns(), TopicServiceGrpc.getServiceDescriptor(), "awsQuery", "topics"))
+                .append(section(
+                        Models.kinesis(), StreamServiceGrpc.getServiceDescriptor(), "awsJson 1.1 and CBOR", "streams"));
         Golden.check(root.resolve("node/docs/aws.md"), page.toString());
+    }
+
+    private static String section(ServiceModel model, ServiceDescriptor service, String protocols, String manual) {
+        List<String> bound = service.getMethods().stream()
+                .map(MethodDescriptor::getBareMethodName)
+                .toList();
+        StringBuilder section = new StringBuilder("\n## Amazon " + model.name() + ", " + model.version() + "\n\n");
+        section.append("Protocols: " + protocols + ". See [what differs](" + manual + ".md#differences-from-aws).\n\n")
+                .append("| operation | input (required in bold) | output |\n|---|---|---|\n");
+        List<String> missing = new ArrayList<>();
+        model.operations().forEach((name, operation) -> {
+            if (bound.contains(name)) {
+                String output = operation.output().map(SupportPageTest::members).orElse("");
+                section.append("| " + name + " | " + members(operation.input()) + " | " + output + " |\n");
+            } else {
+                missing.add(name);
+            }
+        });
+        return section + "\nNot supported, and refused by name: " + String.join(", ", missing) + ".\n";
     }
 
     private String row(Operation operation, JsonNode differences) {

@@ -97,7 +97,7 @@ final class MessageExpression {
      * Evaluates the expression for a message at this time. The result is FAILED if a field is missing or has the wrong
      * type.
      */
-    PayloadFilter.Verdict judge(BrowseEntry message, PayloadRecord payload, long nowMillis) {
+    PayloadFilter.Verdict evaluate(BrowseEntry message, PayloadRecord payload, long nowMillis) {
         try {
             Object result = program.eval(name -> Optional.ofNullable(value(name, message, payload, nowMillis)));
             // If the expression needs JSON and the body is not JSON, the result is unknown.

@@ -21,15 +21,15 @@ public final class PayloadFilters implements PayloadFilter.Maker {
         }
         Validated<MessageExpression> expression = MessageExpression.of(filter.expression());
         return expression.match(
-                made -> Optional.of((message, nowMillis) -> judge(filter, made, message, nowMillis)),
+                made -> Optional.of((message, nowMillis) -> evaluate(filter, made, message, nowMillis)),
                 error -> Optional.empty());
     }
 
-    private static PayloadFilter.Verdict judge(
+    private static PayloadFilter.Verdict evaluate(
             BrowseFilter filter, MessageExpression expression, BrowseEntry message, long nowMillis) {
         PayloadRecord payload = Payloads.open(message.payload());
         PayloadFilter.Verdict verdict = isOf(filter.group(), payload);
-        return verdict == PayloadFilter.Verdict.MATCHED ? expression.judge(message, payload, nowMillis) : verdict;
+        return verdict == PayloadFilter.Verdict.MATCHED ? expression.evaluate(message, payload, nowMillis) : verdict;
     }
 
     private static PayloadFilter.Verdict isOf(String group, PayloadRecord payload) {

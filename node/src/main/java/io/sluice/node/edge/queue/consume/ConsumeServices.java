@@ -69,7 +69,7 @@ public final class ConsumeServices {
 
     /** Finds the queue, and checks that the caller may receive, delete and change the visibility of messages. */
     CompletableFuture<LocatedResource> locate(Caller caller, String queueUrl) {
-        ApiCall call = new ApiCall(System.nanoTime() + LOCATE_NANOS, caller, RECEIVE, Optional.empty());
+        ApiCall call = new ApiCall(System.nanoTime() + LOCATE_NANOS, caller, RECEIVE, Optional.empty(), true);
         return routing.locate(call, queueUrl)
                 .thenCompose(queue -> routing.find(call, DELETE, queue.name())
                         .thenCompose(found -> routing.find(call, HIDE, queue.name()))

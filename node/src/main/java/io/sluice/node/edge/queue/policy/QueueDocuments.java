@@ -1,26 +1,19 @@
 package io.sluice.node.edge.queue.policy;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.queue.routing.QueueErrors;
+import io.sluice.node.edge.resource.JsonObjects;
+import io.sluice.node.edge.resource.PolicySyntax;
 import io.sluice.node.model.QueueAttribute;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Validates and normalizes the attributes that are JSON documents. */
 public final class QueueDocuments {
-    private static final ObjectReader JSON =
-            new ObjectMapper().reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     /** Maximum size of a policy in UTF-8 bytes. */
     static final int POLICY_BYTES_MAX = 8192;
@@ -35,7 +28,7 @@ public final class QueueDocuments {
     static final int ACTIONS_MAX = 7;
 
     private static final int CONDITIONS_MAX = 10;
-    private static final Set<String> VERSIONS = Set.of("2008-10-17", "2012-10-17");
+
     private static final int SOURCE_QUEUES_MAX = 10;
     private static final int ALLOW_BYTES_MAX = 8192;
     private static final String SOURCES = "sourceQueueArns";
@@ -51,63 +44,11 @@ public final class QueueDocuments {
             return QueueErrors.policyTooLong();
         }
         JsonNode policy = parse(value, POLICY_BYTES_MAX);
-        List<JsonNode> statements = policy == null ? List.of() : listed(policy.path("Statement"));
-        if (policy == null || !isVersion(policy.path("Version")) || !areStatements(statements)) {
+
+        if (policy == null || !PolicySyntax.isValid(policy)) {
             return QueueErrors.attributeValue(QueueAttribute.POLICY.awsName());
         }
-        return tooMany(statements);
-    }
-
-    private static boolean isVersion(JsonNode version) {
-        return version.isMissingNode() || VERSIONS.contains(version.asText());
-    }
-
-    private static boolean areStatements(List<JsonNode> statements) {
-        Set<String> labels = new HashSet<>();
-        for (JsonNode statement : statements) {
-            JsonNode label = statement.path("Sid");
-            boolean labelled = label.isMissingNode() || (label.isTextual() && labels.add(label.asText()));
-            if (!labelled || !isStatement(statement)) {
-                return false;
-            }
-        }
-        return !statements.isEmpty();
-    }
-
-    private static boolean isStatement(JsonNode statement) {
-        String effect = statement.path("Effect").asText();
-        return statement.isObject()
-                && (effect.equals("Allow") || effect.equals("Deny"))
-                && isEither(statement, "Principal", "NotPrincipal", QueueDocuments::isWhom)
-                && isEither(statement, "Action", "NotAction", QueueDocuments::areTexts)
-                && (statement.path("Condition").isMissingNode()
-                        || statement.path("Condition").isObject());
-    }
-
-    /** Whether the statement has exactly one of two members, and that is valid. */
-    private static boolean isEither(JsonNode statement, String one, String other, Predicate<JsonNode> inOrder) {
-        return statement.has(one) != statement.has(other)
-                && inOrder.test(statement.has(one) ? statement.path(one) : statement.path(other));
-    }
-
-    /** Whether the value is {@code "*"} or an object with lists of principals by type. */
-    private static boolean isWhom(JsonNode principal) {
-        if (!principal.isObject()) {
-            return principal.isTextual() && principal.asText().equals("*");
-        }
-        boolean texts = !principal.isEmpty();
-        for (JsonNode kind : principal) {
-            texts &= areTexts(kind);
-        }
-        return texts;
-    }
-
-    /** Whether the value is a non-empty string or a non-empty list of them. */
-    private static boolean areTexts(JsonNode node) {
-        List<JsonNode> texts = listed(node);
-        return !texts.isEmpty()
-                && texts.stream()
-                        .allMatch(one -> one.isTextual() && !one.asText().isEmpty());
+        return tooMany(PolicySyntax.listed(policy.path("Statement")));
     }
 
     /** The error if the statements exceed a limit; null if they do not. */
@@ -117,7 +58,7 @@ public final class QueueDocuments {
         }
         int conditions = 0;
         for (JsonNode statement : statements) {
-            int actions = listed(statement.path("Action")).size();
+            int actions = PolicySyntax.listed(statement.path("Action")).size();
             if (actions > ACTIONS_MAX) {
                 return QueueErrors.policyOverLimit(actions, "actions were found in a statement from", ACTIONS_MAX);
             }
@@ -141,21 +82,11 @@ public final class QueueDocuments {
                 JsonNode principal = statement.path(name);
                 count += principal.isTextual() ? 1 : 0;
                 for (JsonNode kind : principal) {
-                    count += listed(kind).size();
+                    count += PolicySyntax.listed(kind).size();
                 }
             }
         }
         return count;
-    }
-
-    /** The elements of an array, or a single value as a list. */
-    private static List<JsonNode> listed(JsonNode node) {
-        if (node.isArray()) {
-            List<JsonNode> elements = new ArrayList<>();
-            node.forEach(elements::add);
-            return elements;
-        }
-        return node.isMissingNode() ? List.of() : List.of(node);
     }
 
     /** The error for an invalid RedriveAllowPolicy; null if it is valid. */
@@ -223,16 +154,7 @@ public final class QueueDocuments {
 
     /** Parses a JSON object; null if the text is not one or exceeds {@code bytesMax}. */
     public static @Nullable JsonNode parse(String value, int bytesMax) {
-        if (bytes(value) > bytesMax) {
-            return null;
-        }
-        try {
-            JsonNode node = JSON.readTree(value);
-            return node != null && node.isObject() ? node : null;
-        } catch (JsonProcessingException e) {
-            // Not JSON: the caller gets an error for the invalid value.
-            return null;
-        }
+        return bytes(value) > bytesMax ? null : JsonObjects.parse(value).orElse(null);
     }
 
     private static int bytes(String text) {

@@ -301,7 +301,7 @@ public final class QueueErrors {
             case DEDUPLICATION_REQUIRED -> deduplication();
             case BROWSE_BUSY, EXPRESSION_INVALID -> looking(rejected, queue);
             case KEY_REUSED, KEYS_FULL, LIFETIME_TOO_LONG -> sending(rejected, queue);
-            case ACCESS_KEY_MISSING, ACCESS_KEY_EXISTS -> throw new IllegalStateException("no queue has access keys");
+            default -> throw new IllegalStateException("not a rejection of queues: " + rejected);
         };
     }
 

@@ -82,7 +82,7 @@ public final class Constraints {
             text.pattern()
                     .filter(pattern -> !pattern.matcher(said).matches())
                     .ifPresent(pattern -> broken.add(rule(pattern)));
-            broken.addAll(outside(text.length(), said.length(), "length"));
+            broken.addAll(outside(text.length(), said.codePointCount(0, said.length()), "length"));
             if (!text.values().isEmpty() && !text.values().contains(said)) {
                 broken.add("Member must satisfy enum value set: " + text.values());
             }

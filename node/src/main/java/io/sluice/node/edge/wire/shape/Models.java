@@ -38,6 +38,14 @@ public final class Models {
         return read("sqs.json");
     }
 
+    public static ServiceModel sns() {
+        return read("sns.json");
+    }
+
+    public static ServiceModel kinesis() {
+        return read("kinesis.json");
+    }
+
     static ServiceModel read(String file) {
         try (InputStream in = Models.class.getResourceAsStream(file)) {
             return new Models(new ObjectMapper().readTree(Objects.requireNonNull(in, file))).service();

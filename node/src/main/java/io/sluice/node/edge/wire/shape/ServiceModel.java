@@ -62,4 +62,9 @@ public record ServiceModel(
      * @param sender whether the client caused the error
      */
     public record Fault(String shape, String code, int status, boolean sender) {}
+
+    /** Whether responses have empty lists; SQS leaves them out. */
+    public boolean writesEmptyLists() {
+        return json != Json.V1_0;
+    }
 }

@@ -71,7 +71,7 @@ final class BrowseResult {
                 status.history().endMillis(),
                 status.history().failed(),
                 status.priority());
-        switch (filter.judge(one, context.nowMillis())) {
+        switch (filter.evaluate(one, context.nowMillis())) {
             case NOT_MATCHED -> {}
             case FAILED -> failed++;
             case MATCHED -> {

@@ -141,7 +141,7 @@ public final class BrowseScan {
         while (at < end && !result.enough()) {
             Step step = new Step();
             reader.read(key(space | at), key(space | end), step);
-            step.judge();
+            step.evaluate();
             boolean last = step.sequences.size() < Limits.BROWSE_STEP;
             at = last && step.passed == step.sequences.size() ? end : step.next(space, at);
         }
@@ -175,7 +175,7 @@ public final class BrowseScan {
          * Filters the messages. A few are read one by one; if many are wanted, one scan over all costs less than the
          * seeks.
          */
-        void judge() {
+        void evaluate() {
             if (wanted > 0 && wanted >= sequences.size() / 4) {
                 long end = sequences.get(sequences.size() - 1) + 1;
                 context.view().scan(QueueTables.MESSAGES, key(sequences.get(0)), key(end), (key, row) -> {

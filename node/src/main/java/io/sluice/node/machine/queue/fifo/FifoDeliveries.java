@@ -119,7 +119,7 @@ final class FifoDeliveries {
         boolean byOwner = quota.messages() == 0 || quota.messages() < room;
         ThrottleReason limit = byOwner ? quota.reason() : ThrottleReason.QUEUE_IN_FLIGHT;
         boolean held = batch.missing() == 0 && wanted < command.messagesMax() && groups.haveMore();
-        ThrottleReason otherwise = wanted > 0 && batch.missing() > 0 && (shut() || keptBack)
+        ThrottleReason otherwise = wanted > 0 && batch.missing() > 0 && (throttled() || keptBack)
                 ? ThrottleReason.GROUPS
                 : ThrottleReason.NOTHING;
         QueueReply.Received reply = batch.reply(held ? limit : otherwise);
@@ -137,7 +137,7 @@ final class FifoDeliveries {
         return reply;
     }
 
-    private boolean shut() {
+    private boolean throttled() {
         groups.save();
         return ledger.hasShut();
     }

@@ -34,7 +34,7 @@ final class FifoGroup {
     /** Whether its limits allow another message. */
     boolean open = true;
     /** Its messages that the queue counts as throttled. */
-    long shut;
+    long throttled;
     /** Its share of the messages that the queue reports as available. */
     long offered;
 
@@ -68,7 +68,7 @@ final class FifoGroup {
         group.paidMicros = row.paidMicros();
         group.wakeMillis = row.wakeMillis();
         group.open = row.wakeMillis() == 0;
-        group.shut = group.shut();
+        group.throttled = group.throttled();
         group.offered = group.offer();
         return group;
     }
@@ -121,7 +121,7 @@ final class FifoGroup {
     }
 
     /** Visible messages that the group's limits hold back. */
-    long shut() {
+    long throttled() {
         return wakeMillis == 0 ? 0 : fresh + returned.count();
     }
 

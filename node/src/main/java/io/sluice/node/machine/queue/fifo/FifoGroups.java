@@ -224,8 +224,8 @@ public final class FifoGroups {
                 group.isEmpty(),
                 ledger.base().nowMillis());
         group.wakeMillis = wakes.set(group.number, group.wakeMillis, wakeMillis);
-        ledger.base().addShut(group.shut() - group.shut);
-        group.shut = group.shut();
+        ledger.base().addThrottled(group.throttled() - group.throttled);
+        group.throttled = group.throttled();
     }
 
     private void find(FifoGroup group, State state) {

@@ -116,7 +116,7 @@ public final class FifoLedger {
 
     /** Whether any group is parked or at one of its limits. */
     boolean hasShut() {
-        return parked > 0 || base.shut() > 0;
+        return parked > 0 || base.throttled() > 0;
     }
 
     /**

@@ -53,11 +53,11 @@ public final class FifoQueries {
                         (key, empty) -> {
                             FifoGroupRow row =
                                     context.view().get(FifoTables.GROUPS, key).orElseThrow();
-                            // A parked group that is also at one of its limits is already counted in base.shut().
+                            // A parked group that is also at one of its limits is already counted in base.throttled().
                             parked[0] += row.wakeMillis() == 0 ? row.fresh() + row.returned() : 0;
                             return ++parked[1] < Limits.GROUPS_LOOKED_AT_MAX;
                         });
-        return base.shut() + parked[0];
+        return base.throttled() + parked[0];
     }
 
     /** Whether a receive would find a message, or may: a message with an expired lease can be behind one in flight. */

@@ -66,11 +66,24 @@ public final class FifoRules {
         if (original.isPresent()) {
             return new QueueReply.SentOne(original.getAsLong());
         }
+        long sequence = append(message, queue);
+        queue.memory().sent(message, sequence);
+        return new QueueReply.SentOne(sequence);
+    }
+
+    /** Appends messages without deduplication. */
+    public static Reply append(List<Outgoing> messages, FifoQueue queue) {
+        queue.messages().showDelayed();
+        List<Reply> replies = new ArrayList<>(messages.size());
+        messages.forEach(message -> replies.add(new QueueReply.SentOne(append(message, queue))));
+        return new QueueReply.Sent(replies);
+    }
+
+    private static long append(Outgoing message, FifoQueue queue) {
         long sequence = queue.messages().append(message);
         QueueLedger base = queue.ledger().base();
         base.setPrompt(queue.retention().sent(base.prompt(), sequence));
-        queue.memory().sent(message, sequence);
-        return new QueueReply.SentOne(sequence);
+        return sequence;
     }
 
     public static Reply receive(QueueCommand.Receive command, FifoQueue queue, ApplyContext context) {

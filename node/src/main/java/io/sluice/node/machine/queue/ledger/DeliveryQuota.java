@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 public record DeliveryQuota(long messages, ThrottleReason reason) {
     /** Quota of a parked message group. */
-    public static final DeliveryQuota SHUT = new DeliveryQuota(0, ThrottleReason.GROUPS);
+    public static final DeliveryQuota THROTTLED = new DeliveryQuota(0, ThrottleReason.GROUPS);
 
     private static final DeliveryQuota FREE = new DeliveryQuota(Long.MAX_VALUE, ThrottleReason.NOTHING);
     private static final long MICROS_PER_MILLI = 1000;

@@ -56,7 +56,7 @@ public final class QueueLedger {
     /** Visible messages in tenant and priority backlogs, and those among them whose tenant is throttled. */
     private long backlogged;
 
-    private long shut;
+    private long throttled;
     /** Log time before which no throttled message group opens by time. */
     private long wakeMillis;
 
@@ -87,7 +87,7 @@ public final class QueueLedger {
         keys = row.keys();
         lifetimes = row.lifetimes();
         backlogged = row.tenants().visible();
-        shut = row.tenants().shut();
+        throttled = row.tenants().throttled();
         wakeMillis = row.tenants().wakeMillis();
     }
 
@@ -131,7 +131,7 @@ public final class QueueLedger {
     public void purged() {
         tenants = Optional.empty();
         backlogged = 0;
-        shut = 0;
+        throttled = 0;
         wakeMillis = Long.MAX_VALUE;
         cursor = nextSequence;
         returned = 0;
@@ -154,7 +154,7 @@ public final class QueueLedger {
     /** What holds back the messages of a queue that is at its in-flight limit. */
     public ThrottleReason withheldAtLimit() {
         saveTenants();
-        return reason(available(), shut > 0, 0);
+        return reason(available(), throttled > 0, 0);
     }
 
     /** Visible messages, without those that are due and not yet processed. */
@@ -164,7 +164,7 @@ public final class QueueLedger {
 
     /** Visible messages that no limit of a tenant holds back. */
     public long available() {
-        return visible() - shut;
+        return visible() - throttled;
     }
 
     /** Stores the ledger and reports what the queue can deliver. */
@@ -180,7 +180,7 @@ public final class QueueLedger {
 
     /** Visible messages that the owner's limits hold back, without those that are due and not yet processed. */
     public long withheld(long atMillis) {
-        return allowance(atMillis).messages() == 0 ? visible() : shut;
+        return allowance(atMillis).messages() == 0 ? visible() : throttled;
     }
 
     /** What the queue can deliver. */
@@ -192,7 +192,7 @@ public final class QueueLedger {
                 available() > 0 && room == 0,
                 Math.min(Math.min(dueFloorMillis, expiryMillis()), openMillis()),
                 settings.waitMillis(),
-                reason(available(), shut > 0, room));
+                reason(available(), throttled > 0, room));
         return delivery.hasNoQueueLimits() ? level : held(level, available(), nowMillis);
     }
 
@@ -241,7 +241,7 @@ public final class QueueLedger {
                         delivery,
                         keys,
                         lifetimes,
-                        new TenantsCount(backlogged, shut, wakeMillis)));
+                        new TenantsCount(backlogged, throttled, wakeMillis)));
     }
 
     /** Reduces a level to what the queue's owner allows; more follows when the rate allows it. */
@@ -332,8 +332,8 @@ public final class QueueLedger {
         backlogged += change;
     }
 
-    public void addShut(long change) {
-        shut += change;
+    public void addThrottled(long change) {
+        throttled += change;
     }
 
     /** Records the end of a new lease or delay. */
@@ -484,8 +484,8 @@ public final class QueueLedger {
         return backlogged;
     }
 
-    public long shut() {
-        return shut;
+    public long throttled() {
+        return throttled;
     }
 
     void setWakeMillis(long wakeMillis) {

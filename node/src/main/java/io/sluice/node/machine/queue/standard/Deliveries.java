@@ -81,7 +81,7 @@ public final class Deliveries implements FairDeliveries.Leases {
             return ledger.withheldAtLimit();
         }
         ledger.saveTenants();
-        return batch.missing() > 0 && ledger.shut() > 0 ? ThrottleReason.GROUPS : ThrottleReason.NOTHING;
+        return batch.missing() > 0 && ledger.throttled() > 0 ? ThrottleReason.GROUPS : ThrottleReason.NOTHING;
     }
 
     private void leasePlain(int wanted, long dueMillis, ReceiveBatch batch) {

@@ -21,7 +21,7 @@ final class Tenant {
     /** Log time at which its limits are checked again; 0 if they need not be. */
     long wakeMillis;
     /** Its messages that the queue counts as throttled. */
-    long shut;
+    long throttled;
     /** Whether it has no row yet. */
     boolean begun;
 
@@ -60,7 +60,7 @@ final class Tenant {
         tenant.listed = row.parkedMillis() != 0;
         tenant.paidMicros = row.paidMicros();
         tenant.wakeMillis = row.wakeMillis();
-        tenant.shut = row.shut();
+        tenant.throttled = row.throttled();
         for (TenantRow.Backlog one : row.backlogs()) {
             Backlog backlog = tenant.backlog(one.priority());
             backlog.count = one.count();
@@ -79,7 +79,7 @@ final class Tenant {
                 stored.add(new TenantRow.Backlog(one.priority, one.count, one.floor, one.turns, one.place));
             }
         }
-        return new TenantRow(name, delayed, leased, stored, parkedMillis, paidMicros, wakeMillis, shut);
+        return new TenantRow(name, delayed, leased, stored, parkedMillis, paidMicros, wakeMillis, throttled);
     }
 
     Backlog backlog(int priority) {

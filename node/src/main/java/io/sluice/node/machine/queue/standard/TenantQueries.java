@@ -80,7 +80,7 @@ public final class TenantQueries {
             return GroupState.PARKED;
         }
         if (visible > 0) {
-            return row.shut() > 0 ? GroupState.LIMITED : GroupState.READY;
+            return row.throttled() > 0 ? GroupState.LIMITED : GroupState.READY;
         }
         return row.delayed() > 0 && row.leased() == 0 ? GroupState.DELAYED : GroupState.BUSY;
     }

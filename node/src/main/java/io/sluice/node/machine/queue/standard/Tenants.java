@@ -123,7 +123,7 @@ public final class Tenants implements QueueLedger.TenantCache {
     /** What the limits allow a tenant to deliver now. */
     DeliveryQuota allowance(Tenant tenant) {
         if (tenant.parkedMillis != 0) {
-            return DeliveryQuota.SHUT;
+            return DeliveryQuota.THROTTLED;
         }
         DeliveryLimits limits = ledger.delivery().limits();
         return DeliveryQuota.of(
@@ -182,9 +182,9 @@ public final class Tenants implements QueueLedger.TenantCache {
         boolean open = quota.messages() > 0;
         tenant.backlogs().forEach(backlog -> scheduler.place(tenant, backlog, open, false));
         long visible = tenant.visible();
-        long shut = open ? 0 : visible;
-        ledger.addShut(shut - tenant.shut);
-        tenant.shut = shut;
+        long throttled = open ? 0 : visible;
+        ledger.addThrottled(throttled - tenant.throttled);
+        tenant.throttled = throttled;
         long wakeMillis = tenant.parkedMillis != 0
                 ? 0
                 : GroupWakes.wakeMillis(

@@ -63,7 +63,7 @@ public final class PayloadFiltersTest {
     void judges(String expression, PayloadFilter.Verdict expected) {
         PayloadFilter filter = filter("", expression);
 
-        assertThat(filter.judge(message(ORDER), NOW)).isEqualTo(expected);
+        assertThat(filter.evaluate(message(ORDER), NOW)).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -92,8 +92,8 @@ public final class PayloadFiltersTest {
         String list = "[" + "1,".repeat(999) + "1]";
         PayloadFilter filter = filter("", "json.all(a, json.all(b, a == b))");
 
-        assertThat(filter.judge(message(list), NOW)).isEqualTo(PayloadFilter.Verdict.FAILED);
-        assertThat(filter.judge(message("[1,1]"), NOW)).isEqualTo(PayloadFilter.Verdict.MATCHED);
+        assertThat(filter.evaluate(message(list), NOW)).isEqualTo(PayloadFilter.Verdict.FAILED);
+        assertThat(filter.evaluate(message("[1,1]"), NOW)).isEqualTo(PayloadFilter.Verdict.MATCHED);
     }
 
     /** A matcher that tries everything would take for ever. */
@@ -101,28 +101,29 @@ public final class PayloadFiltersTest {
     void matchesInLinearTime() {
         PayloadFilter filter = filter("", "body.matches('^(a+)+$')");
 
-        assertThat(filter.judge(message("a".repeat(5000) + "b"), NOW)).isEqualTo(PayloadFilter.Verdict.NOT_MATCHED);
+        assertThat(filter.evaluate(message("a".repeat(5000) + "b"), NOW)).isEqualTo(PayloadFilter.Verdict.NOT_MATCHED);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"plain text", "{", "1 2", "123456789012345678901234567890", "{\"a\":1}}"})
     void cannotSayOfWhatIsNoJson(String body) {
-        assertThat(filter("", "json == 1").judge(message(body), NOW)).isEqualTo(PayloadFilter.Verdict.FAILED);
+        assertThat(filter("", "json == 1").evaluate(message(body), NOW)).isEqualTo(PayloadFilter.Verdict.FAILED);
     }
 
     @Test
     void cannotSayOfWhatIsTooDeep() {
         String deep = "[".repeat(2000) + "]".repeat(2000);
 
-        assertThat(filter("", "json == 1").judge(message(deep), NOW)).isEqualTo(PayloadFilter.Verdict.FAILED);
+        assertThat(filter("", "json == 1").evaluate(message(deep), NOW)).isEqualTo(PayloadFilter.Verdict.FAILED);
     }
 
     @Test
     void picksAGroup() {
-        assertThat(filter("g1", "").judge(message("x"), NOW)).isEqualTo(PayloadFilter.Verdict.MATCHED);
-        assertThat(filter("g2", "").judge(message("x"), NOW)).isEqualTo(PayloadFilter.Verdict.NOT_MATCHED);
-        assertThat(filter("g2", "json.nothing").judge(message("x"), NOW)).isEqualTo(PayloadFilter.Verdict.NOT_MATCHED);
-        assertThat(filter("", "").judge(message("x"), NOW)).isEqualTo(PayloadFilter.Verdict.MATCHED);
+        assertThat(filter("g1", "").evaluate(message("x"), NOW)).isEqualTo(PayloadFilter.Verdict.MATCHED);
+        assertThat(filter("g2", "").evaluate(message("x"), NOW)).isEqualTo(PayloadFilter.Verdict.NOT_MATCHED);
+        assertThat(filter("g2", "json.nothing").evaluate(message("x"), NOW))
+                .isEqualTo(PayloadFilter.Verdict.NOT_MATCHED);
+        assertThat(filter("", "").evaluate(message("x"), NOW)).isEqualTo(PayloadFilter.Verdict.MATCHED);
     }
 
     private PayloadFilter filter(String group, String expression) {

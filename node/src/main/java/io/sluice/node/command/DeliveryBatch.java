@@ -1,0 +1,18 @@
+package io.sluice.node.command;
+
+import io.sluice.node.model.ResourceId;
+import java.util.List;
+
+/**
+ * Records of one journal for resources of one tablet. Each payload travels once.
+ *
+ * @param source owner of the journal
+ * @param items in the order of the journal
+ * @param targets the receivers
+ */
+public record DeliveryBatch(ResourceId source, List<DeliveryItem> items, List<DeliveryTarget> targets) {
+    public DeliveryBatch {
+        items = List.copyOf(items);
+        targets = List.copyOf(targets);
+    }
+}

@@ -1,0 +1,4 @@
+package io.sluice.node.command;
+
+/** Records for one shard. */
+public record ShardBatch(int shard, int count, Bytes records) {}

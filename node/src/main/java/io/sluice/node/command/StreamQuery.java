@@ -1,0 +1,75 @@
+package io.sluice.node.command;
+
+import io.sluice.node.model.Format;
+import io.sluice.node.model.ResourceId;
+
+/** Queries of streams. Describe goes to the catalog, all others to the tablets of shards. */
+public sealed interface StreamQuery extends Query {
+    <T, R> R accept(Rules<T, R> rules, T context);
+
+    @Override
+    default <R> R match(Cases<R> cases) {
+        return cases.stream(this);
+    }
+
+    @Override
+    default int formatMin() {
+        return Format.THIRD;
+    }
+
+    /** Visitor with one method per query. */
+    interface Rules<T, R> {
+        R describe(Describe query, T context);
+
+        R seek(Seek query, T context);
+
+        R read(Read query, T context);
+
+        R statistics(Statistics query, T context);
+    }
+
+    /**
+     * Reads the definition of a stream.
+     *
+     * @param withShards whether the reply lists the shards
+     */
+    record Describe(ResourceId stream, boolean withShards) implements StreamQuery {
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.describe(this, context);
+        }
+    }
+
+    /**
+     * Finds the first record of a shard that arrived at or after a time.
+     *
+     * @param millis log time
+     */
+    record Seek(ResourceId stream, int shard, long millis) implements StreamQuery {
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.seek(this, context);
+        }
+    }
+
+    /**
+     * Reads whole batches of records that have not expired.
+     *
+     * @param from lowest number wanted; the first batch may begin before it
+     * @param countMax no further batch is read after this many records
+     */
+    record Read(ResourceId stream, int shard, long from, int countMax) implements StreamQuery {
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.read(this, context);
+        }
+    }
+
+    /** Reads the figures of a tablet's shards. */
+    record Statistics(int countMax) implements StreamQuery {
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.statistics(this, context);
+        }
+    }
+}

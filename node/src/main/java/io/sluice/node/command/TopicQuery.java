@@ -1,0 +1,90 @@
+package io.sluice.node.command;
+
+import io.sluice.node.model.Format;
+import io.sluice.node.model.ResourceId;
+
+/** Queries of topics. */
+public sealed interface TopicQuery extends Query {
+    <T, R> R accept(Rules<T, R> rules, T context);
+
+    @Override
+    default <R> R match(Cases<R> cases) {
+        return cases.topic(this);
+    }
+
+    @Override
+    default int formatMin() {
+        return Format.THIRD;
+    }
+
+    /** Visitor with one method per query. */
+    interface Rules<T, R> {
+        R describe(Describe query, T context);
+
+        R getSubscription(GetSubscription query, T context);
+
+        R listSubscriptions(ListSubscriptions query, T context);
+
+        R undelivered(Undelivered query, T context);
+
+        R routes(Routes query, T context);
+
+        R statistics(Statistics query, T context);
+    }
+
+    /** Reads attributes, tags and counters. */
+    record Describe(ResourceId topic) implements TopicQuery {
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.describe(this, context);
+        }
+    }
+
+    /** Reads one subscription. */
+    record GetSubscription(ResourceId topic, long subscription) implements TopicQuery {
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.getSubscription(this, context);
+        }
+    }
+
+    /**
+     * Reads a page of subscriptions without their attributes.
+     *
+     * @param after id of the last one of the previous page, or 0
+     */
+    record ListSubscriptions(ResourceId topic, long after, int countMax) implements TopicQuery {
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.listSubscriptions(this, context);
+        }
+    }
+
+    /**
+     * Reads the next messages to deliver.
+     *
+     * @param from lowest number wanted
+     */
+    record Undelivered(ResourceId topic, long from) implements TopicQuery {
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.undelivered(this, context);
+        }
+    }
+
+    /** Reads the subscription versions that apply to undelivered or future messages. */
+    record Routes(ResourceId topic) implements TopicQuery {
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.routes(this, context);
+        }
+    }
+
+    /** Reads the figures of a tablet's topics. */
+    record Statistics(int countMax) implements TopicQuery {
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.statistics(this, context);
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package io.sluice.node.edge.resource;
+
+import io.grpc.ServiceDescriptor;
+import io.sluice.node.cluster.Router;
+import io.sluice.node.edge.call.Authenticator;
+import io.sluice.node.edge.call.CallDeadlines;
+import io.sluice.node.edge.call.CallIds;
+import io.sluice.node.model.NodeId;
+import io.sluice.node.model.ResourceKind;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/** What the API of a kind is built from. */
+public record ServiceParts(
+        Router router,
+        String region,
+        Authenticator callers,
+        CallIds ids,
+        CallDeadlines times,
+        Function<NodeId, String> grpcAddresses,
+        ScheduledExecutorService timer,
+        LongSupplier clockMillis) {
+    public ServiceBinder binder(ServiceDescriptor service, ResourceKind kind) {
+        return new ServiceBinder(
+                service, kind, callers, times, tablet -> router.leaderOf(tablet).map(grpcAddresses));
+    }
+
+    public ResourceAuthorizer authorizer(PolicyCache.Source policies) {
+        return new ResourceAuthorizer(router, region, policies, timer, clockMillis);
+    }
+}

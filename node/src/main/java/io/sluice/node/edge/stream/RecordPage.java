@@ -1,0 +1,73 @@
+package io.sluice.node.edge.stream;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.sluice.api.v1.GetRecordsResponse;
+import io.sluice.api.v1.ShardRecord;
+import io.sluice.node.command.JournalBatch;
+import io.sluice.node.command.StreamQuery;
+import io.sluice.node.command.StreamReply;
+import io.sluice.node.command.codec.BytesCodec;
+import io.sluice.record.v1.StoredRecord;
+import io.sluice.record.v1.StoredRecords;
+import java.util.List;
+import java.util.function.LongFunction;
+
+/** Collects the records of one GetRecords from several reads. */
+final class RecordPage {
+    /** One more read and the sequence numbers still fit gRPC's default limit of 4 MiB. */
+    private static final int FULL_BYTES = 2 << 20;
+
+    private final ShardIterator start;
+    private final int limit;
+    private final LongFunction<String> sequence;
+    private final GetRecordsResponse.Builder response = GetRecordsResponse.newBuilder();
+    private long next;
+    private long bytes;
+
+    RecordPage(ShardIterator start, int limit) {
+        this.start = start;
+        this.limit = limit;
+        this.sequence = SequenceNumber.writer(start.id(), start.shard());
+        this.next = start.number();
+    }
+
+    boolean isFull() {
+        return response.getRecordsCount() == limit || bytes >= FULL_BYTES;
+    }
+
+    StreamQuery.Read nextRead() {
+        return new StreamQuery.Read(start.id(), start.shard(), next, limit - response.getRecordsCount());
+    }
+
+    /** Returns whether the same replica has more records that fit. */
+    boolean add(StreamReply.Batches read) {
+        for (JournalBatch batch : read.batches()) {
+            List<StoredRecord> records = decode(batch);
+            next = Math.max(next, batch.first());
+            for (; next < batch.next() && response.getRecordsCount() < limit; next++) {
+                StoredRecord record = records.get((int) (next - batch.first()));
+                response.addRecords(ShardRecord.newBuilder()
+                        .setSequenceNumber(sequence.apply(next))
+                        .setApproximateArrivalTimestamp(batch.millis())
+                        .setPartitionKeyBytes(record.getPartitionKey())
+                        .setData(record.getData()));
+            }
+            bytes += batch.records().size();
+            // Clients take 0 for the end of the shard.
+            response.setMillisBehindLatest(Math.max(1, read.nowMillis() - batch.millis()));
+        }
+        return !read.batches().isEmpty() && next < read.next() && !isFull();
+    }
+
+    GetRecordsResponse finish(long nowMillis) {
+        return response.setNextShardIterator(start.at(next, nowMillis).text()).build();
+    }
+
+    private static List<StoredRecord> decode(JournalBatch batch) {
+        try {
+            return BytesCodec.parse(StoredRecords.parser(), batch.records()).getRecordsList();
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("unreadable records", e);
+        }
+    }
+}

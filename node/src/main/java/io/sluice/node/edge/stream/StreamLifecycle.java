@@ -1,0 +1,151 @@
+package io.sluice.node.edge.stream;
+
+import io.sluice.api.v1.CreateStreamRequest;
+import io.sluice.api.v1.CreateStreamResponse;
+import io.sluice.api.v1.DecreaseStreamRetentionPeriodRequest;
+import io.sluice.api.v1.DecreaseStreamRetentionPeriodResponse;
+import io.sluice.api.v1.DeleteStreamRequest;
+import io.sluice.api.v1.DeleteStreamResponse;
+import io.sluice.api.v1.IncreaseStreamRetentionPeriodRequest;
+import io.sluice.api.v1.IncreaseStreamRetentionPeriodResponse;
+import io.sluice.node.cluster.Router;
+import io.sluice.node.command.CatalogReply;
+import io.sluice.node.command.Command;
+import io.sluice.node.command.RejectionCode;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.StreamCommand;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.ApiOperation;
+import io.sluice.node.edge.call.CallId;
+import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.leader.stream.ShardSetup;
+import io.sluice.node.model.Limits;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+
+/** Creates and deletes streams and changes their retention. Each change is complete when its call returns. */
+final class StreamLifecycle {
+    private static final int ON_DEMAND_SHARDS = 4;
+
+    private final StreamRouting routing;
+    private final Router router;
+
+    StreamLifecycle(StreamRouting routing, Router router) {
+        this.routing = routing;
+        this.router = router;
+    }
+
+    CompletableFuture<CreateStreamResponse> create(ApiCall call, CreateStreamRequest request) {
+        ResourceName name = routing.name(call, request.getStreamName(), "");
+        int shards = shardCount(request);
+        StreamErrors.require(
+                !request.hasMaxRecordSizeInKiB() || request.getMaxRecordSizeInKiB() == RecordBatcher.RECORD_KIB_MAX,
+                "MaxRecordSizeInKiB must be 1024: Sluice does not support larger records.");
+        StreamErrors.require(
+                request.getRecordDistributionStrategy().matches("|USER_PARTITION_KEY"),
+                "RecordDistributionStrategy must be USER_PARTITION_KEY: Sluice supports no other.");
+        SortedMap<String, String> tags = StreamTags.check(request.getTagsMap());
+        CallId id = routing.id(request.getRequestId(), ApiOperation.CREATE_STREAM, name);
+        return routing.reserve(call, name, id)
+                .thenCompose(reply -> {
+                    CatalogReply.Placed placed = StreamErrors.expect(CatalogReply.Placed.class, reply, name);
+                    if (placed.active()) {
+                        throw StreamErrors.exists(name);
+                    }
+                    Command define =
+                            new StreamCommand.Define(placed.resource(), shards, !request.hasShardCount(), tags);
+                    return routing.execute(call, TabletId.CATALOG, id.step(1), define)
+                            .thenCompose(defined -> setUp(call, LocatedResource.of(name, placed), defined));
+                })
+                .thenApply(done -> CreateStreamResponse.getDefaultInstance());
+    }
+
+    private static int shardCount(CreateStreamRequest request) {
+        String mode = request.getStreamModeDetails().getStreamMode();
+        if (!mode.matches("|ON_DEMAND|PROVISIONED")) {
+            throw StreamErrors.violation("streamMode", "satisfy enum value set: [ON_DEMAND, PROVISIONED]");
+        }
+        if (!request.hasShardCount()) {
+            StreamErrors.require(!mode.equals("PROVISIONED"), "ShardCount is required in Provisioned StreamMode");
+            return ON_DEMAND_SHARDS;
+        }
+        StreamErrors.require(
+                !mode.equals("ON_DEMAND"), "ShardCount cannot be set while creating stream in On-Demand StreamMode");
+        if (request.getShardCount() < 1) {
+            throw StreamErrors.violation("shardCount", "have value greater than or equal to 1");
+        }
+        if (request.getShardCount() > Limits.SHARDS_MAX) {
+            throw new ApiFailure(
+                    ErrorShape.LIMIT_EXCEEDED, "A stream can have at most " + Limits.SHARDS_MAX + " shards.");
+        }
+        return request.getShardCount();
+    }
+
+    CompletableFuture<DeleteStreamResponse> delete(ApiCall call, DeleteStreamRequest request) {
+        ResourceName name = routing.name(call, request.getStreamName(), request.getStreamArn());
+        CallId id = routing.id(request.getRequestId(), ApiOperation.DELETE_STREAM, name);
+        return routing.shards(call, name)
+                .thenCompose(map -> {
+                    Set<TabletId> tablets = new TreeSet<>(List.of(TabletId.CATALOG));
+                    map.shards().forEach(shard -> tablets.add(shard.tablet()));
+                    return routing.delete(call, map.stream(), id, tablets);
+                })
+                .thenApply(reply -> {
+                    StreamErrors.expect(Reply.class, reply, name);
+                    return DeleteStreamResponse.getDefaultInstance();
+                });
+    }
+
+    CompletableFuture<IncreaseStreamRetentionPeriodResponse> increaseRetention(
+            ApiCall call, IncreaseStreamRetentionPeriodRequest request) {
+        ResourceName name = routing.name(call, request.getStreamName(), request.getStreamArn());
+        CallId id = routing.id(request.getRequestId(), ApiOperation.INCREASE_RETENTION, name);
+        return changeRetention(call, name, id, request.getRetentionPeriodHours(), true)
+                .thenApply(done -> IncreaseStreamRetentionPeriodResponse.getDefaultInstance());
+    }
+
+    CompletableFuture<DecreaseStreamRetentionPeriodResponse> decreaseRetention(
+            ApiCall call, DecreaseStreamRetentionPeriodRequest request) {
+        ResourceName name = routing.name(call, request.getStreamName(), request.getStreamArn());
+        CallId id = routing.id(request.getRequestId(), ApiOperation.DECREASE_RETENTION, name);
+        return changeRetention(call, name, id, request.getRetentionPeriodHours(), false)
+                .thenApply(done -> DecreaseStreamRetentionPeriodResponse.getDefaultInstance());
+    }
+
+    private CompletableFuture<Reply> changeRetention(
+            ApiCall call, ResourceName name, CallId id, int hours, boolean increase) {
+        String requested = "Requested retention period (" + hours + " hours)";
+        StreamErrors.require(
+                hours >= Limits.RETENTION_HOURS_MIN,
+                "Minimum allowed retention period is 24 hours. " + requested + " is too short.");
+        StreamErrors.require(
+                hours <= Limits.RETENTION_HOURS_MAX,
+                "Maximum allowed retention period is 8760 hours. " + requested + " is too long.");
+        return routing.locate(call, name).thenCompose(stream -> {
+            Command change = new StreamCommand.ChangeRetention(stream.id(), hours, increase);
+            return routing.execute(call, TabletId.CATALOG, id.only(), change).thenCompose(reply -> {
+                if (reply instanceof Reply.Rejected rejected && rejected.code() == RejectionCode.ATTRIBUTE_INVALID) {
+                    throw StreamErrors.invalid(requested + " for stream " + name.name() + " can not be "
+                            + (increase ? "shorter" : "longer") + " than existing retention period ("
+                            + rejected.detail() + " hours). Use " + (increase ? "Decrease" : "Increase")
+                            + "RetentionPeriod API.");
+                }
+                return setUp(call, stream, reply);
+            });
+        });
+    }
+
+    private CompletableFuture<Reply> setUp(ApiCall call, LocatedResource stream, Reply changed) {
+        StreamErrors.expect(Reply.class, changed, stream.name());
+        return new ShardSetup(router, stream.id(), call.deadlineNanos())
+                .run()
+                .thenApply(reply -> StreamErrors.expect(Reply.class, reply, stream.name()));
+    }
+}

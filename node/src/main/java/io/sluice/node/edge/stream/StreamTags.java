@@ -1,0 +1,123 @@
+package io.sluice.node.edge.stream;
+
+import io.sluice.api.v1.AddTagsToStreamRequest;
+import io.sluice.api.v1.AddTagsToStreamResponse;
+import io.sluice.api.v1.ListStreamTagsRequest;
+import io.sluice.api.v1.ListStreamTagsResponse;
+import io.sluice.api.v1.ListTagsForStreamRequest;
+import io.sluice.api.v1.ListTagsForStreamResponse;
+import io.sluice.api.v1.RemoveTagsFromStreamRequest;
+import io.sluice.api.v1.RemoveTagsFromStreamResponse;
+import io.sluice.api.v1.StreamTag;
+import io.sluice.api.v1.TagStreamRequest;
+import io.sluice.api.v1.TagStreamResponse;
+import io.sluice.api.v1.UntagStreamRequest;
+import io.sluice.api.v1.UntagStreamResponse;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.StreamCommand;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.ApiOperation;
+import io.sluice.node.edge.call.CallId;
+import io.sluice.node.edge.resource.TagRules;
+import io.sluice.node.model.Limits;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+
+/** The tags of streams, through both sets of operations that Kinesis has for them. */
+final class StreamTags {
+    private static final Pattern TEXT = Pattern.compile("[\\p{L}\\p{N}\\p{Z}_.:/=+@-]*");
+
+    private final StreamRouting routing;
+
+    StreamTags(StreamRouting routing) {
+        this.routing = routing;
+    }
+
+    static SortedMap<String, String> check(Map<String, String> given) {
+        ApiFailure malformed = StreamErrors.invalid(
+                "At most 50 tags are allowed, with keys of 1 to 128 characters and values of at most 256.");
+        SortedMap<String, String> tags =
+                TagRules.check(given, problem -> malformed.error()).orThrow();
+        tags.forEach((key, value) -> {
+            StreamErrors.require(
+                    !key.startsWith("aws:"),
+                    "Some tag keys in the request started with 'aws:'. System tags cannot be modified.");
+            StreamErrors.require(
+                    TEXT.matcher(key + value).matches(),
+                    "Some tags contain invalid characters. Valid characters: Unicode letters, digits,"
+                            + " white space, _ . : / = + - @.");
+        });
+        return tags;
+    }
+
+    CompletableFuture<AddTagsToStreamResponse> add(ApiCall call, AddTagsToStreamRequest request) {
+        ResourceName name = routing.name(call, request.getStreamName(), request.getStreamArn());
+        return change(call, name, request.getRequestId(), request.getTagsMap(), List.of())
+                .thenApply(done -> AddTagsToStreamResponse.getDefaultInstance());
+    }
+
+    CompletableFuture<TagStreamResponse> addByArn(ApiCall call, TagStreamRequest request) {
+        ResourceName name = routing.name(call, "", request.getResourceArn());
+        return change(call, name, request.getRequestId(), request.getTagsMap(), List.of())
+                .thenApply(done -> TagStreamResponse.getDefaultInstance());
+    }
+
+    CompletableFuture<RemoveTagsFromStreamResponse> remove(ApiCall call, RemoveTagsFromStreamRequest request) {
+        ResourceName name = routing.name(call, request.getStreamName(), request.getStreamArn());
+        return change(call, name, request.getRequestId(), Map.of(), request.getTagKeysList())
+                .thenApply(done -> RemoveTagsFromStreamResponse.getDefaultInstance());
+    }
+
+    CompletableFuture<UntagStreamResponse> removeByArn(ApiCall call, UntagStreamRequest request) {
+        ResourceName name = routing.name(call, "", request.getResourceArn());
+        return change(call, name, request.getRequestId(), Map.of(), request.getTagKeysList())
+                .thenApply(done -> UntagStreamResponse.getDefaultInstance());
+    }
+
+    CompletableFuture<ListTagsForStreamResponse> list(ApiCall call, ListTagsForStreamRequest request) {
+        ResourceName name = routing.name(call, request.getStreamName(), request.getStreamArn());
+        int limit = StreamErrors.limit(request.hasLimit(), request.getLimit(), Limits.TAGS_MAX);
+        return read(call, name, request.getExclusiveStartTagKey())
+                .thenApply(tags -> ListTagsForStreamResponse.newBuilder()
+                        .addAllTags(tags.subList(0, Math.min(limit, tags.size())))
+                        .setHasMoreTags(tags.size() > limit)
+                        .build());
+    }
+
+    CompletableFuture<ListStreamTagsResponse> listByArn(ApiCall call, ListStreamTagsRequest request) {
+        return read(call, routing.name(call, "", request.getResourceArn()), "")
+                .thenApply(tags ->
+                        ListStreamTagsResponse.newBuilder().addAllTags(tags).build());
+    }
+
+    private CompletableFuture<List<StreamTag>> read(ApiCall call, ResourceName name, String after) {
+        return routing.definition(call, name)
+                .thenApply(definition -> definition.tags().entrySet().stream()
+                        .filter(tag -> tag.getKey().compareTo(after) > 0)
+                        .map(tag -> StreamTag.newBuilder()
+                                .setKey(tag.getKey())
+                                .setValue(tag.getValue())
+                                .build())
+                        .toList());
+    }
+
+    private CompletableFuture<Reply> change(
+            ApiCall call, ResourceName name, String requestId, Map<String, String> given, List<String> removed) {
+        SortedMap<String, String> added = check(given);
+        StreamErrors.require(
+                removed.size() <= Limits.TAGS_MAX && removed.stream().allMatch(TagRules::isKey),
+                "At most 50 tag keys of 1 to 128 characters are allowed.");
+        CallId id =
+                routing.id(requestId, removed.isEmpty() ? ApiOperation.TAG_STREAM : ApiOperation.UNTAG_STREAM, name);
+        return routing.locate(call, name)
+                .thenCompose(stream -> routing.execute(
+                        call, TabletId.CATALOG, id.only(), new StreamCommand.ChangeTags(stream.id(), added, removed)))
+                .thenApply(reply -> StreamErrors.expect(Reply.class, reply, name));
+    }
+}

@@ -1,0 +1,75 @@
+package io.sluice.node.edge.topic;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.api.v1.PublishBatchRequestEntry;
+import io.sluice.node.command.Bytes;
+import io.sluice.node.command.Publication;
+import io.sluice.node.edge.resource.Digests;
+import io.sluice.node.edge.resource.JsonObjects;
+import io.sluice.node.edge.resource.MessageText;
+import io.sluice.node.edge.resource.Names;
+import io.sluice.node.edge.resource.Payloads;
+import io.sluice.node.edge.resource.UserAttribute;
+import io.sluice.record.v1.NotificationRecord;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Validates and encodes the messages that are published. */
+final class Publications {
+    private static final Pattern SUBJECT = Pattern.compile("[\\t\\P{Cc}]{1,100}");
+    private static final String ID_RULE =
+            " parameter can only include alphanumeric and punctuation characters. 1 to 128 in length";
+
+    private final Digests digests = new Digests();
+
+    static boolean hasValidSubject(PublishBatchRequestEntry entry) {
+        String subject = entry.getSubject();
+        return !entry.hasSubject()
+                || (!subject.isBlank() && SUBJECT.matcher(subject).matches() && MessageText.isLegal(subject));
+    }
+
+    /** Does not check subject and size; {@code path} names the batch entry in errors. */
+    Publication of(PublishBatchRequestEntry entry, boolean fifo, String sender, String path) {
+        TopicErrors.require(!entry.getMessage().isEmpty(), "Empty message");
+        List<UserAttribute> attributes = PublishedAttributes.check(entry.getMessageAttributesMap(), path);
+        checkIds(entry, fifo);
+        boolean structured = entry.getMessageStructure().equals("json");
+        String text = structured ? textForQueues(entry.getMessage()) : entry.getMessage();
+        TopicErrors.require(
+                MessageText.isLegal(text), "Message Reason: it contains characters that a queue cannot carry");
+        byte[] whole = entry.getMessage().getBytes(StandardCharsets.UTF_8);
+        byte[] body = structured ? text.getBytes(StandardCharsets.UTF_8) : whole;
+        boolean byContent = fifo && entry.getMessageDeduplicationId().isEmpty();
+        String id = byContent ? digests.deduplicationId(whole) : entry.getMessageDeduplicationId();
+        String group = entry.getMessageGroupId();
+        Bytes payload = Payloads.seal(body, digests.ofBody(body), attributes, "", sender, group, id)
+                .concat(Payloads.suffix(NotificationRecord.newBuilder()
+                        .setSubject(entry.getSubject())
+                        .build()));
+        return new Publication(payload, whole.length + UserAttribute.sizeBytes(attributes), group, id, byContent);
+    }
+
+    private static void checkIds(PublishBatchRequestEntry entry, boolean fifo) {
+        TopicErrors.require(
+                !fifo || !entry.getMessageGroupId().isEmpty(),
+                "The MessageGroupId parameter is required for FIFO topics");
+        TopicErrors.require(
+                fifo || entry.getMessageDeduplicationId().isEmpty(),
+                "MessageDeduplicationId Reason: The request includes MessageDeduplicationId parameter"
+                        + " that is not valid for this topic type");
+        TopicErrors.require(Names.isId(entry.getMessageGroupId()), "The MessageGroupId" + ID_RULE);
+        TopicErrors.require(Names.isId(entry.getMessageDeduplicationId()), "The MessageDeduplicationId" + ID_RULE);
+    }
+
+    private static String textForQueues(String message) {
+        JsonNode texts = JsonObjects.parse(message)
+                .orElseThrow(() -> TopicErrors.invalid("Message Structure - JSON message body failed to parse"));
+        TopicErrors.require(isText(texts.path("default")), "Message Structure - No default entry in JSON message body");
+        return texts.path(isText(texts.path("sqs")) ? "sqs" : "default").asText();
+    }
+
+    private static boolean isText(JsonNode node) {
+        return node.isValueNode() && !node.isNull();
+    }
+}

@@ -1,0 +1,171 @@
+package io.sluice.node.edge.topic;
+
+import io.sluice.api.v1.PublishBatchRequest;
+import io.sluice.api.v1.PublishBatchRequestEntry;
+import io.sluice.api.v1.PublishBatchResponse;
+import io.sluice.api.v1.PublishRequest;
+import io.sluice.api.v1.PublishResponse;
+import io.sluice.node.command.Publication;
+import io.sluice.node.command.RejectionCode;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.TopicCommand;
+import io.sluice.node.command.TopicReply;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.ApiOperation;
+import io.sluice.node.edge.call.CallId;
+import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.resource.BatchRules;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.resource.MessageIds;
+import io.sluice.node.edge.resource.SequenceNumbers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Publish and PublishBatch. */
+final class PublishOperations {
+    /** Leaves room in a command for what a delivery adds. Only thousands of tiny attributes reach it. */
+    private static final int ENCODED_BYTES_MAX = TopicAttributes.SIZE_BYTES_MAX + 64 * 1024;
+
+    private final TopicRouting routing;
+    private final Publications publications = new Publications();
+
+    PublishOperations(TopicRouting routing) {
+        this.routing = routing;
+    }
+
+    /** Twenty digits without a leading zero, so that texts and numbers have the same order. */
+    static String sequenceNumber(boolean fifo, long number) {
+        return fifo ? "1" + SequenceNumbers.of(number).substring(1) : "";
+    }
+
+    CompletableFuture<PublishResponse> publish(ApiCall call, PublishRequest request) {
+        String arn = target(request);
+        PublishBatchRequestEntry entry = asEntry(request);
+        TopicErrors.require(Publications.hasValidSubject(entry), "Subject");
+        return routing.locate(call, arn).thenCompose(topic -> {
+            List<Publication> messages = List.of(publications.of(entry, topic.isFifo(), call.account(), ""));
+            CallId id = routing.id(request.getRequestId(), ApiOperation.PUBLISH, topic.name());
+            return append(call, topic, id, messages, () -> TopicErrors.invalid("Message too long"))
+                    .thenApply(numbers -> PublishResponse.newBuilder()
+                            .setMessageId(MessageIds.of(topic.id(), numbers.get(0)))
+                            .setSequenceNumber(sequenceNumber(topic.isFifo(), numbers.get(0)))
+                            .build());
+        });
+    }
+
+    CompletableFuture<PublishBatchResponse> publishBatch(ApiCall call, PublishBatchRequest request) {
+        List<PublishBatchRequestEntry> entries = request.getPublishBatchRequestEntriesList();
+        ApiError malformed = BatchRules.problem(
+                entries, PublishBatchRequestEntry::getId, (problem, index) -> batchError(problem, entries, index));
+        if (malformed != null) {
+            return ApiFailure.future(malformed);
+        }
+        return routing.locate(call, request.getTopicArn())
+                .thenCompose(topic -> publishAll(call, topic, request.getRequestId(), entries));
+    }
+
+    private CompletableFuture<PublishBatchResponse> publishAll(
+            ApiCall call, LocatedResource topic, String requestId, List<PublishBatchRequestEntry> entries) {
+        PublishBatchResponse.Builder response = PublishBatchResponse.newBuilder();
+        List<Publication> messages = new ArrayList<>(entries.size());
+        for (int i = 0; i < entries.size(); i++) {
+            PublishBatchRequestEntry entry = entries.get(i);
+            String path = "publishBatchRequestEntries." + (i + 1) + ".member.";
+            Publication message = publications.of(entry, topic.isFifo(), call.account(), path);
+            if (Publications.hasValidSubject(entry)) {
+                messages.add(message);
+                response.addSuccessfulBuilder().setId(entry.getId());
+            } else {
+                response.addFailed(BatchRules.failed(
+                        entry.getId(), TopicErrors.invalid("Subject").error()));
+            }
+        }
+        CallId id = routing.id(requestId, ApiOperation.PUBLISH_BATCH, topic.name());
+        Supplier<ApiFailure> tooLong = () -> new ApiFailure(
+                ErrorShape.BATCH_REQUEST_TOO_LONG,
+                "The length of all the messages put together is more than the limit.");
+        return append(call, topic, id, messages, tooLong).thenApply(numbers -> {
+            for (int i = 0; i < numbers.size(); i++) {
+                response.getSuccessfulBuilder(i)
+                        .setMessageId(MessageIds.of(topic.id(), numbers.get(i)))
+                        .setSequenceNumber(sequenceNumber(topic.isFifo(), numbers.get(i)));
+            }
+            return response.build();
+        });
+    }
+
+    private CompletableFuture<List<Long>> append(
+            ApiCall call, LocatedResource topic, CallId id, List<Publication> messages, Supplier<ApiFailure> tooLong) {
+        if (messages.stream().mapToLong(message -> message.payload().size()).sum() > ENCODED_BYTES_MAX) {
+            throw tooLong.get();
+        }
+        return routing.execute(call, topic, id.only(), new TopicCommand.Publish(topic.id(), messages))
+                .thenApply(reply -> {
+                    if (reply instanceof Reply.Rejected rejected && rejected.code() == RejectionCode.MESSAGE_TOO_LONG) {
+                        throw tooLong.get();
+                    }
+                    List<Long> numbers = TopicErrors.expect(TopicReply.Published.class, reply)
+                            .numbers();
+                    TopicErrors.require(
+                            numbers.size() == messages.size(), "RequestId Reason: another call has used it");
+                    return numbers;
+                });
+    }
+
+    private static String target(PublishRequest request) {
+        String phone = request.getPhoneNumber();
+        if (!phone.isEmpty()) {
+            throw TopicErrors.invalid("PhoneNumber Reason: "
+                    + (phone.matches("\\+?[1-9][0-9]{1,14}")
+                            ? "Sluice does not send SMS"
+                            : phone + " is not valid to publish to"));
+        }
+        TopicErrors.require(
+                request.getTopicArn().isEmpty() || request.getTargetArn().isEmpty(),
+                "TopicArn Reason: Both TopicArn and TargetArn specified. Use only one or the other.");
+        String arn = request.getTopicArn().isEmpty() ? request.getTargetArn() : request.getTopicArn();
+        TopicErrors.require(!arn.isEmpty(), "TopicArn or TargetArn Reason: no value for required parameter");
+        return arn;
+    }
+
+    private static PublishBatchRequestEntry asEntry(PublishRequest request) {
+        PublishBatchRequestEntry.Builder entry = PublishBatchRequestEntry.newBuilder()
+                .setMessage(request.getMessage())
+                .setMessageStructure(request.getMessageStructure())
+                .putAllMessageAttributes(request.getMessageAttributesMap())
+                .setMessageGroupId(request.getMessageGroupId())
+                .setMessageDeduplicationId(request.getMessageDeduplicationId());
+        if (request.hasSubject()) {
+            entry.setSubject(request.getSubject());
+        }
+        return entry.build();
+    }
+
+    private static ApiError batchError(BatchRules.Problem problem, List<PublishBatchRequestEntry> entries, int index) {
+        return switch (problem) {
+            case EMPTY ->
+                new ApiError(ErrorShape.EMPTY_BATCH_REQUEST, "The batch request doesn't contain any entries.");
+            case TOO_MANY ->
+                new ApiError(
+                        ErrorShape.TOO_MANY_ENTRIES_IN_BATCH_REQUEST,
+                        "The batch request contains more entries than permissible.");
+            case REPEATED_ID ->
+                new ApiError(
+                        ErrorShape.BATCH_ENTRY_IDS_NOT_DISTINCT,
+                        "Two or more batch entries in the request have the same Id.");
+            case INVALID_ID -> {
+                String id = entries.get(index).getId();
+                String reason = id.length() > BatchRules.ID_CHARS_MAX
+                        ? "is too long: "
+                        : "contains an impermissible character: ";
+                yield new ApiError(
+                        ErrorShape.INVALID_BATCH_ENTRY_ID,
+                        "The Id of a batch entry in the batch request " + reason + id);
+            }
+        };
+    }
+}

@@ -1,0 +1,125 @@
+package io.sluice.node.edge.topic;
+
+import io.sluice.api.v1.ListSubscriptionsByTopicRequest;
+import io.sluice.api.v1.ListSubscriptionsByTopicResponse;
+import io.sluice.api.v1.ListSubscriptionsRequest;
+import io.sluice.api.v1.ListSubscriptionsResponse;
+import io.sluice.api.v1.SubscriptionSummary;
+import io.sluice.node.cluster.Futures;
+import io.sluice.node.command.Query;
+import io.sluice.node.command.SubscriptionVersion;
+import io.sluice.node.command.TopicQuery;
+import io.sluice.node.command.TopicReply;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.resource.PageTokens;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Lists subscriptions. A page token holds the last topic and the id of its last listed subscription. */
+final class SubscriptionListings {
+    private static final Pattern POSITION = Pattern.compile("([\\w.-]+) ([0-9]{1,18})");
+
+    private final TopicRouting routing;
+
+    private record Position(String topic, long after) {
+        static Position of(String token) {
+            if (token.isEmpty()) {
+                return new Position("", 0);
+            }
+            Matcher parts = POSITION.matcher(TopicRouting.position(token));
+            TopicErrors.require(parts.matches(), "NextToken");
+            return new Position(parts.group(1), Long.parseLong(parts.group(2)));
+        }
+    }
+
+    SubscriptionListings(TopicRouting routing) {
+        this.routing = routing;
+    }
+
+    CompletableFuture<ListSubscriptionsByTopicResponse> byTopic(ApiCall call, ListSubscriptionsByTopicRequest request) {
+        Page page = new Page(call, Position.of(request.getNextToken()));
+        return routing.locate(call, request.getTopicArn())
+                .thenCompose(page::add)
+                .thenApply(done -> ListSubscriptionsByTopicResponse.newBuilder()
+                        .addAllSubscriptions(page.found)
+                        .setNextToken(page.token(false))
+                        .build());
+    }
+
+    CompletableFuture<ListSubscriptionsResponse> all(ApiCall call, ListSubscriptionsRequest request) {
+        Position start = Position.of(request.getNextToken());
+        Page page = new Page(call, start);
+        return routing.names(call, ResourceKind.TOPIC, start.topic(), TopicRouting.PAGE_MAX)
+                .thenCompose(names -> {
+                    List<ResourceName> topics = new ArrayList<>(names.names());
+                    if (!start.topic().isEmpty()) {
+                        topics.add(0, new ResourceName(ResourceKind.TOPIC, call.account(), start.topic()));
+                    }
+                    return Futures.inOrder(topics, page::addIfRoom)
+                            .thenApply(done -> ListSubscriptionsResponse.newBuilder()
+                                    .addAllSubscriptions(page.found)
+                                    .setNextToken(page.token(names.more()))
+                                    .build());
+                });
+    }
+
+    private final class Page {
+        private final ApiCall call;
+        private final List<SubscriptionSummary> found = new ArrayList<>();
+        private Position last;
+        private boolean full;
+
+        Page(ApiCall call, Position start) {
+            this.call = call;
+            this.last = start;
+        }
+
+        CompletableFuture<Void> addIfRoom(ResourceName name) {
+            if (full) {
+                return CompletableFuture.allOf();
+            }
+            moveTo(name);
+            return routing.findListed(call, name)
+                    .thenCompose(topic -> topic.map(this::add).orElseGet(CompletableFuture::allOf));
+        }
+
+        CompletableFuture<Void> add(LocatedResource topic) {
+            moveTo(topic.name());
+            Query query =
+                    new TopicQuery.ListSubscriptions(topic.id(), last.after(), TopicRouting.PAGE_MAX - found.size());
+            return routing.query(call, topic.tablet(), query).thenAccept(reply -> {
+                if (reply instanceof TopicReply.Subscriptions listed) {
+                    listed.subscriptions().forEach(subscription -> append(topic, subscription));
+                    full = listed.more();
+                }
+            });
+        }
+
+        String token(boolean moreTopics) {
+            return full || moreTopics ? PageTokens.of(last.topic() + " " + last.after()) : "";
+        }
+
+        private void moveTo(ResourceName topic) {
+            if (!last.topic().equals(topic.name())) {
+                last = new Position(topic.name(), 0);
+            }
+        }
+
+        private void append(LocatedResource topic, SubscriptionVersion subscription) {
+            last = new Position(last.topic(), subscription.id());
+            found.add(SubscriptionSummary.newBuilder()
+                    .setSubscriptionArn(routing.arns().ofSubscription(topic.name(), topic.id(), subscription.id()))
+                    .setTopicArn(routing.arns().of(topic.name()))
+                    .setOwner(subscription.subscriber().owner())
+                    .setProtocol(subscription.subscriber().protocol())
+                    .setEndpoint(subscription.subscriber().endpoint())
+                    .build());
+        }
+    }
+}

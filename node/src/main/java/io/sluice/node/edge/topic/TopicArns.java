@@ -1,0 +1,84 @@
+package io.sluice.node.edge.topic;
+
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.resource.Arn;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.resource.MessageIds;
+import io.sluice.node.edge.resource.Names;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The ARNs of topics, subscriptions and subscribed queues in one region. */
+record TopicArns(String region) {
+    static final int NAME_CHARS_MAX = 256;
+    private static final int QUEUE_CHARS_MAX = 80;
+    private static final Pattern SUBSCRIPTION_ID =
+            Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+    /** Keeps the ids of subscriptions apart from those of the topic's messages. */
+    private static final long SUBSCRIPTION_BIT = Long.MIN_VALUE;
+
+    /** The parts of a subscription's ARN. */
+    record SubscriptionName(ResourceName topic, String uuid) {
+        /** The subscription's id; 0, which none has, if the ARN is of an earlier topic with this name. */
+        long idIn(LocatedResource located) {
+            return MessageIds.read(uuid)
+                    .filter(origin -> origin.queue().equals(located.id()))
+                    .map(origin -> origin.sequence() ^ SUBSCRIPTION_BIT)
+                    .orElse(0L);
+        }
+    }
+
+    static boolean isName(String name, int charsMax) {
+        int length = name.length() - (Names.isFifo(name) ? Names.FIFO_SUFFIX.length() : 0);
+        return name.length() <= charsMax && Names.isName(name.substring(0, length), charsMax);
+    }
+
+    /** The queue that an ARN names, whatever its region. */
+    static Optional<ResourceName> queue(String text) {
+        return Arn.parse(text)
+                .filter(arn -> arn.isOf(ResourceKind.QUEUE) && isName(arn.resource(), QUEUE_CHARS_MAX))
+                .map(arn -> new ResourceName(ResourceKind.QUEUE, arn.account(), arn.resource()));
+    }
+
+    String of(ResourceName name) {
+        return Arn.of(region, name);
+    }
+
+    String ofSubscription(ResourceName topic, ResourceId topicId, long id) {
+        return of(topic) + ":" + MessageIds.of(topicId, id ^ SUBSCRIPTION_BIT);
+    }
+
+    /** Turns the name that a gRPC caller may give into an ARN; other texts stay. */
+    String complete(ApiCall call, ResourceKind kind, String text) {
+        return call.isGrpc() && isName(text, NAME_CHARS_MAX) ? of(new ResourceName(kind, call.account(), text)) : text;
+    }
+
+    ResourceName topic(ApiCall call, String text, String parameter) {
+        Arn arn = parse(complete(call, ResourceKind.TOPIC, text), parameter);
+        TopicErrors.require(isName(arn.resource(), NAME_CHARS_MAX), parameter);
+        return new ResourceName(ResourceKind.TOPIC, arn.account(), arn.resource());
+    }
+
+    SubscriptionName subscription(String text) {
+        Arn arn = parse(text, "SubscriptionArn");
+        String[] parts = arn.resource().split(":", 2);
+        TopicErrors.require(
+                parts.length == 2 && SUBSCRIPTION_ID.matcher(parts[1]).matches(), "SubscriptionId");
+        TopicErrors.require(isName(parts[0], NAME_CHARS_MAX), "SubscriptionArn");
+        return new SubscriptionName(new ResourceName(ResourceKind.TOPIC, arn.account(), parts[0]), parts[1]);
+    }
+
+    private Arn parse(String text, String parameter) {
+        int elements = text.split(":", Arn.PARTS).length;
+        if (elements < Arn.PARTS) {
+            throw TopicErrors.invalid(parameter + " Reason: An ARN must have at least 6 elements, not " + elements);
+        }
+        return Arn.parse(text)
+                .filter(arn -> arn.isOf(ResourceKind.TOPIC) && arn.region().equals(region))
+                .orElseThrow(() -> TopicErrors.invalid(parameter));
+    }
+}

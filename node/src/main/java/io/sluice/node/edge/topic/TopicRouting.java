@@ -1,0 +1,79 @@
+package io.sluice.node.edge.topic;
+
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.TopicCommand;
+import io.sluice.node.command.TopicQuery;
+import io.sluice.node.command.TopicReply;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.ApiOperation;
+import io.sluice.node.edge.call.CallId;
+import io.sluice.node.edge.call.CallIds;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.resource.PageTokens;
+import io.sluice.node.edge.resource.PolicyCache;
+import io.sluice.node.edge.resource.ResourceRouting;
+import io.sluice.node.edge.resource.ServiceParts;
+import io.sluice.node.model.ResourceName;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Finds topics, checks access to them, and calls their tablets. */
+final class TopicRouting extends ResourceRouting {
+    static final int PAGE_MAX = 100;
+    private static final PolicyCache.Source POLICIES = new PolicyCache.Source(
+            TopicQuery.Describe::new,
+            reply -> reply instanceof TopicReply.Described topic
+                    ? topic.settings().attribute(TopicAttributes.POLICY)
+                    : "");
+
+    private final TopicArns arns;
+    private final CallIds ids;
+
+    TopicRouting(ServiceParts parts) {
+        super(parts.router(), parts.authorizer(POLICIES));
+        this.arns = new TopicArns(parts.region());
+        this.ids = parts.ids();
+    }
+
+    TopicArns arns() {
+        return arns;
+    }
+
+    CallId id(String requestId, ApiOperation operation, ResourceName topic) {
+        return ids.of(requestId, operation, topic).orThrow();
+    }
+
+    CompletableFuture<LocatedResource> locate(ApiCall call, String topicArn) {
+        return locate(call, arns.topic(call, topicArn, "TopicArn"), TopicErrors::missingTopic);
+    }
+
+    CompletableFuture<LocatedResource> locate(ApiCall call, ResourceName name, Supplier<ApiFailure> missing) {
+        return find(call, call.action(), name).thenApply(found -> {
+            LocatedResource topic = found.orElseThrow(missing);
+            call.concerns(topic.tablet());
+            return topic;
+        });
+    }
+
+    /** Executes the only command of a call; a rejection fails the future. */
+    CompletableFuture<Reply> change(
+            ApiCall call, LocatedResource topic, String requestId, ApiOperation operation, TopicCommand command) {
+        return execute(call, topic, id(requestId, operation, topic.name()).only(), command)
+                .thenApply(reply -> TopicErrors.expect(Reply.class, reply));
+    }
+
+    CompletableFuture<TopicReply.Described> describe(ApiCall call, LocatedResource topic) {
+        return query(call, topic.tablet(), new TopicQuery.Describe(topic.id()))
+                .thenApply(reply -> TopicErrors.expect(TopicReply.Described.class, reply));
+    }
+
+    /** The position in a page token; empty for the first page. */
+    static String position(String token) {
+        return PageTokens.after(
+                        token,
+                        2 * TopicArns.NAME_CHARS_MAX,
+                        TopicErrors.invalid("NextToken").error())
+                .orThrow();
+    }
+}

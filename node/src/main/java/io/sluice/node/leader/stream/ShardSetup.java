@@ -1,0 +1,78 @@
+package io.sluice.node.leader.stream;
+
+import io.sluice.node.cluster.Futures;
+import io.sluice.node.cluster.Router;
+import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.Command;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.ShardPlacement;
+import io.sluice.node.command.StreamCommand;
+import io.sluice.node.command.StreamDefinition;
+import io.sluice.node.command.StreamQuery;
+import io.sluice.node.command.StreamReply;
+import io.sluice.node.command.TabletCommand;
+import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.TabletId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * Brings the shards of a stream to its definition, activates the stream and confirms the revision. Every step is
+ * idempotent, so the node that began a change and the catalog's leader may both run it.
+ */
+public final class ShardSetup {
+    private final Router router;
+    private final ResourceId stream;
+    private final long deadlineNanos;
+
+    public ShardSetup(Router router, ResourceId stream, long deadlineNanos) {
+        this.router = router;
+        this.stream = stream;
+        this.deadlineNanos = deadlineNanos;
+    }
+
+    /** Completes with a rejection if the stream has been deleted. */
+    public CompletableFuture<Reply> run() {
+        return router.query(TabletId.CATALOG, new StreamQuery.Describe(stream, true), deadlineNanos)
+                .thenCompose(reply -> reply instanceof StreamReply.Described found
+                                && !found.definition().confirmed()
+                        ? open(found.definition(), found.shards())
+                        : CompletableFuture.completedFuture(reply));
+    }
+
+    private CompletableFuture<Reply> open(StreamDefinition definition, List<ShardPlacement> shards) {
+        SortedMap<TabletId, List<Integer>> byTablet = new TreeMap<>();
+        shards.forEach(shard -> byTablet.computeIfAbsent(shard.tablet(), any -> new ArrayList<>())
+                .add(shard.index()));
+        long retentionMillis = TimeUnit.HOURS.toMillis(definition.retentionHours());
+        return onEach(
+                        byTablet,
+                        indexes -> new StreamCommand.Open(
+                                stream, definition.name(), definition.revision(), retentionMillis, indexes))
+                .thenCompose(opened -> execute(TabletId.CATALOG, new CatalogCommand.Activate(stream)))
+                .thenCompose(activated -> {
+                    if (activated instanceof Reply.Rejected) {
+                        // The deletion may have passed these tablets before they were opened.
+                        return onEach(byTablet, indexes -> new TabletCommand.DropResource(stream))
+                                .thenApply(dropped -> activated);
+                    }
+                    return execute(TabletId.CATALOG, new StreamCommand.Confirm(stream, definition.revision()));
+                });
+    }
+
+    private CompletableFuture<Void> onEach(
+            SortedMap<TabletId, List<Integer>> byTablet, Function<List<Integer>, Command> command) {
+        return Futures.each(byTablet.entrySet(), tablet -> execute(tablet.getKey(), command.apply(tablet.getValue())));
+    }
+
+    private CompletableFuture<Reply> execute(TabletId tablet, Command command) {
+        return router.execute(tablet, RequestId.NONE, command, deadlineNanos, OptionalLong.empty());
+    }
+}

@@ -1,0 +1,43 @@
+package io.sluice.node.leader.stream;
+
+import io.sluice.node.leader.Duty;
+import io.sluice.node.leader.KindDuties;
+import io.sluice.node.leader.LeaderContext;
+import io.sluice.node.leader.OutboxDispatcher;
+import io.sluice.node.leader.TimedDuty;
+import io.sluice.node.machine.Effect;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.TabletId;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+
+/** Has the catalog's leader complete the changes of streams that another node began and did not finish. */
+public final class StreamDuties implements KindDuties {
+    private static final long TICK_MILLIS = 500;
+    private static final long SETUP_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    @Override
+    public List<Duty> create(LeaderContext context, OutboxDispatcher outbox) {
+        return context.tablet().equals(TabletId.CATALOG)
+                ? List.of(new TimedDuty(context, TICK_MILLIS, new Takeover(context)))
+                : List.of();
+    }
+
+    private record Takeover(LeaderContext context) implements TimedDuty.Step {
+        @Override
+        public void dueTime(Effect effect, BiConsumer<ResourceId, Long> due) {
+            if (effect instanceof Effect.Unconfirmed change) {
+                due.accept(change.resource(), change.millis());
+            }
+        }
+
+        @Override
+        public CompletableFuture<Boolean> run(ResourceId stream) {
+            return CompletableFuture.supplyAsync(context.router(), context.executor())
+                    .thenCompose(router -> new ShardSetup(router, stream, System.nanoTime() + SETUP_NANOS).run())
+                    .thenApply(reply -> false);
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package io.sluice.node.leader.topic;
+
+import io.sluice.node.leader.Duty;
+import io.sluice.node.machine.Effect;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.raft.ProposeFailure;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/** Runs the deliveries of a tablet's topics whenever they have messages. Topics take turns by round. */
+final class DeliveryDuty implements Duty {
+    private static final Logger LOG = LoggerFactory.getLogger(DeliveryDuty.class);
+
+    /** Each round holds its messages on the heap. */
+    private static final int ROUNDS_MAX = 32;
+
+    /** Topics whose compiled filters are kept while they have nothing to deliver. */
+    private static final int IDLE_MAX = 1_000;
+
+    private final CompletableFuture<TopicDelivery.Parts> parts;
+    private final Executor executor;
+    private final Set<ResourceId> waiting = new LinkedHashSet<>();
+    private final Set<ResourceId> running = new HashSet<>();
+    private final Set<ResourceId> failed = new LinkedHashSet<>();
+    private final Map<ResourceId, TopicDelivery> deliveries = new ConcurrentHashMap<>();
+    private boolean ended;
+
+    DeliveryDuty(CompletableFuture<TopicDelivery.Parts> parts, Executor executor) {
+        this.parts = parts;
+        this.executor = executor;
+    }
+
+    @Override
+    public void notice(Effect effect) {
+        if (effect instanceof Effect.Undelivered undelivered) {
+            wake(undelivered.resource());
+        } else if (effect instanceof Effect.Gone gone) {
+            deliveries.remove(gone.resource());
+        }
+    }
+
+    @Override
+    public synchronized void tick() {
+        waiting.addAll(failed);
+        failed.clear();
+        startRounds();
+    }
+
+    @Override
+    public synchronized void end() {
+        ended = true;
+    }
+
+    private synchronized void wake(ResourceId topic) {
+        if (!failed.contains(topic) && waiting.add(topic)) {
+            startRounds();
+        }
+    }
+
+    private void startRounds() {
+        while (!ended && running.size() < ROUNDS_MAX) {
+            Optional<ResourceId> found =
+                    waiting.stream().filter(topic -> !running.contains(topic)).findFirst();
+            if (found.isEmpty()) {
+                return;
+            }
+            ResourceId topic = found.get();
+            waiting.remove(topic);
+            running.add(topic);
+            var unused = parts.thenComposeAsync(ready -> step(ready, topic), executor)
+                    .whenComplete((more, thrown) -> finished(topic, thrown == null && more, thrown));
+        }
+    }
+
+    private CompletableFuture<Boolean> step(TopicDelivery.Parts ready, ResourceId topic) {
+        return deliveries
+                .computeIfAbsent(topic, any -> new TopicDelivery(ready, topic))
+                .step();
+    }
+
+    private synchronized void finished(ResourceId topic, boolean more, @Nullable Throwable thrown) {
+        running.remove(topic);
+        if (thrown != null) {
+            boolean expected = ended || thrown.getCause() instanceof ProposeFailure;
+            LOG.atLevel(expected ? Level.DEBUG : Level.WARN)
+                    .setCause(thrown)
+                    .log("delivery failed, will retry topic={}", topic);
+            deliveries.remove(topic);
+            waiting.remove(topic);
+            failed.add(topic);
+        } else if (more) {
+            waiting.add(topic);
+        } else if (deliveries.size() > IDLE_MAX) {
+            deliveries.remove(topic);
+        }
+        startRounds();
+    }
+}

@@ -1,0 +1,54 @@
+package io.sluice.node.machine.part;
+
+import io.sluice.node.command.DeliveryBatch;
+import io.sluice.node.command.DeliveryItem;
+import io.sluice.node.command.DeliveryTarget;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.Tx;
+import io.sluice.node.state.journal.CursorRow;
+import io.sluice.node.state.journal.JournalTables;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiPredicate;
+
+/**
+ * Makes deliveries from a journal take effect once. The cursor is stored with the receiver and moves in the entry that
+ * adds the records, so a sender may repeat any range, as long as it leaves no gap.
+ */
+public final class DeliveryCursors {
+    private DeliveryCursors() {}
+
+    /** Offers each target its new items, and returns the ids of those for which {@code receiver} returned false. */
+    public static List<Long> deliver(Tx tx, DeliveryBatch batch, BiPredicate<ResourceId, List<DeliveryItem>> receiver) {
+        List<Long> missing = new ArrayList<>();
+        for (DeliveryTarget target : batch.targets()) {
+            Keys.InLine key = new Keys.InLine(target.resource(), batch.source().value(), target.cursor());
+            long next = tx.get(JournalTables.CURSORS, key).map(CursorRow::next).orElse(0L);
+            List<DeliveryItem> items = new ArrayList<>(target.items().size());
+            for (int index : target.items()) {
+                DeliveryItem item = batch.items().get(index);
+                if (item.number() >= next) {
+                    items.add(new DeliveryItem(
+                            item.number(),
+                            item.payload().concat(target.suffix()),
+                            target.grouped() ? item.groupId() : ""));
+                    next = item.number() + 1;
+                }
+            }
+            if (items.isEmpty()) {
+                continue;
+            }
+            if (receiver.test(target.resource(), items)) {
+                tx.put(JournalTables.CURSORS, key, new CursorRow(next));
+            } else {
+                missing.add(target.resource().value());
+            }
+        }
+        return missing;
+    }
+
+    public static void drop(Tx tx, ResourceId receiver) {
+        tx.deleteRange(JournalTables.CURSORS, new Keys.InLine(receiver, 0, 0), new Keys.InLine(receiver, -1L, 0));
+    }
+}

@@ -1,0 +1,98 @@
+package io.sluice.node.machine.stream;
+
+import io.sluice.node.command.Command;
+import io.sluice.node.command.Query;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.StreamCommand;
+import io.sluice.node.command.StreamQuery;
+import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.machine.Effect;
+import io.sluice.node.machine.KindRules;
+import io.sluice.node.machine.ReadContext;
+import io.sluice.node.machine.part.Journal;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.Tx;
+import io.sluice.node.state.stream.StreamTables;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Applies the commands of streams. */
+public final class StreamMachine implements KindRules, StreamCommand.Rules<ApplyContext, Reply> {
+    private final StreamQueries queries = new StreamQueries();
+
+    @Override
+    public Optional<Reply> apply(Command command, ApplyContext context) {
+        return command instanceof StreamCommand own ? Optional.of(own.accept(this, context)) : Optional.empty();
+    }
+
+    @Override
+    public Optional<Reply> query(Query query, ReadContext context) {
+        return query instanceof StreamQuery own ? Optional.of(own.accept(queries, context)) : Optional.empty();
+    }
+
+    @Override
+    public Reply define(StreamCommand.Define command, ApplyContext context) {
+        return DefinitionRules.define(command, context);
+    }
+
+    @Override
+    public Reply changeRetention(StreamCommand.ChangeRetention command, ApplyContext context) {
+        return DefinitionRules.changeRetention(command, context);
+    }
+
+    @Override
+    public Reply changeTags(StreamCommand.ChangeTags command, ApplyContext context) {
+        return DefinitionRules.changeTags(command, context);
+    }
+
+    @Override
+    public Reply confirm(StreamCommand.Confirm command, ApplyContext context) {
+        return DefinitionRules.confirm(command, context);
+    }
+
+    @Override
+    public Reply open(StreamCommand.Open command, ApplyContext context) {
+        return ShardRules.open(command, context);
+    }
+
+    @Override
+    public Reply put(StreamCommand.Put command, ApplyContext context) {
+        return ShardRules.put(command, context);
+    }
+
+    @Override
+    public void drop(ResourceId resource, ApplyContext context) {
+        Tx tx = context.tx();
+        Keys.OfResource key = new Keys.OfResource(resource);
+        if (tx.get(StreamTables.DEFINITIONS, key).isPresent()) {
+            tx.delete(StreamTables.DEFINITIONS, key);
+            tx.deleteRange(StreamTables.SHARDS, new Keys.InResource(resource, 0), new Keys.InResource(resource, -1L));
+            context.gone(resource);
+        }
+        if (tx.get(StreamTables.HOSTED, key).isPresent()) {
+            tx.delete(StreamTables.HOSTED, key);
+            Journal.drop(tx, resource);
+            context.gone(resource);
+        }
+    }
+
+    @Override
+    public void sweep(ResourceId resource, ApplyContext context) {
+        ShardRules.find(context.tx(), resource).ifPresent(hosted -> ShardRules.trim(resource, hosted, context));
+    }
+
+    @Override
+    public void hints(ReadContext context, Consumer<Effect> consumer) {
+        context.view().scan(StreamTables.DEFINITIONS, Keys.OfResource.FIRST, Keys.OfResource.END, (key, definition) -> {
+            if (!definition.confirmed()) {
+                consumer.accept(new Effect.Unconfirmed(key.resource(), context.nowMillis()));
+            }
+            return true;
+        });
+        context.view().scan(StreamTables.HOSTED, Keys.OfResource.FIRST, Keys.OfResource.END, (key, hosted) -> {
+            consumer.accept(new Effect.Due(key.resource(), ShardRules.dueMillis(hosted)));
+            return true;
+        });
+    }
+}

@@ -1,0 +1,73 @@
+package io.sluice.node.machine.topic;
+
+import io.sluice.node.command.Publication;
+import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.model.Limits;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.Tx;
+import io.sluice.node.state.View;
+import io.sluice.node.state.topic.DeduplicationRow;
+import io.sluice.node.state.topic.TopicIndexRow;
+import io.sluice.node.state.topic.TopicTables;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/** Remembers the deduplication ids of a FIFO topic for five minutes. */
+final class Deduplication {
+    private final StoredTopic topic;
+    private final ApplyContext context;
+    private final Tx tx;
+
+    Deduplication(StoredTopic topic, ApplyContext context) {
+        this.topic = topic;
+        this.context = context;
+        this.tx = context.tx();
+    }
+
+    /** Returns the number of the message's original, or appends the message if it has none. */
+    long once(Publication message, LongSupplier append) {
+        String key =
+                (topic.settings().deduplicatesByGroup() ? message.groupId() : "") + " " + message.deduplicationId();
+        Optional<TopicIndexRow> original = tx.get(TopicTables.DEDUPLICATION, topic.key(key));
+        if (original.isPresent() && expired(original.get().number()).isEmpty()) {
+            return original.get().number();
+        }
+        long number = append.getAsLong();
+        tx.put(TopicTables.DEDUPLICATION, topic.key(key), new TopicIndexRow(number));
+        tx.insert(TopicTables.DEDUPLICATION_LOG, topic.key(number), new DeduplicationRow(key, context.nowMillis()));
+        if (number == topic.state().deduplicationFloor()) {
+            context.due(topic.id(), dueMillis(tx, topic.key(number)));
+        }
+        return number;
+    }
+
+    void forgetExpired() {
+        long floor = topic.state().deduplicationFloor();
+        for (long end = floor + Limits.SETTLED_PER_ENTRY_MAX; floor < end; floor++) {
+            Optional<DeduplicationRow> row = expired(floor);
+            if (row.isEmpty()) {
+                break;
+            }
+            Keys.TextIn key = topic.key(row.get().key());
+            // A later message may have reused the id.
+            if (tx.get(TopicTables.DEDUPLICATION, key).orElseThrow().number() == floor) {
+                tx.delete(TopicTables.DEDUPLICATION, key);
+            }
+            tx.delete(TopicTables.DEDUPLICATION_LOG, topic.key(floor));
+        }
+        topic.save(tx, topic.state().withDeduplicationFloor(floor));
+        context.due(topic.id(), dueMillis(tx, topic.key(floor)));
+    }
+
+    /** When to remove the oldest id: somewhat late, so that one sweep removes many. */
+    static long dueMillis(View view, Keys.InResource oldest) {
+        return view.get(TopicTables.DEDUPLICATION_LOG, oldest)
+                .map(row -> row.millis() + Limits.FIFO_MEMORY_MILLIS + Limits.FIFO_FORGET_LATE_MILLIS)
+                .orElse(Long.MAX_VALUE);
+    }
+
+    private Optional<DeduplicationRow> expired(long number) {
+        return tx.get(TopicTables.DEDUPLICATION_LOG, topic.key(number))
+                .filter(row -> row.millis() + Limits.FIFO_MEMORY_MILLIS <= context.nowMillis());
+    }
+}

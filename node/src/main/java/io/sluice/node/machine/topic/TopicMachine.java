@@ -1,0 +1,160 @@
+package io.sluice.node.machine.topic;
+
+import io.sluice.node.command.Command;
+import io.sluice.node.command.Query;
+import io.sluice.node.command.RejectionCode;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.TopicCommand;
+import io.sluice.node.command.TopicQuery;
+import io.sluice.node.command.TopicSettings;
+import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.machine.Effect;
+import io.sluice.node.machine.KindRules;
+import io.sluice.node.machine.ReadContext;
+import io.sluice.node.machine.part.Journal;
+import io.sluice.node.machine.part.NamedValues;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.Tx;
+import io.sluice.node.state.topic.TopicRow;
+import io.sluice.node.state.topic.TopicStateRow;
+import io.sluice.node.state.topic.TopicTables;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Applies the commands of topics. */
+public final class TopicMachine implements KindRules, TopicCommand.Rules<ApplyContext, Reply> {
+    private final TopicQueries queries = new TopicQueries();
+
+    @Override
+    public Optional<Reply> apply(Command command, ApplyContext context) {
+        return command instanceof TopicCommand own ? Optional.of(own.accept(this, context)) : Optional.empty();
+    }
+
+    @Override
+    public Optional<Reply> query(Query query, ReadContext context) {
+        return query instanceof TopicQuery own ? Optional.of(own.accept(queries, context)) : Optional.empty();
+    }
+
+    @Override
+    public Reply create(TopicCommand.Create command, ApplyContext context) {
+        Tx tx = context.tx();
+        Keys.OfResource key = new Keys.OfResource(command.topic());
+        TopicSettings given = command.settings();
+        if (tx.get(TopicTables.STATES, key).isEmpty()) {
+            tx.put(
+                    TopicTables.TOPICS,
+                    key,
+                    new TopicRow(given.with(NamedValues.withoutEmpty(given.attributes())), command.tags()));
+            tx.put(TopicTables.STATES, key, TopicStateRow.NEW);
+            return Reply.Done.DONE;
+        }
+        return StoredTopic.with(tx, command.topic(), topic -> {
+            if (!NamedValues.agree(given.attributes(), topic.settings().attributes())) {
+                return new Reply.Rejected(RejectionCode.ATTRIBUTES_DIFFER, "Topic");
+            }
+            return topic.row().tags().entrySet().containsAll(command.tags().entrySet())
+                    ? Reply.Done.DONE
+                    : new Reply.Rejected(RejectionCode.TAGS_DIFFER);
+        });
+    }
+
+    @Override
+    public Reply configure(TopicCommand.Configure command, ApplyContext context) {
+        return StoredTopic.with(context.tx(), command.topic(), topic -> {
+            TopicSettings before = topic.settings();
+            TopicSettings after = before.with(NamedValues.with(before.attributes(), command.name(), command.value()));
+            if (before.deduplicatesByGroup() && !after.deduplicatesByGroup()) {
+                return new Reply.Rejected(RejectionCode.ATTRIBUTE_INVALID, command.name());
+            }
+            topic.save(context.tx(), new TopicRow(after, topic.row().tags()));
+            topic.save(context.tx(), topic.state().revised(0, 0));
+            return Reply.Done.DONE;
+        });
+    }
+
+    @Override
+    public Reply changeTags(TopicCommand.ChangeTags command, ApplyContext context) {
+        return StoredTopic.with(context.tx(), command.topic(), topic -> {
+            var tags = NamedValues.changeTags(topic.row().tags(), command.added(), command.removed());
+            tags.ifPresent(changed -> topic.save(context.tx(), new TopicRow(topic.settings(), changed)));
+            return tags.isPresent() ? Reply.Done.DONE : new Reply.Rejected(RejectionCode.TOO_MANY_TAGS);
+        });
+    }
+
+    @Override
+    public Reply subscribe(TopicCommand.Subscribe command, ApplyContext context) {
+        return StoredTopic.with(
+                context.tx(), command.topic(), topic -> new SubscriptionRules(topic, context.tx()).subscribe(command));
+    }
+
+    @Override
+    public Reply configureSubscription(TopicCommand.ConfigureSubscription command, ApplyContext context) {
+        return StoredTopic.with(
+                context.tx(), command.topic(), topic -> new SubscriptionRules(topic, context.tx()).configure(command));
+    }
+
+    @Override
+    public Reply unsubscribe(TopicCommand.Unsubscribe command, ApplyContext context) {
+        return StoredTopic.with(
+                context.tx(),
+                command.topic(),
+                topic -> new SubscriptionRules(topic, context.tx()).unsubscribe(command.subscription()));
+    }
+
+    @Override
+    public Reply publish(TopicCommand.Publish command, ApplyContext context) {
+        return StoredTopic.with(
+                context.tx(), command.topic(), topic -> new PublishRules(topic, context).publish(command.messages()));
+    }
+
+    @Override
+    public Reply advance(TopicCommand.Advance command, ApplyContext context) {
+        Tx tx = context.tx();
+        StoredTopic.find(tx, command.topic()).ifPresent(topic -> {
+            Journal journal = topic.journal();
+            long before = journal.first();
+            journal.trim(tx, message -> message.next() <= command.next());
+            tx.deleteRange(
+                    TopicTables.FORMER_SUBSCRIPTIONS,
+                    topic.formerKey(before + 1),
+                    topic.formerKey(journal.first() + 1));
+            if (topic.state().deleted()) {
+                drop(topic.id(), context);
+            }
+        });
+        return Reply.Done.DONE;
+    }
+
+    /** A topic disappears for its users at once, but its rows stay until its acknowledged messages are delivered. */
+    @Override
+    public void drop(ResourceId resource, ApplyContext context) {
+        StoredTopic.find(context.tx(), resource).ifPresent(topic -> {
+            if (topic.journal().isEmpty()) {
+                topic.remove(context.tx());
+                context.gone(resource);
+            } else {
+                topic.save(context.tx(), topic.state().asDeleted());
+            }
+        });
+    }
+
+    @Override
+    public void sweep(ResourceId resource, ApplyContext context) {
+        StoredTopic.find(context.tx(), resource).ifPresent(topic -> new Deduplication(topic, context).forgetExpired());
+    }
+
+    @Override
+    public void hints(ReadContext context, Consumer<Effect> consumer) {
+        StoredTopic.scan(context.view(), topic -> {
+            if (!topic.journal().isEmpty()) {
+                consumer.accept(new Effect.Undelivered(topic.id()));
+            }
+            if (topic.settings().isFifo()) {
+                long floor = topic.state().deduplicationFloor();
+                consumer.accept(new Effect.Due(topic.id(), Deduplication.dueMillis(context.view(), topic.key(floor))));
+            }
+            return true;
+        });
+    }
+}

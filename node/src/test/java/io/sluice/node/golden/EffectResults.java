@@ -1,0 +1,49 @@
+package io.sluice.node.golden;
+
+import io.sluice.node.machine.Effect;
+import io.sluice.node.model.ResourceId;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+
+/** Effects as scripts show them. */
+record EffectResults(Function<ResourceId, String> names, LongFunction<String> time) {
+    String of(Effect effect) {
+        return "  effect: "
+                + (effect instanceof Effect.Level level
+                        ? "%s has %d%s%s, more at %s, polls wait %s"
+                                .formatted(
+                                        names.apply(level.resource()),
+                                        level.visible(),
+                                        level.limited() ? " within its limit" : "",
+                                        Results.withheld(level.reason()),
+                                        time.apply(level.dueMillis()),
+                                        ScriptLine.seconds(level.waitMillis()))
+                        : other(effect));
+    }
+
+    private String other(Effect effect) {
+        if (effect instanceof Effect.Due due) {
+            return "sweep " + names.apply(due.resource()) + " at " + time.apply(due.millis());
+        }
+        if (effect instanceof Effect.Unconfirmed change) {
+            return "take over " + names.apply(change.resource()) + " at " + time.apply(change.millis());
+        }
+        if (effect instanceof Effect.Undelivered undelivered) {
+            return "deliver " + names.apply(undelivered.resource());
+        }
+        if (effect instanceof Effect.Gone gone) {
+            return names.apply(gone.resource()) + " is gone";
+        }
+        if (effect instanceof Effect.Outgoing outgoing) {
+            return "outbox messages wait for " + outgoing.to();
+        }
+        if (effect instanceof Effect.Scheduled scheduled) {
+            return "a schedule of %s is due at %s"
+                    .formatted(names.apply(scheduled.resource()), time.apply(scheduled.nextMillis()));
+        }
+        return effect instanceof Effect.Moving move
+                ? "the move out of %s goes on at %s"
+                        .formatted(names.apply(move.resource()), time.apply(move.nextMillis()))
+                : "the catalog changed";
+    }
+}

@@ -1,0 +1,92 @@
+package io.sluice.node.golden;
+
+import io.sluice.node.command.JournalBatch;
+import io.sluice.node.command.StreamDefinition;
+import io.sluice.node.command.StreamReply;
+import io.sluice.node.command.SubscriptionVersion;
+import io.sluice.node.command.TopicReply;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+
+/** Replies of topics and streams as scripts show them. */
+record JournalResults(LongFunction<String> time) implements TopicReply.Visitor<String>, StreamReply.Visitor<String> {
+    @Override
+    public String described(TopicReply.Described reply) {
+        return reply.subscriptions() + " subscribed, " + reply.undelivered() + " undelivered";
+    }
+
+    @Override
+    public String described(StreamReply.Described reply) {
+        StreamDefinition stream = reply.definition();
+        return "revision " + stream.revision() + (stream.confirmed() ? "" : " unconfirmed") + ", "
+                + stream.retentionHours() + " hours"
+                + lines(
+                        reply.shards(),
+                        shard -> shard.tablet() + " " + shard.firstHashKey() + " to " + shard.lastHashKey());
+    }
+
+    @Override
+    public String subscribed(TopicReply.Subscribed reply) {
+        return "subscription " + reply.subscription();
+    }
+
+    @Override
+    public String subscriptions(TopicReply.Subscriptions reply) {
+        return "subscriptions" + lines(reply.subscriptions(), JournalResults::version);
+    }
+
+    @Override
+    public String published(TopicReply.Published reply) {
+        return "published " + reply.numbers();
+    }
+
+    @Override
+    public String undelivered(TopicReply.Undelivered reply) {
+        return "revision " + reply.revision() + lines(reply.messages(), this::batch);
+    }
+
+    @Override
+    public String routes(TopicReply.Routes reply) {
+        return "revision " + reply.revision() + lines(reply.subscriptions(), JournalResults::version);
+    }
+
+    @Override
+    public String statistics(TopicReply.Statistics reply) {
+        return reply.toString();
+    }
+
+    @Override
+    public String statistics(StreamReply.Statistics reply) {
+        return reply.toString();
+    }
+
+    @Override
+    public String appended(StreamReply.Appended reply) {
+        return "appended at " + reply.numbers();
+    }
+
+    @Override
+    public String position(StreamReply.Position reply) {
+        return "record " + reply.number();
+    }
+
+    @Override
+    public String batches(StreamReply.Batches reply) {
+        return "next is " + reply.next() + lines(reply.batches(), this::batch);
+    }
+
+    private String batch(JournalBatch batch) {
+        return batch.first() + " '" + ScriptLine.text(batch.records()) + "' at " + time.apply(batch.millis());
+    }
+
+    private static String version(SubscriptionVersion version) {
+        return version.id() + " to " + version.subscriber().endpoint() + " " + version.attributes() + " from "
+                + version.from() + (version.until() == Long.MAX_VALUE ? "" : " until " + version.until());
+    }
+
+    private static <T> String lines(List<T> items, Function<T, String> show) {
+        return items.stream().map(item -> "\n  " + show.apply(item)).collect(Collectors.joining());
+    }
+}

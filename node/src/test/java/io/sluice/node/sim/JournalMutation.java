@@ -1,0 +1,158 @@
+package io.sluice.node.sim;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.sluice.node.command.Bytes;
+import io.sluice.node.command.Command;
+import io.sluice.node.command.Entry;
+import io.sluice.node.command.Query;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.ShardBatch;
+import io.sluice.node.command.StreamCommand;
+import io.sluice.node.command.StreamQuery;
+import io.sluice.node.command.StreamReply;
+import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.TopicCommand;
+import io.sluice.node.machine.part.DeliveryCursors;
+import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.Tx;
+import io.sluice.node.state.View;
+import io.sluice.node.state.queue.QueueTables;
+import io.sluice.node.state.topic.TopicTables;
+import io.sluice.record.v1.StoredRecord;
+import io.sluice.record.v1.StoredRecords;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** Planted bugs of topics and streams, each with the rule that must catch it. */
+enum JournalMutation implements Mistake {
+    FORGETS_CURSORS(Rule.T1_COMPLETENESS) {
+        @Override
+        public void after(Tx tx) {
+            DeliveryCursors.drop(tx, new ResourceId(2));
+        }
+    },
+    ADVANCES_TOO_FAR(Rule.T1_COMPLETENESS) {
+        @Override
+        public Command command(Command command, Tx tx) {
+            return command instanceof TopicCommand.Advance advance
+                    ? new TopicCommand.Advance(advance.topic(), advance.next() + 1)
+                    : command;
+        }
+    },
+    IGNORES_FILTERS(Rule.T2_SOUNDNESS) {
+        @Override
+        public Command command(Command command, Tx tx) {
+            return command instanceof TopicCommand.ConfigureSubscription ? new TabletCommand.NoOp() : command;
+        }
+    },
+    FORGETS_DEDUPLICATION_IDS(Rule.T4_FIFO) {
+        @Override
+        public void after(Tx tx) {
+            tx.deleteRange(
+                    TopicTables.DEDUPLICATION,
+                    new Keys.TextIn(new ResourceId(1), ""),
+                    new Keys.TextIn(new ResourceId(2), ""));
+        }
+    },
+    DELIVERS_BACKWARDS(Rule.T4_FIFO) {
+        @Override
+        public void after(Tx tx) {
+            Keys.InResource first = new Keys.InResource(new ResourceId(2), 1);
+            Keys.InResource second = new Keys.InResource(new ResourceId(2), 2);
+            tx.get(QueueTables.MESSAGES, second).ifPresent(row -> {
+                tx.put(
+                        QueueTables.MESSAGES,
+                        second,
+                        tx.get(QueueTables.MESSAGES, first).orElseThrow());
+                tx.put(QueueTables.MESSAGES, first, row);
+            });
+        }
+    },
+    APPLIES_RETRIES(Rule.S1_DURABILITY) {
+        @Override
+        public Entry entry(Entry entry, Tx tx) {
+            return new Entry(
+                    entry.stampMillis(),
+                    entry.items().stream()
+                            .map(item -> item.command() instanceof StreamCommand.Put
+                                    ? new Entry.Item(RequestId.NONE, item.command())
+                                    : item)
+                            .toList());
+        }
+    },
+    REUSES_NUMBERS(Rule.S2_SHARD_ORDER) {
+        @Override
+        public Reply filled(Reply reply) {
+            return reply instanceof StreamReply.Appended appended
+                    ? new StreamReply.Appended(
+                            Collections.nCopies(appended.numbers().size(), 1L))
+                    : reply;
+        }
+    },
+    REVERSES_BATCHES(Rule.S5_BATCH_ORDER) {
+        @Override
+        public Command command(Command command, Tx tx) {
+            return command instanceof StreamCommand.Put put
+                    ? new StreamCommand.Put(
+                            put.stream(),
+                            put.batches().stream()
+                                    .map(JournalMutation::reversed)
+                                    .toList())
+                    : command;
+        }
+    },
+    SEEKS_TOO_FAR(Rule.S6_ITERATORS) {
+        @Override
+        public Reply answer(Query query, Reply reply, View view) {
+            return query instanceof StreamQuery.Seek seek
+                            && seek.millis() > 0
+                            && reply instanceof StreamReply.Position found
+                    ? new StreamReply.Position(found.number() + 1, found.nowMillis())
+                    : reply;
+        }
+    },
+    TRIMS_EARLY(Rule.S11_RETENTION) {
+        @Override
+        public Command command(Command command, Tx tx) {
+            return command instanceof StreamCommand.Open open
+                    ? new StreamCommand.Open(
+                            open.stream(), open.name(), open.revision(), open.retentionMillis() / 2, open.shards())
+                    : command;
+        }
+    };
+
+    private final Rule rule;
+
+    JournalMutation(Rule rule) {
+        this.rule = rule;
+    }
+
+    @Override
+    public List<Rule> broken() {
+        return List.of(rule);
+    }
+
+    boolean isOfTopics() {
+        return rule.name().startsWith("T");
+    }
+
+    private static ShardBatch reversed(ShardBatch batch) {
+        try {
+            List<StoredRecord> records = new ArrayList<>(
+                    StoredRecords.parseFrom(batch.records().array()).getRecordsList());
+            Collections.reverse(records);
+            return new ShardBatch(
+                    batch.shard(),
+                    batch.count(),
+                    new Bytes(StoredRecords.newBuilder()
+                            .addAllRecords(records)
+                            .build()
+                            .toByteArray()));
+        } catch (InvalidProtocolBufferException e) {
+            throw new AssertionError(e);
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.sluice.node.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.sluice.node.machine.assembly.Machines;
+import io.sluice.node.storage.StoreConfig;
+import io.sluice.node.storage.StoreEngine;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Seeded simulations of topics and streams; {@code -Dsim.journals=N} runs more seeds. */
+final class JournalSimulationTest {
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Integer.getInteger("sim.journals", 16));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void eachQueueGetsWhatItSubscribedToOnce(long seed) {
+        assertThat(new TopicSimulation(seed, Machines::create, MemoryReplicaStore::new)
+                        .run()
+                        .delivered()
+                        .values())
+                .anyMatch(count -> count > 0);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void readersSeeWhatWasPutAndHasNotExpired(long seed) {
+        StreamSimulation.Result result = new StreamSimulation(seed, Machines::create, MemoryReplicaStore::new).run();
+        assertThat(result.records()).isPositive();
+        assertThat(result.expiredPeriods()).isPositive();
+    }
+
+    @Test
+    void rocksDbEndsAsMemoryDoes(@TempDir Path directory) {
+        AtomicInteger directories = new AtomicInteger();
+        try (StoreEngine engine = new StoreEngine(StoreConfig.defaults())) {
+            Supplier<ReplicaStore> rocks = () -> new RocksReplicaStore(engine, directory, directories);
+            TopicSimulation.Result topic = new TopicSimulation(2, Machines::create, rocks).run();
+            assertThat(topic).isEqualTo(new TopicSimulation(2, Machines::create, MemoryReplicaStore::new).run());
+            assertThat(topic.delivered().get(TopicChecker.DEAD)).isPositive();
+            assertThat(new StreamSimulation(2, Machines::create, rocks).run())
+                    .isEqualTo(new StreamSimulation(2, Machines::create, MemoryReplicaStore::new).run());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(JournalMutation.class)
+    void aPlantedBugIsCaught(JournalMutation mutation) {
+        assertThat(LongStream.rangeClosed(1, 8)
+                        .anyMatch(seed ->
+                                catchThrowable(() -> run(mutation, 2 * seed)) instanceof Rule.BrokenRule broken
+                                        && mutation.broken().contains(broken.rule())))
+                .isTrue();
+    }
+
+    private static void run(JournalMutation mutation, long seed) {
+        if (mutation.isOfTopics()) {
+            new TopicSimulation(seed, mutation::machine, MemoryReplicaStore::new).run();
+        } else {
+            new StreamSimulation(seed, mutation::machine, MemoryReplicaStore::new).run();
+        }
+    }
+}
