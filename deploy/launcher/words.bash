@@ -31,11 +31,11 @@ Manage the cluster on this machine:
   kill N                        kill node N with kill -9
   restart N                     stop node N if it is running, start it, wait until it is ready
   pause N, resume N             freeze node N (SIGSTOP), continue it (SIGCONT)
-  demo                          run up, then send and receive messages while a leader is killed
+  demo                          run up, then use a queue, a topic and a stream while a leader is killed
 
 Use a cluster (commands of the client):
-  queue, group, send, receive, consume, release, delete, move, dead, schedule, msg, key, compare, transfer, drain,
-  add-tablets, await-ready, bench, certs, completion
+  queue, group, send, receive, consume, release, delete, move, dead, schedule, msg, topic, stream, key, compare,
+  transfer, drain, add-tablets, await-ready, bench, certs, completion
 
 `deploy/sluice VERB --help` shows the help of a verb and does nothing else.
 
@@ -109,8 +109,8 @@ USAGE
         demo) in_own_name <<'USAGE' ;;
 usage: deploy/sluice demo [--secs N] [--rate N] [--drain-secs N] [-o json] [--data DIR]
 
-Runs `up`, sends and receives messages, kills the queue's leader halfway through, restarts it, and accounts for every
-message. Exits with 1 if a message was lost, if no node was killed, or if the killed node did not come back.
+Runs `up`, uses a queue, a topic and a stream, kills the queue's leader, restarts it, and accounts for every message
+and record. Exits with 1 if one was lost, if no node was killed, or if the killed node did not come back.
   --secs N        how long to send, in seconds (default: 20)
   --rate N        messages per second (default: 500)
   --drain-secs N  how long to wait for the last messages, in seconds (default: 45)

@@ -23,4 +23,12 @@ public record BatchResult<T>(Map<Integer, T> successful, Map<Integer, Failure> f
      * @param senderFault true when the request is at fault, so a retry cannot succeed
      */
     public record Failure(String code, String message, boolean senderFault) {}
+
+    /** Throws the first failure, if there is one, as {@link SluiceException.Rejected}. */
+    public void requireSuccess() {
+        if (!failed.isEmpty()) {
+            Failure first = failed.values().iterator().next();
+            throw new SluiceException.Rejected(first.code(), first.message());
+        }
+    }
 }

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 public final class SluiceClient implements AutoCloseable {
     private final Transport transport;
     private final QueueClient queues;
+    private final TopicClient topics;
+    private final StreamClient streams;
     private final GroupClient groups;
     private final DeliveryClient delivery;
     private final DeadLetterClient deadLetters;
@@ -37,6 +39,8 @@ public final class SluiceClient implements AutoCloseable {
         this.transport = Transport.open(transportConfig(config));
         PromptCalls calls = new PromptCalls(transport, config);
         this.queues = new QueueClient(calls, transport, config);
+        this.topics = new TopicClient(calls, config.callbacks());
+        this.streams = new StreamClient(calls, config.callbacks());
         this.groups = new GroupClient(calls);
         this.delivery = new DeliveryClient(calls);
         this.deadLetters = new DeadLetterClient(calls);
@@ -57,6 +61,14 @@ public final class SluiceClient implements AutoCloseable {
     /** Returns the client for queues and their messages. */
     public QueueClient queues() {
         return queues;
+    }
+
+    public TopicClient topics() {
+        return topics;
+    }
+
+    public StreamClient streams() {
+        return streams;
     }
 
     /** Returns the client for message groups of FIFO queues. */

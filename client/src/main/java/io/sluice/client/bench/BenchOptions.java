@@ -17,7 +17,13 @@ import java.util.Optional;
  * @param death how to kill the queue's leader in the middle of the measured window; null to keep it running
  */
 public record BenchOptions(
-        Load load, Span span, Queue queue, boolean single, boolean consume, boolean verify, Optional<Death> death) {
+        Load load,
+        Span span,
+        Queue queue,
+        boolean single,
+        boolean consume,
+        boolean verify,
+        Optional<KillCommands> death) {
     static final int BATCH_MAX = 10;
     private static final int BATCH_BYTES_MAX = 1 << 20;
 
@@ -112,7 +118,7 @@ public record BenchOptions(
     }
 
     /** Returns a copy that kills the queue's leader in the middle of the window; the kill command must not be blank. */
-    public BenchOptions withDeath(Death leader) {
+    public BenchOptions withDeath(KillCommands leader) {
         return new BenchOptions(load, span, queue, single, consume, verify, Optional.of(leader));
     }
 

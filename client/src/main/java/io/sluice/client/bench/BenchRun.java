@@ -29,8 +29,8 @@ final class BenchRun {
     private final @Nullable Ledger ledger;
     private final @Nullable Groups groups;
     private final Bodies bodies;
-    private final List<PollLane> polls = new ArrayList<>();
-    private final List<StreamLane> streams = new ArrayList<>();
+    private final List<PollWorker> polls = new ArrayList<>();
+    private final List<ConsumeWorker> streams = new ArrayList<>();
     private @Nullable LeaderKill kill;
 
     BenchRun(
@@ -67,8 +67,8 @@ final class BenchRun {
         } else {
             until(System.nanoTime() + SETTLE_NANOS, () -> meter.deleted() >= meter.acknowledged());
         }
-        polls.forEach(PollLane::stop);
-        streams.forEach(StreamLane::stop);
+        polls.forEach(PollWorker::stop);
+        streams.forEach(ConsumeWorker::stop);
         // Wait for the restart of a killed node even though the run is over.
         Optional<String> trouble = kill == null ? Optional.empty() : kill.awaitTrouble();
         return result(run, progress, trouble);
@@ -84,7 +84,7 @@ final class BenchRun {
         Run run = new Run(transport, queue, options, bodies, meter, ledger, groups, new Throttle(() -> false));
         ClosedLoop loop = new ClosedLoop(
                 run,
-                new SendLane(run, options.load().senders()),
+                new SendWorker(run, options.load().senders()),
                 options.queue().backlog());
         Progress progress = new Progress(meter, 0, out);
         loop.start(options.sendSlots() * options.load().senders());
@@ -99,11 +99,11 @@ final class BenchRun {
         Deliveries deliveries = new Deliveries(run);
         for (int i = 0; i < options.load().receivers(); i++) {
             if (options.consume()) {
-                StreamLane lane = new StreamLane(run, client.queues(), deliveries);
+                ConsumeWorker lane = new ConsumeWorker(run, client.queues(), deliveries);
                 streams.add(lane);
                 lane.open();
             } else {
-                PollLane lane = new PollLane(run, deliveries);
+                PollWorker lane = new PollWorker(run, deliveries);
                 polls.add(lane);
                 lane.start();
             }
@@ -111,10 +111,10 @@ final class BenchRun {
     }
 
     private void load(Run run, Progress progress, long startNanos) throws InterruptedException {
-        List<SendLane> lanes = new ArrayList<>();
+        List<SendWorker> lanes = new ArrayList<>();
         List<ClosedLoop> loops = new ArrayList<>();
         for (int i = 0; i < options.load().senders(); i++) {
-            SendLane lane = new SendLane(run, i);
+            SendWorker lane = new SendWorker(run, i);
             lanes.add(lane);
             loops.add(new ClosedLoop(run, lane, Bits.NUMBERS_MAX));
         }
@@ -139,12 +139,12 @@ final class BenchRun {
     private void watch(Run run, Progress progress) throws InterruptedException {
         Window window = run.meter().window();
         long killNanos = window.fromNanos() + options.span().seconds() * SECOND_NANOS / 2;
-        @Nullable Death death = options.death().orElse(null);
+        @Nullable KillCommands death = options.death().orElse(null);
         for (long lineNanos = System.nanoTime() + SECOND_NANOS; System.nanoTime() - window.toNanos() < 0; ) {
             long nextNanos = lineNanos - window.toNanos() > 0 ? window.toNanos() : lineNanos;
             until(nextNanos, () -> false);
             progress.line(System.nanoTime() - window.fromNanos() < 0 ? "warmup" : "run");
-            streams.forEach(StreamLane::watch);
+            streams.forEach(ConsumeWorker::watch);
             if (death != null && System.nanoTime() - killNanos >= 0) {
                 kill = LeaderKill.start(client, queue, death, LeaderKill.Pace.USUAL, out);
                 death = null;
@@ -163,7 +163,7 @@ final class BenchRun {
                 && System.nanoTime() - progressNanos < options.span().drainSeconds() * SECOND_NANOS) {
             until(System.nanoTime() + SECOND_NANOS, empty);
             progress.line("drain");
-            streams.forEach(StreamLane::watch);
+            streams.forEach(ConsumeWorker::watch);
             if (meter.deleted() > lastDeleted) {
                 lastDeleted = meter.deleted();
                 progressNanos = System.nanoTime();

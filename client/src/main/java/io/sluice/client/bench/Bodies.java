@@ -3,7 +3,9 @@ package io.sluice.client.bench;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Random;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Creates and checks message bodies. A body has the run, sender, message number and intended send time as fixed-width
@@ -46,6 +48,15 @@ final class Bodies {
 
     /** Creates a body; {@code intendedNanos} is a {@link System#nanoTime} not before the start of the run. */
     ByteString make(int lane, long number, long intendedNanos) {
+        return UnsafeByteOperations.unsafeWrap(bytes(lane, number, intendedNanos));
+    }
+
+    /** A random name for a run. */
+    static String newRun() {
+        return HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
+    }
+
+    byte[] bytes(int lane, long number, long intendedNanos) {
         byte[] body = new byte[sizeBytes];
         System.arraycopy(run, 0, body, 0, RUN_CHARS);
         body[RUN_CHARS] = '-';
@@ -56,7 +67,7 @@ final class Bodies {
         digits(body, NANOS_AT, 16, intendedNanos - originNanos);
         body[FILLER_AT - 1] = '-';
         System.arraycopy(pool, fillerAt(number), body, FILLER_AT, sizeBytes - FILLER_AT);
-        return UnsafeByteOperations.unsafeWrap(body);
+        return body;
     }
 
     private static int fillerAt(long number) {

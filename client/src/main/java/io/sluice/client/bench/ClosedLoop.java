@@ -9,12 +9,12 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class ClosedLoop {
     private final Run run;
-    private final SendLane lane;
+    private final SendWorker lane;
     private final AtomicLong left;
     private final AtomicBoolean stopped = new AtomicBoolean();
 
     /** Sends until it is stopped or has sent {@code messagesMax} messages. */
-    ClosedLoop(Run run, SendLane lane, long messagesMax) {
+    ClosedLoop(Run run, SendWorker lane, long messagesMax) {
         this.run = run;
         this.lane = lane;
         this.left = new AtomicLong(messagesMax);

@@ -132,7 +132,7 @@ public final class Demo {
             TimeUnit.NANOSECONDS.sleep(Math.max(0, waitNanos));
             line(second, acknowledgements, deliveries);
             if (kill == null && !options.killCommand().isBlank() && second >= options.seconds() / 3) {
-                Death death = new Death(options.killCommand(), options.restartCommand());
+                KillCommands death = new KillCommands(options.killCommand(), options.restartCommand());
                 kill = LeaderKill.start(client, queue, death, LeaderKill.Pace.USUAL, progress);
             }
         }

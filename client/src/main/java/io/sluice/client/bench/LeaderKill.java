@@ -33,12 +33,12 @@ final class LeaderKill {
     private static final Duration LOOK = Duration.ofMillis(100);
 
     private final SluiceClient client;
-    private final Death death;
+    private final KillCommands death;
     private final Pace pace;
     private final Consumer<String> progress;
     private final CompletableFuture<Optional<String>> trouble = new CompletableFuture<>();
 
-    private LeaderKill(SluiceClient client, Death death, Pace pace, Consumer<String> progress) {
+    private LeaderKill(SluiceClient client, KillCommands death, Pace pace, Consumer<String> progress) {
         this.client = client;
         this.death = death;
         this.pace = pace;
@@ -46,7 +46,8 @@ final class LeaderKill {
     }
 
     /** Starts a thread that kills the current leader of the queue. */
-    static LeaderKill start(SluiceClient client, String queue, Death death, Pace pace, Consumer<String> progress) {
+    static LeaderKill start(
+            SluiceClient client, String queue, KillCommands death, Pace pace, Consumer<String> progress) {
         LeaderKill kill = new LeaderKill(client, death, pace, progress);
         Thread thread = new Thread(() -> kill.run(queue), "sluice-leader-kill");
         thread.setDaemon(true);

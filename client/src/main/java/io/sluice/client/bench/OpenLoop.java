@@ -15,14 +15,14 @@ final class OpenLoop implements Runnable {
     private static final long NAP_MAX_NANOS = 1_000_000;
 
     private final Run run;
-    private final List<SendLane> lanes;
+    private final List<SendWorker> lanes;
     private final long startNanos;
     private final long stepNanos;
     private final int slots;
     private final long[] sent;
     private volatile boolean stopped;
 
-    OpenLoop(Run run, List<SendLane> lanes, long startNanos) {
+    OpenLoop(Run run, List<SendWorker> lanes, long startNanos) {
         this.run = run;
         this.lanes = List.copyOf(lanes);
         this.startNanos = startNanos;
@@ -50,7 +50,7 @@ final class OpenLoop implements Runnable {
     }
 
     private void sendDue(int i, long nowNanos) {
-        SendLane lane = lanes.get(i);
+        SendWorker lane = lanes.get(i);
         long due = (nowNanos - intended(i, sent[i])) / stepNanos + 1;
         while (due > 0 && nowNanos - intended(i, sent[i]) >= 0 && lane.open() < slots) {
             int count = (int) Math.min(run.options().batch(), due);

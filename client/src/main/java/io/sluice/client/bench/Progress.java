@@ -2,12 +2,13 @@ package io.sluice.client.bench;
 
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.HdrHistogram.Histogram;
 
 /** Prints a line each second and accumulates the latencies of the whole run. Not thread-safe. */
 final class Progress {
     private final Meter meter;
-    private final long backlog;
+    private final LongSupplier waiting;
     private final Consumer<String> out;
     private final Histogram acknowledgeMicros = new Histogram(3);
     private final Histogram endToEndMicros = new Histogram(3);
@@ -17,8 +18,12 @@ final class Progress {
 
     /** Creates the progress report of a run whose queue already has {@code backlog} messages. */
     Progress(Meter meter, long backlog, Consumer<String> out) {
+        this(meter, () -> backlog + meter.acknowledged() - meter.deleted(), out);
+    }
+
+    Progress(Meter meter, LongSupplier waiting, Consumer<String> out) {
         this.meter = meter;
-        this.backlog = backlog;
+        this.waiting = waiting;
         this.out = out;
     }
 
@@ -36,7 +41,7 @@ final class Progress {
                 phase,
                 (acknowledged - lastAcknowledged) / seconds,
                 (deleted - lastDeleted) / seconds,
-                Math.max(0, backlog + acknowledged - deleted),
+                Math.max(0, waiting.getAsLong()),
                 acknowledge.getValueAtPercentile(50) / 1e3,
                 acknowledge.getValueAtPercentile(99) / 1e3,
                 endToEnd.getValueAtPercentile(50) / 1e3,

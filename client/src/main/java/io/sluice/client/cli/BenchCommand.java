@@ -9,13 +9,20 @@ import picocli.CommandLine.Spec;
         name = "bench",
         mixinStandardHelpOptions = true,
         description = "Runs benchmarks on a cluster.",
-        subcommands = {QueueBenchCommand.class, ScheduleBenchCommand.class, SearchBenchCommand.class})
+        subcommands = {
+            QueueBenchCommand.class,
+            TopicBenchCommand.class,
+            StreamBenchCommand.class,
+            ScheduleBenchCommand.class,
+            SearchBenchCommand.class
+        })
 final class BenchCommand implements Runnable {
     @Spec
     private CommandSpec spec;
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "missing subcommand: queue, schedules or search");
+        throw new ParameterException(
+                spec.commandLine(), "missing subcommand: queue, topic, stream, schedules or search");
     }
 }

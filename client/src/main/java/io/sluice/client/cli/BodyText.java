@@ -6,9 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** Reads text arguments: the text itself, {@code @FILE} or {@code -} for standard input. */
 final class BodyText {
@@ -31,7 +31,7 @@ final class BodyText {
 
     /** Returns queue attributes with the values of {@code @FILE} replaced by the file's text, for example a policy. */
     static Map<String, String> attributes(Map<String, String> given) throws IOException {
-        Map<String, String> read = new TreeMap<>(given);
+        Map<String, String> read = new LinkedHashMap<>(given);
         for (Map.Entry<String, String> entry : read.entrySet()) {
             if (entry.getValue().startsWith("@")) {
                 entry.setValue(of(entry.getValue()).strip());

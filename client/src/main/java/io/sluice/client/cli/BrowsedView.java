@@ -43,9 +43,9 @@ final class BrowsedView {
         put(object, "last_received", message.lastReceived());
         put(object, "due", message.due());
         put(object, "expires", message.expires());
-        object.put("failed_receives", StoryView.objects(message.failedReceives()));
+        object.put("failed_receives", DeadLetterView.objects(message.failedReceives()));
         if (message.deadLetter() != null) {
-            object.put("dead_letter", StoryView.object(message.deadLetter()));
+            object.put("dead_letter", DeadLetterView.object(message.deadLetter()));
         }
         object.put("holder", message.holder());
         object.put("group", message.groupId());

@@ -32,7 +32,7 @@ final class DeadCommands implements Runnable {
 
     @Override
     public void run() {
-        throw new Misspelt.NoVerb(spec.commandLine(), "missing subcommand");
+        throw new UsageErrors.NoVerb(spec.commandLine(), "missing subcommand");
     }
 
     /** Selects dead letters of a queue. */

@@ -1,12 +1,24 @@
 package io.sluice.client.cli;
 
+import io.sluice.client.SluiceException;
 import io.sluice.client.bench.Demo;
 import io.sluice.client.bench.DemoOptions;
 import io.sluice.client.bench.DemoResult;
+import io.sluice.client.bench.FanoutLoad;
+import io.sluice.client.bench.FanoutOptions;
+import io.sluice.client.bench.FanoutResult;
+import io.sluice.client.bench.FanoutTarget;
+import io.sluice.client.bench.StreamTarget;
+import io.sluice.client.bench.TopicTarget;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -15,12 +27,19 @@ import picocli.CommandLine.Option;
         name = "demo",
         mixinStandardHelpOptions = true,
         description = {
-            "Sends and receives messages, kills the queue's leader halfway through, and accounts for every message.",
-            "Exits with 1 if a message was lost, or if the leader was not killed or did not come back."
+            "Uses a queue, a topic with two queues and a stream, kills the queue's leader, and accounts for",
+            "every message and record. Exits with 1 if one was lost, if the topic or the stream repeated one,",
+            "or if the leader was not killed or did not come back."
         })
 final class DemoCommand implements Callable<Integer> {
     /** Longer than the election of a new leader. */
     private static final Duration CALL = Duration.ofSeconds(30);
+
+    private static final Duration POLL = Duration.ofMillis(100);
+    private static final int SENDERS = 4;
+    private static final int BATCH = 10;
+    private static final int MESSAGE_BYTES = 100;
+    private static final int SHARDS = 3;
 
     @Mixin
     private Cluster cluster;
@@ -57,12 +76,53 @@ final class DemoCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         DemoOptions options = new DemoOptions(seconds, rate, killCommand, restartCommand, drainSeconds);
+        FanoutOptions load = new FanoutOptions(SENDERS, BATCH, MESSAGE_BYTES, rate, 0, seconds, drainSeconds, true);
+        TopicTarget.Shape shape = new TopicTarget.Shape(2, SENDERS, TopicTarget.Delivery.RAW, false);
         return cluster.call(CALL, (client, out) -> {
-            DemoResult result = new Demo(client, options, cluster.err()::println).run();
-            out.print(result::describe, () -> table(result));
-            result.killTrouble().ifPresent(trouble -> cluster.err().println("sluice: " + trouble));
-            return result.lost() == 0 && result.killTrouble().isEmpty() ? ExitCode.OK : ExitCode.ERROR;
+            Map<String, FanoutLoad> beside = new LinkedHashMap<>();
+            try {
+                start("topic", () -> new TopicTarget(client, shape), load, beside);
+                start("stream", () -> new StreamTarget(client, SHARDS, 2, POLL), load, beside);
+                return report(out, new Demo(client, options, cluster.err()::println).run(), beside);
+            } finally {
+                beside.values().forEach(FanoutLoad::close);
+            }
         });
+    }
+
+    /** An older cluster, or an access key for queues only, still gets the demo of a queue. */
+    private void start(String kind, Supplier<FanoutTarget> target, FanoutOptions load, Map<String, FanoutLoad> loads) {
+        try {
+            loads.put(kind, FanoutLoad.start(target.get(), load));
+            cluster.err().println("a " + kind + " with two readers runs beside the queue");
+        } catch (SluiceException.Rejected rejected) {
+            if (!Set.of("UNIMPLEMENTED", "AccessDeniedException").contains(rejected.code())) {
+                throw rejected;
+            }
+            cluster.err().println("running without a " + kind + ": " + rejected.getMessage());
+        }
+    }
+
+    private int report(Output out, DemoResult queue, Map<String, FanoutLoad> beside) throws InterruptedException {
+        Map<String, Object> all = queue.describe();
+        StringBuilder tables = new StringBuilder(table(queue));
+        boolean accounted = queue.lost() == 0;
+        for (Map.Entry<String, FanoutLoad> load : beside.entrySet()) {
+            FanoutResult result = load.getValue().await(cluster.err()::println);
+            all.put(load.getKey(), result.describe());
+            tables.append(table(load.getKey().toUpperCase(Locale.ROOT) + ", 2 READERS", result));
+            accounted &= result.isClean();
+        }
+        out.print(() -> all, tables::toString);
+        queue.killTrouble().ifPresent(trouble -> cluster.err().println("sluice: " + trouble));
+        return accounted && queue.killTrouble().isEmpty() ? ExitCode.OK : ExitCode.ERROR;
+    }
+
+    private static String table(String title, FanoutResult result) {
+        List<List<String>> rows = new ArrayList<>(
+                List.of(row("acknowledged", result.acknowledged()), row("received", result.received())));
+        result.faults().forEach((name, count) -> rows.add(row(name, count)));
+        return "\n\n" + Output.table(List.of(title, "COUNT"), rows);
     }
 
     private static String table(DemoResult result) {

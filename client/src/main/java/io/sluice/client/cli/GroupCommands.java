@@ -37,7 +37,7 @@ final class GroupCommands implements Runnable {
 
     @Override
     public void run() {
-        throw new Misspelt.NoVerb(spec.commandLine(), "missing subcommand");
+        throw new UsageErrors.NoVerb(spec.commandLine(), "missing subcommand");
     }
 
     private static void done(String what, String group, Output out) {

@@ -26,7 +26,7 @@ final class KeyCommands implements Runnable {
 
     @Override
     public void run() {
-        throw new Misspelt.NoVerb(spec.commandLine(), "missing subcommand: create, list or delete");
+        throw new UsageErrors.NoVerb(spec.commandLine(), "missing subcommand: create, list or delete");
     }
 
     @Command(

@@ -27,6 +27,8 @@ import picocli.CommandLine.Spec;
         },
         subcommands = {
             QueueCommands.class,
+            TopicCommands.class,
+            StreamCommands.class,
             SendCommand.class,
             ReceiveCommand.class,
             ConsumeCommand.class,
@@ -68,9 +70,9 @@ public final class Main implements Runnable {
         PrintWriter err = writer(FileDescriptor.err);
         int code = ExitCode.USAGE;
         try {
-            String[] typed = TypedWords.of(args);
+            String[] typed = Utf8Arguments.of(args);
             code = run(out, err, typed);
-        } catch (TypedWords.NotText unreadable) {
+        } catch (Utf8Arguments.NotText unreadable) {
             err.println("sluice: " + unreadable.getMessage());
         }
         out.flush();
@@ -91,13 +93,13 @@ public final class Main implements Runnable {
                 .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.AUTO))
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExpandAtFiles(false) // Otherwise picocli would read arguments from @FILE.
-                .setParameterExceptionHandler(new Misspelt())
-                .setExecutionExceptionHandler(new Troubles())
+                .setParameterExceptionHandler(new UsageErrors())
+                .setExecutionExceptionHandler(new ExecutionErrors())
                 .execute(args);
     }
 
     @Override
     public void run() {
-        throw new Misspelt.NoVerb(spec.commandLine(), "missing command");
+        throw new UsageErrors.NoVerb(spec.commandLine(), "missing command");
     }
 }

@@ -26,7 +26,7 @@ final class MessageView {
                         attributes.put(name, Fields.of("type", attribute.type(), "value", value(attribute))));
         object.put("attributes", attributes);
         if (message.deadLetter() != null) {
-            object.put("dead_letter", StoryView.object(message.deadLetter()));
+            object.put("dead_letter", DeadLetterView.object(message.deadLetter()));
         }
         return object;
     }

@@ -25,7 +25,7 @@ final class MoveCommands implements Runnable {
 
     @Override
     public void run() {
-        throw new Misspelt.NoVerb(spec.commandLine(), "missing subcommand");
+        throw new UsageErrors.NoVerb(spec.commandLine(), "missing subcommand");
     }
 
     /** Returns the ARN of a queue given by ARN, name or URL. */

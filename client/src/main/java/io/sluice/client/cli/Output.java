@@ -6,6 +6,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Prints results. Uses no colors, so that the output is the same in a file. */
@@ -41,7 +42,7 @@ final class Output {
 
     void object(Map<String, Object> object) {
         try {
-            out.println(new ObjectMapper().writeValueAsString(object));
+            out.println(Json.MAPPER.writeValueAsString(object));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("maps, lists, texts and numbers are always JSON", e);
         }
@@ -87,5 +88,25 @@ final class Output {
     /** Returns the queue name in a URL. */
     static String name(String url) {
         return url.substring(url.lastIndexOf('/') + 1);
+    }
+
+    /** A table of two columns, ordered by the first. */
+    static String pairs(String head, Map<String, ?> values) {
+        return table(
+                List.of(head, "VALUE"),
+                new TreeMap<>(values)
+                        .entrySet().stream()
+                                .map(entry -> List.of(entry.getKey(), String.valueOf(entry.getValue())))
+                                .toList());
+    }
+
+    /** Whether the reader has gone, as after {@code | head}. */
+    boolean isClosed() {
+        return out.checkError();
+    }
+
+    /** Loaded only for JSON output. */
+    private static final class Json {
+        static final ObjectMapper MAPPER = new ObjectMapper();
     }
 }

@@ -3,8 +3,8 @@ package io.sluice.client.cli;
 import io.sluice.client.bench.Bench;
 import io.sluice.client.bench.BenchOptions;
 import io.sluice.client.bench.BenchResult;
-import io.sluice.client.bench.Death;
 import io.sluice.client.bench.ForeignClient;
+import io.sluice.client.bench.KillCommands;
 import io.sluice.client.bench.ShareBench;
 import io.sluice.client.bench.ShareOptions;
 import io.sluice.client.bench.ShareResult;
@@ -209,7 +209,7 @@ final class QueueBenchCommand implements Callable<Integer> {
                 .withSingle(single)
                 .withConsume(consume)
                 .withVerify(verify);
-        return killLeader ? options.withDeath(new Death(killCommand, restartCommand)) : options;
+        return killLeader ? options.withDeath(new KillCommands(killCommand, restartCommand)) : options;
     }
 
     /** Adds the results of the other server under {@code beside}. They do not affect the exit code. */

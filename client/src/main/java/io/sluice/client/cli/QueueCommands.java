@@ -41,7 +41,7 @@ final class QueueCommands implements Runnable {
 
     @Override
     public void run() {
-        throw new Misspelt.NoVerb(spec.commandLine(), "missing subcommand");
+        throw new UsageErrors.NoVerb(spec.commandLine(), "missing subcommand");
     }
 
     private static Map<String, Object> named(String name, String url) {

@@ -72,13 +72,7 @@ final class TagCommands {
         public Integer call() {
             return cluster.run((client, out) -> {
                 Map<String, String> tags = new TreeMap<>(client.queues().tags(queue.nameOrUrl()));
-                out.print(
-                        () -> Fields.of("name", queue.name(), "tags", tags),
-                        () -> Output.table(
-                                List.of("KEY", "VALUE"),
-                                tags.entrySet().stream()
-                                        .map(tag -> List.of(tag.getKey(), tag.getValue()))
-                                        .toList()));
+                out.print(() -> Fields.of("name", queue.name(), "tags", tags), () -> Output.pairs("KEY", tags));
             });
         }
     }

@@ -25,10 +25,10 @@ final class Consumption {
     private final QueueClient queues;
     private final String queue;
     private final ConsumerSettings settings;
-    private final Confinement loop;
+    private final EventLoop loop;
     private final Tally tally;
     private final StepQueue steps = new StepQueue();
-    private final HandSet hand = new HandSet();
+    private final LeasedMessages hand = new LeasedMessages();
     private final Handling handling;
     private final CreditLedger ledger;
     private final Outbound outbound;
@@ -59,7 +59,7 @@ final class Consumption {
             String queue,
             ConsumerSettings settings,
             HandlerThreads handlers,
-            Confinement loop,
+            EventLoop loop,
             Tally tally) {
         this.queues = queues;
         this.queue = queue;
@@ -270,7 +270,7 @@ final class Consumption {
         phase = Phase.STOPPED;
         // Send the remaining acknowledgements and releases as unary calls. If that fails, the messages are only
         // delivered again.
-        CompletableFuture<?> last = new LastSteps(queues.async(), queue).send(steps);
+        CompletableFuture<?> last = new FinalSettlements(queues.async(), queue).send(steps);
         CompletableFuture<?> unused = last.whenComplete((done, failure) -> {
             tally.gauges(0, 0);
             stopped.complete(tally.snapshot());

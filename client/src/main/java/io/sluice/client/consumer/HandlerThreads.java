@@ -32,10 +32,10 @@ final class HandlerThreads {
 
     /** Called when a handler has finished with a message. */
     interface Ending {
-        void handled(InHand item, boolean succeeded, String failure);
+        void handled(LeasedMessage item, boolean succeeded, String failure);
     }
 
-    void handle(InHand item, Ending ending) {
+    void handle(LeasedMessage item, Ending ending) {
         try {
             pool.execute(() -> run(item, ending));
         } catch (RejectedExecutionException e) {
@@ -44,8 +44,8 @@ final class HandlerThreads {
         }
     }
 
-    private void run(InHand item, Ending ending) {
-        if (!item.take(InHand.Stage.WAITING, InHand.Stage.HANDLED)) {
+    private void run(LeasedMessage item, Ending ending) {
+        if (!item.take(LeasedMessage.Stage.WAITING, LeasedMessage.Stage.HANDLED)) {
             return;
         }
         boolean succeeded = false;

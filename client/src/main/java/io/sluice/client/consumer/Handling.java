@@ -1,7 +1,7 @@
 package io.sluice.client.consumer;
 
 import io.sluice.client.ReceivedMessage;
-import io.sluice.client.consumer.InHand.Stage;
+import io.sluice.client.consumer.LeasedMessage.Stage;
 import io.sluice.client.consumer.Step.Kind;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Handling {
     private final HandlerThreads handlers;
-    private final Confinement loop;
+    private final EventLoop loop;
     private final StepQueue steps;
-    private final HandSet hand;
+    private final LeasedMessages hand;
     private final Tally tally;
-    private final GroupLines lines = new GroupLines();
+    private final GroupBacklogs lines = new GroupBacklogs();
     private final BooleanSupplier running;
     private final Runnable flush;
 
@@ -29,9 +29,9 @@ final class Handling {
      */
     Handling(
             HandlerThreads handlers,
-            Confinement loop,
+            EventLoop loop,
             StepQueue steps,
-            HandSet hand,
+            LeasedMessages hand,
             Tally tally,
             BooleanSupplier running,
             Runnable flush) {
@@ -48,7 +48,7 @@ final class Handling {
         tally.received.add(messages.size());
         long nowNanos = System.nanoTime();
         for (ReceivedMessage message : messages) {
-            InHand item = new InHand(message, nowNanos);
+            LeasedMessage item = new LeasedMessage(message, nowNanos);
             hand.add(item);
             if (!running.getAsBoolean()) {
                 giveBack(item);
@@ -61,7 +61,7 @@ final class Handling {
     /** Interrupts the handlers of messages whose lease is lost, because others may already have received them. */
     void lost(List<String> receipts) {
         for (String receipt : receipts) {
-            @Nullable InHand item = hand.remove(receipt);
+            @Nullable LeasedMessage item = hand.remove(receipt);
             if (item != null && taken(item)) {
                 item.interrupt();
                 tally.leasesLost.increment();
@@ -72,7 +72,7 @@ final class Handling {
 
     /** Returns messages to the queue that no handler has started on. */
     void giveBackWaiting() {
-        for (InHand item : hand.all()) {
+        for (LeasedMessage item : hand.all()) {
             if (item.take(Stage.WAITING, Stage.SETTLING)) {
                 steps.add(Kind.RETURN, item.receipt());
             }
@@ -85,7 +85,7 @@ final class Handling {
     }
 
     /** Called on a handler thread. */
-    private void handled(InHand item, boolean succeeded, String failure) {
+    private void handled(LeasedMessage item, boolean succeeded, String failure) {
         loop.post(() -> {
             if (!item.take(Stage.HANDLED, Stage.SETTLING)) {
                 return;
@@ -101,9 +101,9 @@ final class Handling {
     }
 
     /** Handles the next message of the group, or returns the later ones if this one failed. */
-    private void goOn(InHand item, boolean succeeded) {
+    private void goOn(LeasedMessage item, boolean succeeded) {
         if (succeeded) {
-            @Nullable InHand next = lines.succeeded(item);
+            @Nullable LeasedMessage next = lines.succeeded(item);
             if (next != null && running.getAsBoolean()) {
                 handlers.handle(next, this::handled);
             }
@@ -112,14 +112,14 @@ final class Handling {
         }
     }
 
-    private void giveBack(InHand item) {
+    private void giveBack(LeasedMessage item) {
         if (taken(item)) {
             item.interrupt();
             steps.add(Kind.RETURN, item.receipt());
         }
     }
 
-    private static boolean taken(InHand item) {
+    private static boolean taken(LeasedMessage item) {
         return item.take(Stage.WAITING, Stage.SETTLING) || item.take(Stage.HANDLED, Stage.SETTLING);
     }
 }

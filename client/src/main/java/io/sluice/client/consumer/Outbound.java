@@ -15,10 +15,10 @@ import java.util.Map;
 final class Outbound {
     private final ConsumerSettings settings;
     private final StepQueue steps;
-    private final HandSet hand;
+    private final LeasedMessages hand;
     private final CreditLedger ledger;
 
-    Outbound(ConsumerSettings settings, StepQueue steps, HandSet hand, CreditLedger ledger) {
+    Outbound(ConsumerSettings settings, StepQueue steps, LeasedMessages hand, CreditLedger ledger) {
         this.settings = settings;
         this.steps = steps;
         this.hand = hand;
@@ -47,17 +47,17 @@ final class Outbound {
 
     /** Extends messages that have used a third of their visibility timeout. */
     void extend(ConsumeStream stream, long nowNanos) {
-        List<InHand> due = hand.due(
+        List<LeasedMessage> due = hand.due(
                 nowNanos,
                 settings.visibility().toNanos() / 3,
                 settings.extendMax().toNanos());
         extend(stream, due, nowNanos);
     }
 
-    private void extend(ConsumeStream stream, List<InHand> due, long nowNanos) {
+    private void extend(ConsumeStream stream, List<LeasedMessage> due, long nowNanos) {
         for (int from = 0; from < due.size(); from += Step.RECEIPTS_MAX) {
             List<String> receipts = new ArrayList<>();
-            for (InHand item : due.subList(from, Math.min(due.size(), from + Step.RECEIPTS_MAX))) {
+            for (LeasedMessage item : due.subList(from, Math.min(due.size(), from + Step.RECEIPTS_MAX))) {
                 item.hidden(nowNanos);
                 receipts.add(item.receipt());
             }

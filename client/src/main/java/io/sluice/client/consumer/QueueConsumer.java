@@ -25,13 +25,13 @@ public final class QueueConsumer implements AutoCloseable {
     private static final Duration TICK_MAX = Duration.ofMillis(50);
 
     private final Consumption consumption;
-    private final Confinement loop;
+    private final EventLoop loop;
     private final HandlerThreads handlers;
     private final Tally tally;
     private final Duration drain;
 
     private QueueConsumer(
-            Consumption consumption, Confinement loop, HandlerThreads handlers, Tally tally, Duration drain) {
+            Consumption consumption, EventLoop loop, HandlerThreads handlers, Tally tally, Duration drain) {
         this.consumption = consumption;
         this.loop = loop;
         this.handlers = handlers;
@@ -43,7 +43,7 @@ public final class QueueConsumer implements AutoCloseable {
     public static QueueConsumer start(
             QueueClient client, String queue, ConsumerSettings settings, MessageHandler handler) {
         String name = queue.substring(queue.lastIndexOf('/') + 1);
-        Confinement loop = new Confinement("sluice-consumer-" + name);
+        EventLoop loop = new EventLoop("sluice-consumer-" + name);
         HandlerThreads handlers = new HandlerThreads(handler, name, settings.concurrency());
         Tally tally = new Tally();
         Consumption consumption = new Consumption(client, queue, settings, handlers, loop, tally);

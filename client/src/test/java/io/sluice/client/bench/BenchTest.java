@@ -91,7 +91,7 @@ final class BenchTest {
 
     @Test
     void tellsThatNobodyWasKilled() throws Exception {
-        BenchResult result = run(Flaw.NONE, SmallBench.at(100).withDeath(new Death("exit 7", "")));
+        BenchResult result = run(Flaw.NONE, SmallBench.at(100).withDeath(new KillCommands("exit 7", "")));
 
         assertThat(result.sound()).isTrue();
         assertThat(result.killTrouble()).contains("nobody was killed: 'exit 7' ended with 7");

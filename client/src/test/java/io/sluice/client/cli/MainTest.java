@@ -114,8 +114,8 @@ final class MainTest {
         byte[] typed = "java\0-jar\0x.jar\0send\0grün 😀\0\0".getBytes(StandardCharsets.UTF_8);
         byte[] latin = "java\0send\0grün\0".getBytes(StandardCharsets.ISO_8859_1);
 
-        assertThat(TypedWords.decode(typed, 3)).containsExactly("send", "grün 😀", "");
-        assertThatThrownBy(() -> TypedWords.decode(latin, 2)).isInstanceOf(CharacterCodingException.class);
+        assertThat(Utf8Arguments.decode(typed, 3)).containsExactly("send", "grün 😀", "");
+        assertThatThrownBy(() -> Utf8Arguments.decode(latin, 2)).isInstanceOf(CharacterCodingException.class);
     }
 
     @Test

@@ -14,7 +14,9 @@ final class FakeBrowses {
     private FakeBrowses() {}
 
     private static List<BrowsedMessage> asked(FakeQueue queue, BrowseFilter filter) {
-        return filter.hasDeadLetters() ? FakeDeaths.picked(queue.browse(), filter.getDeadLetters()) : queue.browse();
+        return filter.hasDeadLetters()
+                ? FakeDeadLetters.picked(queue.browse(), filter.getDeadLetters())
+                : queue.browse();
     }
 
     static BrowseMessagesResponse browse(FakeQueue queue, BrowseMessagesRequest request) {

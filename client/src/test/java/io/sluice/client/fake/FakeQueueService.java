@@ -59,7 +59,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** The fake's face: says which part of the fake does each operation. */
-final class FakeQueueService extends FakeDeaths {
+final class FakeQueueService extends FakeDeadLetters {
     private final FakeNode node;
     private final FakeCluster cluster;
     private final FakeAnswers answers;

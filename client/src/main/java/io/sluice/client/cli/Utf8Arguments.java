@@ -14,11 +14,11 @@ import java.util.List;
  * Restores the command-line arguments as UTF-8. Java decodes them with the locale's charset and replaces unknown
  * characters, so a process without a locale, for example under cron, would send question marks.
  */
-final class TypedWords {
+final class Utf8Arguments {
     private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
     private static final char REPLACEMENT = '\uFFFD';
 
-    private TypedWords() {}
+    private Utf8Arguments() {}
 
     /** The command line has bytes that are not valid UTF-8. */
     static final class NotText extends Exception {

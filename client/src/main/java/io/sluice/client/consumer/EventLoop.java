@@ -9,12 +9,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The consumer's event loop: a single thread that makes all changes to its state. */
-final class Confinement {
-    private static final Logger LOG = LoggerFactory.getLogger(Confinement.class);
+final class EventLoop {
+    private static final Logger LOG = LoggerFactory.getLogger(EventLoop.class);
 
     private final ScheduledThreadPoolExecutor thread;
 
-    Confinement(String name) {
+    EventLoop(String name) {
         thread = new ScheduledThreadPoolExecutor(1, work -> {
             Thread made = new Thread(work, name);
             made.setDaemon(true);

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A sender: numbers its messages, sends them, and records which are acknowledged. Thread-safe. */
-final class SendLane {
+final class SendWorker {
     private static final List<String> IDS = IntStream.range(0, BenchOptions.BATCH_MAX)
             .mapToObj(Integer::toString)
             .toList();
@@ -24,7 +24,7 @@ final class SendLane {
     private final AtomicLong nextNumber = new AtomicLong();
     private final AtomicInteger open = new AtomicInteger();
 
-    SendLane(Run run, int lane) {
+    SendWorker(Run run, int lane) {
         this.run = run;
         this.lane = lane;
     }

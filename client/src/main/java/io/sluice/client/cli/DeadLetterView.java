@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /** Formats dead letter details as fields for JSON output. */
-final class StoryView {
-    private StoryView() {}
+final class DeadLetterView {
+    private DeadLetterView() {}
 
     static Map<String, Object> object(DeadLetterStory story) {
         Map<String, Object> object = new LinkedHashMap<>();
@@ -20,7 +20,7 @@ final class StoryView {
     }
 
     static List<Map<String, Object>> objects(List<FailedReceive> receives) {
-        return receives.stream().map(StoryView::object).toList();
+        return receives.stream().map(DeadLetterView::object).toList();
     }
 
     private static Map<String, Object> object(FailedReceive receive) {

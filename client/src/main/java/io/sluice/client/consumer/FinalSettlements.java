@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Acknowledges and returns messages with unary calls after the stream has ended. */
-final class LastSteps {
+final class FinalSettlements {
     private static final int BATCH_MAX = 10;
 
     private final AsyncQueueClient queues;
     private final String queue;
 
-    LastSteps(AsyncQueueClient queues, String queue) {
+    FinalSettlements(AsyncQueueClient queues, String queue) {
         this.queues = queues;
         this.queue = queue;
     }

@@ -11,7 +11,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * Reports an invalid command line in one line with a hint to the help; prints the full usage only when the subcommand
  * is missing.
  */
-final class Misspelt implements IParameterExceptionHandler {
+final class UsageErrors implements IParameterExceptionHandler {
 
     /** A command group was called without a subcommand. */
     static final class NoVerb extends ParameterException {

@@ -8,22 +8,22 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The messages held by the consumer, by receipt; bounded by the prefetch. Not thread-safe. */
-final class HandSet {
-    private final Map<String, InHand> items = new LinkedHashMap<>();
+final class LeasedMessages {
+    private final Map<String, LeasedMessage> items = new LinkedHashMap<>();
     private final Map<String, Integer> attempts = new HashMap<>();
 
-    void add(InHand item) {
+    void add(LeasedMessage item) {
         items.put(item.receipt(), item);
     }
 
     /** Returns why the handler of a message failed; empty when unknown. */
     String failure(String receipt) {
-        InHand item = items.get(receipt);
+        LeasedMessage item = items.get(receipt);
         return item == null ? "" : item.failure();
     }
 
     @Nullable
-    InHand remove(String receipt) {
+    LeasedMessage remove(String receipt) {
         attempts.remove(receipt);
         return items.remove(receipt);
     }
@@ -41,7 +41,7 @@ final class HandSet {
         return items.isEmpty();
     }
 
-    List<InHand> all() {
+    List<LeasedMessage> all() {
         return List.copyOf(items.values());
     }
 
@@ -49,9 +49,9 @@ final class HandSet {
      * Returns the messages whose visibility timeout must be extended: last set at least {@code ageNanos} ago, received
      * less than {@code inHandNanosMax} ago, and not being acknowledged or returned.
      */
-    List<InHand> due(long nowNanos, long ageNanos, long inHandNanosMax) {
-        List<InHand> due = new ArrayList<>();
-        for (InHand item : items.values()) {
+    List<LeasedMessage> due(long nowNanos, long ageNanos, long inHandNanosMax) {
+        List<LeasedMessage> due = new ArrayList<>();
+        for (LeasedMessage item : items.values()) {
             if (!item.settling()
                     && nowNanos - item.hiddenSinceNanos() >= ageNanos
                     && nowNanos - item.receivedNanos() < inHandNanosMax) {

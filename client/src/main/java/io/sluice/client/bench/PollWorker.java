@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * A receiver that uses long polls. Each slot receives, starts to delete, and receives again; it waits for deletes only
  * when there are {@link #DELETES_PER_SLOT} in progress for each slot. Slots run on the transport threads.
  */
-final class PollLane {
+final class PollWorker {
     private static final int DELETES_PER_SLOT = 2;
     private static final long PAUSE_MILLIS = 20;
     private static final long EMPTY_TOO_SOON_NANOS = 5_000_000;
@@ -35,7 +35,7 @@ final class PollLane {
     private final Executor later = CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     private volatile boolean stopped;
 
-    PollLane(Run run, Deliveries deliveries) {
+    PollWorker(Run run, Deliveries deliveries) {
         this.run = run;
         this.deliveries = deliveries;
         this.deletesMax = DELETES_PER_SLOT * run.pollSlots();

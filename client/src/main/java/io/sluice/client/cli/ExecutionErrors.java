@@ -8,7 +8,7 @@ import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.ParseResult;
 
 /** Reports an exception as one line on stderr that says what to do, and chooses the exit code. */
-final class Troubles implements IExecutionExceptionHandler {
+final class ExecutionErrors implements IExecutionExceptionHandler {
 
     @Override
     public int handleExecutionException(Exception trouble, CommandLine commandLine, ParseResult parsed)
@@ -50,6 +50,7 @@ final class Troubles implements IExecutionExceptionHandler {
         if (trouble instanceof SluiceException.Rejected rejected) {
             return switch (rejected.code()) {
                 case "QueueDoesNotExist" -> "to list all queues: sluice queue list";
+                case "NotFoundException" -> "to list them: sluice topic list, sluice topic subscriptions";
                 case "QueueDeletedRecently" -> "wait 60 seconds, or use another name";
                 case "QueueNameExists" -> "to show its attributes: sluice queue describe NAME";
                 case "PurgeQueueInProgress" -> "wait 60 seconds";

@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
  * The part of the fake's face that is about dead letters. Whoever asks a queue for dead letters gets all of its
  * messages as such: each left the queue {@code orders}, and died of the first word of its body.
  */
-abstract class FakeDeaths extends FakeDeliveries {
+abstract class FakeDeadLetters extends FakeDeliveries {
     private static final String SOURCE = "orders";
     private static final long DIED_MILLIS = FakeQueue.BROWSED_MILLIS + 1_000;
 
     private final FakeCluster cluster;
 
-    FakeDeaths(FakeCluster cluster) {
+    FakeDeadLetters(FakeCluster cluster) {
         super(cluster);
         this.cluster = cluster;
     }

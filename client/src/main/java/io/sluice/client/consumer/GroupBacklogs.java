@@ -14,31 +14,31 @@ import org.jspecify.annotations.Nullable;
  * messages of FIFO queues that have the group and sequence number among their system attributes, because these or
  * {@code All} were requested. Not thread-safe.
  */
-final class GroupLines {
+final class GroupBacklogs {
     private static final String GROUP = "MessageGroupId";
     private static final String SEQUENCE = "SequenceNumber";
 
-    private final Map<String, Deque<InHand>> lines = new HashMap<>();
+    private final Map<String, Deque<LeasedMessage>> lines = new HashMap<>();
 
     /** Adds a message; returns true when it is the first of its group and can be handled now. */
-    boolean enter(InHand item) {
+    boolean enter(LeasedMessage item) {
         @Nullable String group = group(item);
         if (group == null) {
             return true;
         }
-        Deque<InHand> line = lines.computeIfAbsent(group, unused -> new ArrayDeque<>());
+        Deque<LeasedMessage> line = lines.computeIfAbsent(group, unused -> new ArrayDeque<>());
         line.add(item);
         return line.size() == 1;
     }
 
     /** Removes a handled message; returns the next one of its group, which can be handled now, or null. */
     @Nullable
-    InHand succeeded(InHand item) {
+    LeasedMessage succeeded(LeasedMessage item) {
         @Nullable String group = group(item);
         if (group == null) {
             return null;
         }
-        @Nullable Deque<InHand> line = lines.get(group);
+        @Nullable Deque<LeasedMessage> line = lines.get(group);
         if (line == null) {
             return null;
         }
@@ -50,12 +50,12 @@ final class GroupLines {
     }
 
     /** Removes a failed message; returns the later ones of its group, which must not be handled before it. */
-    List<InHand> failed(InHand item) {
+    List<LeasedMessage> failed(LeasedMessage item) {
         @Nullable String group = group(item);
         if (group == null) {
             return List.of();
         }
-        @Nullable Deque<InHand> line = lines.remove(group);
+        @Nullable Deque<LeasedMessage> line = lines.remove(group);
         if (line == null) {
             return List.of();
         }
@@ -63,7 +63,7 @@ final class GroupLines {
         return new ArrayList<>(line);
     }
 
-    private static @Nullable String group(InHand item) {
+    private static @Nullable String group(LeasedMessage item) {
         Map<String, String> attributes = item.message().systemAttributes();
         return attributes.containsKey(SEQUENCE) ? attributes.get(GROUP) : null;
     }

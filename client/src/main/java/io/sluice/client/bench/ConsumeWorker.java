@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * A receiver on a stream. It acknowledges each delivery immediately and grants new credit when the acknowledgement is
  * confirmed. When the stream ends, it opens another and repeats the unconfirmed acknowledgements there. Thread-safe.
  */
-final class StreamLane implements ConsumeListener {
+final class ConsumeWorker implements ConsumeListener {
     private static final int STEP_MAX = 100;
     private static final long REOPEN_MILLIS = 50;
     private static final long ANSWER_NANOS = 3_000_000_000L;
@@ -43,7 +43,7 @@ final class StreamLane implements ConsumeListener {
         }
     }
 
-    StreamLane(Run run, QueueClient queues, Deliveries deliveries) {
+    ConsumeWorker(Run run, QueueClient queues, Deliveries deliveries) {
         this.run = run;
         this.queues = queues;
         this.deliveries = deliveries;

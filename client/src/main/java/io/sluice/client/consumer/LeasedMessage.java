@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** A message held by the consumer until it is acknowledged or returned. */
-final class InHand {
+final class LeasedMessage {
     /** Progress of a message; it only moves forward. */
     enum Stage {
         /** Waiting for a handler thread. */
@@ -24,7 +24,7 @@ final class InHand {
     private long hiddenSinceNanos;
     private String failure = "";
 
-    InHand(ReceivedMessage message, long nowNanos) {
+    LeasedMessage(ReceivedMessage message, long nowNanos) {
         this.message = message;
         this.receivedNanos = nowNanos;
         this.hiddenSinceNanos = nowNanos;

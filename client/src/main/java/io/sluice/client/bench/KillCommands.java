@@ -7,4 +7,4 @@ package io.sluice.client.bench;
  * @param killCommand kills the node
  * @param restartCommand restarts the node 5 s later; blank to leave it down
  */
-public record Death(String killCommand, String restartCommand) {}
+public record KillCommands(String killCommand, String restartCommand) {}

@@ -1,0 +1,26 @@
+package io.sluice.client;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+
+/** A record that was read from a stream. */
+public record StreamRecord(RecordId id, Instant arrival, String partitionKey, ByteBuffer data) {
+    /** A read-only view with its own position. */
+    @Override
+    public ByteBuffer data() {
+        return data.asReadOnlyBuffer();
+    }
+
+    /** A copy of the data. */
+    public byte[] bytes() {
+        byte[] bytes = new byte[data.remaining()];
+        data().get(bytes);
+        return bytes;
+    }
+
+    /** The data decoded as UTF-8. */
+    public String text() {
+        return new String(bytes(), StandardCharsets.UTF_8);
+    }
+}

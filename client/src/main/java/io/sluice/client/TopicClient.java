@@ -1,0 +1,272 @@
+package io.sluice.client;
+
+import io.grpc.MethodDescriptor;
+import io.sluice.api.v1.CreateTopicRequest;
+import io.sluice.api.v1.DeleteTopicRequest;
+import io.sluice.api.v1.GetSubscriptionAttributesRequest;
+import io.sluice.api.v1.GetTopicAttributesRequest;
+import io.sluice.api.v1.ListSubscriptionsByTopicRequest;
+import io.sluice.api.v1.ListSubscriptionsByTopicResponse;
+import io.sluice.api.v1.ListSubscriptionsRequest;
+import io.sluice.api.v1.ListSubscriptionsResponse;
+import io.sluice.api.v1.ListTopicTagsRequest;
+import io.sluice.api.v1.ListTopicsRequest;
+import io.sluice.api.v1.ListTopicsResponse;
+import io.sluice.api.v1.PublishBatchRequest;
+import io.sluice.api.v1.PublishBatchRequestEntry;
+import io.sluice.api.v1.PublishBatchResultEntry;
+import io.sluice.api.v1.PublishRequest;
+import io.sluice.api.v1.SetSubscriptionAttributesRequest;
+import io.sluice.api.v1.SetTopicAttributesRequest;
+import io.sluice.api.v1.SubscribeRequest;
+import io.sluice.api.v1.SubscriptionSummary;
+import io.sluice.api.v1.TagTopicRequest;
+import io.sluice.api.v1.TopicServiceGrpc;
+import io.sluice.api.v1.TopicSummary;
+import io.sluice.api.v1.TopicTag;
+import io.sluice.api.v1.UnsubscribeRequest;
+import io.sluice.api.v1.UntagTopicRequest;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Topics and their subscriptions. Topics and queues are given by name or ARN, attributes by their AWS names. Calls fail
+ * over to other nodes, take effect once, and throw {@link SluiceException}. Thread-safe.
+ */
+public final class TopicClient {
+    private final PromptCalls calls;
+    private final Executor callbacks;
+
+    TopicClient(PromptCalls calls, Executor callbacks) {
+        this.calls = calls;
+        this.callbacks = callbacks;
+    }
+
+    /** Returns the ARN. A name that ends with {@code .fifo} makes a FIFO topic. */
+    public String createTopic(String name) {
+        return createTopic(name, Map.of(), Map.of());
+    }
+
+    /** Returns the ARN, also if the topic exists with these attributes and tags. */
+    public String createTopic(String name, Map<String, String> attributes, Map<String, String> tags) {
+        var request = CreateTopicRequest.newBuilder()
+                .setName(name)
+                .putAttributes("FifoTopic", Boolean.toString(name.endsWith(".fifo")))
+                .putAllAttributes(attributes)
+                .addAllTags(tagList(tags))
+                .setRequestId(calls.requestId());
+        return call(TopicServiceGrpc.getCreateTopicMethod(), request.build(), name)
+                .getTopicArn();
+    }
+
+    /** Messages that were published before are still delivered. */
+    public void deleteTopic(String topic) {
+        var request = DeleteTopicRequest.newBuilder().setTopicArn(topic).setRequestId(calls.requestId());
+        call(TopicServiceGrpc.getDeleteTopicMethod(), request.build(), topic);
+    }
+
+    /** The ARNs of all topics. */
+    public List<String> listTopics() {
+        var request = ListTopicsRequest.newBuilder();
+        return Pages.all(
+                        token -> call(
+                                TopicServiceGrpc.getListTopicsMethod(),
+                                request.setNextToken(token).build(),
+                                ""),
+                        ListTopicsResponse::getNextToken)
+                .flatMap(page -> page.getTopicsList().stream())
+                .map(TopicSummary::getTopicArn)
+                .toList();
+    }
+
+    public TopicInfo describe(String topic) {
+        var request = GetTopicAttributesRequest.newBuilder().setTopicArn(topic);
+        var response = call(TopicServiceGrpc.getGetTopicAttributesMethod(), request.build(), topic);
+        return new TopicInfo(response.getAttributesMap(), response.getUndeliveredMessages());
+    }
+
+    /** An empty value restores the default. */
+    public void setAttribute(String topic, String name, String value) {
+        var request = SetTopicAttributesRequest.newBuilder()
+                .setTopicArn(topic)
+                .setAttributeName(name)
+                .setAttributeValue(value)
+                .setRequestId(calls.requestId());
+        call(TopicServiceGrpc.getSetTopicAttributesMethod(), request.build(), topic);
+    }
+
+    public void tag(String topic, Map<String, String> tags) {
+        var request = TagTopicRequest.newBuilder()
+                .setResourceArn(topic)
+                .addAllTags(tagList(tags))
+                .setRequestId(calls.requestId());
+        call(TopicServiceGrpc.getTagResourceMethod(), request.build(), topic);
+    }
+
+    public void untag(String topic, List<String> keys) {
+        var request = UntagTopicRequest.newBuilder()
+                .setResourceArn(topic)
+                .addAllTagKeys(keys)
+                .setRequestId(calls.requestId());
+        call(TopicServiceGrpc.getUntagResourceMethod(), request.build(), topic);
+    }
+
+    public Map<String, String> tags(String topic) {
+        var request = ListTopicTagsRequest.newBuilder().setResourceArn(topic);
+        return call(TopicServiceGrpc.getListTagsForResourceMethod(), request.build(), topic).getTagsList().stream()
+                .collect(Collectors.toUnmodifiableMap(TopicTag::getKey, TopicTag::getValue));
+    }
+
+    /** Subscribes a queue from the next message on, and returns the subscription's ARN. */
+    public String subscribe(String topic, String queue, Map<String, String> attributes) {
+        var request = SubscribeRequest.newBuilder()
+                .setTopicArn(topic)
+                .setProtocol("sqs")
+                .setEndpoint(queue)
+                .putAllAttributes(attributes)
+                .setRequestId(calls.requestId());
+        return call(TopicServiceGrpc.getSubscribeMethod(), request.build(), topic)
+                .getSubscriptionArn();
+    }
+
+    public void unsubscribe(String subscriptionArn) {
+        var request = UnsubscribeRequest.newBuilder()
+                .setSubscriptionArn(subscriptionArn)
+                .setRequestId(calls.requestId());
+        call(TopicServiceGrpc.getUnsubscribeMethod(), request.build(), "");
+    }
+
+    /** The subscriptions of all topics. */
+    public List<SubscriptionInfo> subscriptions() {
+        var request = ListSubscriptionsRequest.newBuilder();
+        return Pages.all(
+                        token -> call(
+                                TopicServiceGrpc.getListSubscriptionsMethod(),
+                                request.setNextToken(token).build(),
+                                ""),
+                        ListSubscriptionsResponse::getNextToken)
+                .flatMap(page -> page.getSubscriptionsList().stream())
+                .map(TopicClient::info)
+                .toList();
+    }
+
+    public List<SubscriptionInfo> subscriptions(String topic) {
+        var request = ListSubscriptionsByTopicRequest.newBuilder().setTopicArn(topic);
+        return Pages.all(
+                        token -> call(
+                                TopicServiceGrpc.getListSubscriptionsByTopicMethod(),
+                                request.setNextToken(token).build(),
+                                topic),
+                        ListSubscriptionsByTopicResponse::getNextToken)
+                .flatMap(page -> page.getSubscriptionsList().stream())
+                .map(TopicClient::info)
+                .toList();
+    }
+
+    public Map<String, String> subscriptionAttributes(String subscriptionArn) {
+        var request = GetSubscriptionAttributesRequest.newBuilder().setSubscriptionArn(subscriptionArn);
+        return call(TopicServiceGrpc.getGetSubscriptionAttributesMethod(), request.build(), "")
+                .getAttributesMap();
+    }
+
+    /** Applies from the next message on. An empty value restores the default. */
+    public void setSubscriptionAttribute(String subscriptionArn, String name, String value) {
+        var request = SetSubscriptionAttributesRequest.newBuilder()
+                .setSubscriptionArn(subscriptionArn)
+                .setAttributeName(name)
+                .setRequestId(calls.requestId());
+        if (!value.isEmpty()) {
+            request.setAttributeValue(value);
+        }
+        call(TopicServiceGrpc.getSetSubscriptionAttributesMethod(), request.build(), "");
+    }
+
+    /** Returns when the message is on the disks of a majority; its queues get it shortly after. */
+    public PublishedMessage publish(String topic, TopicMessage message) {
+        return one(topic, message).await();
+    }
+
+    public CompletableFuture<PublishedMessage> publishAsync(String topic, TopicMessage message) {
+        return one(topic, message).future(callbacks);
+    }
+
+    /** Publishes 1 to 10 messages in order. */
+    public BatchResult<PublishedMessage> publishBatch(String topic, List<TopicMessage> messages) {
+        return batch(topic, messages).await();
+    }
+
+    public CompletableFuture<BatchResult<PublishedMessage>> publishBatchAsync(
+            String topic, List<TopicMessage> messages) {
+        return batch(topic, messages).future(callbacks);
+    }
+
+    private Pending<?, PublishedMessage> one(String topic, TopicMessage message) {
+        var request = PublishRequest.newBuilder()
+                .setTopicArn(topic)
+                .setMessage(message.body())
+                .putAllMessageAttributes(Wire.attributeValues(message.attributes()))
+                .setMessageGroupId(message.groupId())
+                .setMessageDeduplicationId(message.deduplicationId())
+                .setRequestId(calls.requestId());
+        if (!message.subject().isEmpty()) {
+            request.setSubject(message.subject());
+        }
+        return calls.call(
+                TopicServiceGrpc.getPublishMethod(),
+                request.build(),
+                leaderKey(topic),
+                response -> new PublishedMessage(response.getMessageId(), response.getSequenceNumber()));
+    }
+
+    private Pending<?, BatchResult<PublishedMessage>> batch(String topic, List<TopicMessage> messages) {
+        var request = PublishBatchRequest.newBuilder().setTopicArn(topic).setRequestId(calls.requestId());
+        for (int i = 0; i < messages.size(); i++) {
+            TopicMessage message = messages.get(i);
+            var entry = PublishBatchRequestEntry.newBuilder()
+                    .setId(Integer.toString(i))
+                    .setMessage(message.body())
+                    .putAllMessageAttributes(Wire.attributeValues(message.attributes()))
+                    .setMessageGroupId(message.groupId())
+                    .setMessageDeduplicationId(message.deduplicationId());
+            request.addPublishBatchRequestEntries(
+                    message.subject().isEmpty() ? entry : entry.setSubject(message.subject()));
+        }
+        return calls.call(TopicServiceGrpc.getPublishBatchMethod(), request.build(), leaderKey(topic), response -> {
+            Map<Integer, PublishedMessage> published = new HashMap<>();
+            for (PublishBatchResultEntry entry : response.getSuccessfulList()) {
+                published.put(
+                        Wire.position(entry.getId()),
+                        new PublishedMessage(entry.getMessageId(), entry.getSequenceNumber()));
+            }
+            return new BatchResult<>(published, Wire.failures(response.getFailedList()));
+        });
+    }
+
+    private <Q, R> R call(MethodDescriptor<Q, R> method, Q request, String topic) {
+        return calls.await(method, request, leaderKey(topic), Function.identity());
+    }
+
+    /** Differs from the key of a queue with the same name. */
+    private static String leaderKey(String topic) {
+        return "topic " + topic;
+    }
+
+    private static SubscriptionInfo info(SubscriptionSummary found) {
+        return new SubscriptionInfo(
+                found.getSubscriptionArn(), found.getTopicArn(), found.getProtocol(), found.getEndpoint());
+    }
+
+    private static List<TopicTag> tagList(Map<String, String> tags) {
+        return tags.entrySet().stream()
+                .map(tag -> TopicTag.newBuilder()
+                        .setKey(tag.getKey())
+                        .setValue(tag.getValue())
+                        .build())
+                .toList();
+    }
+}

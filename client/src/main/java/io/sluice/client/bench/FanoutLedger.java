@@ -1,0 +1,62 @@
+package io.sluice.client.bench;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
+
+/** Checks that every reader gets every acknowledged message once, intact and in order. Thread-safe. */
+final class FanoutLedger {
+    private final Bodies bodies;
+    private final int senders;
+    private final List<Ledger> readers;
+    private final Map<Sequence, AtomicLongArray> nextNumbers = new ConcurrentHashMap<>();
+    private final LongAdder reordered = new LongAdder();
+    private final LongAdder corrupted = new LongAdder();
+
+    private record Sequence(int reader, int partition) {}
+
+    FanoutLedger(Bodies bodies, int senders, int readers) {
+        this.bodies = bodies;
+        this.senders = senders;
+        this.readers = Stream.generate(() -> new Ledger(1)).limit(readers).toList();
+    }
+
+    void acknowledged(int sender, long first, int count) {
+        for (Ledger reader : readers) {
+            for (long number = first; number < first + count; number++) {
+                reader.acknowledged(0, number * senders + sender);
+            }
+        }
+    }
+
+    void received(int reader, int partition, List<String> messages) {
+        AtomicLongArray next =
+                nextNumbers.computeIfAbsent(new Sequence(reader, partition), any -> new AtomicLongArray(senders));
+        for (String body : messages) {
+            if (!bodies.ours(body) || !bodies.intact(body)) {
+                corrupted.increment();
+                continue;
+            }
+            int sender = bodies.lane(body);
+            long number = bodies.number(body);
+            boolean first = readers.get(reader).delivered(0, number * senders + sender);
+            if (first && partition != FanoutTarget.Sink.UNORDERED && next.getAndSet(sender, number + 1) > number) {
+                reordered.increment();
+            }
+        }
+    }
+
+    long lost() {
+        return readers.stream().mapToLong(Ledger::lost).sum();
+    }
+
+    void report(Map<String, Long> faults) {
+        faults.put("lost", lost());
+        faults.put("duplicated", readers.stream().mapToLong(Ledger::duplicated).sum());
+        faults.put("reordered", reordered.sum());
+        faults.put("corrupted", corrupted.sum());
+    }
+}

@@ -1,0 +1,172 @@
+package io.sluice.client.bench;
+
+import io.sluice.client.SluiceException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** Sends to a topic or stream and reads all of it. With a rate, latency counts from when a call was due. */
+public final class FanoutLoad implements AutoCloseable {
+    private static final long SECOND_NANOS = 1_000_000_000L;
+    private static final long PAUSE_NANOS = 10_000_000;
+
+    private final FanoutTarget target;
+    private final FanoutOptions options;
+    private final long startNanos = System.nanoTime();
+    private final Bodies bodies;
+    private final Meter meter;
+    private final FanoutLedger ledger;
+    private final List<Thread> senders = new ArrayList<>();
+    private final List<Thread> pollers = new ArrayList<>();
+    private volatile boolean sending = true;
+    private volatile boolean reading = true;
+    private volatile @Nullable RuntimeException fatal;
+
+    private FanoutLoad(FanoutTarget target, FanoutOptions options) {
+        this.target = target;
+        this.options = options;
+        long fromNanos = startNanos + options.warmupSeconds() * SECOND_NANOS;
+        this.bodies = new Bodies(Bodies.newRun(), options.sizeBytes(), startNanos);
+        this.meter = new Meter(new Window(fromNanos, fromNanos + options.seconds() * SECOND_NANOS));
+        this.ledger = new FanoutLedger(bodies, options.senders(), target.readers());
+    }
+
+    /** Runs in the background until its time is over or {@link #stop} is called. Closing it closes the target. */
+    public static FanoutLoad start(FanoutTarget target, FanoutOptions options) {
+        FanoutLoad load = new FanoutLoad(target, options);
+        target.pollers(load::received).forEach(poller -> load.pollers.add(thread(() -> load.poll(poller))));
+        IntStream.range(0, options.senders()).forEach(sender -> load.senders.add(thread(() -> load.send(sender))));
+        return load;
+    }
+
+    /** Messages acknowledged so far. */
+    public long acknowledged() {
+        return meter.acknowledged();
+    }
+
+    /** Ends the sending early. */
+    public void stop() {
+        sending = false;
+    }
+
+    /** Waits for the end and for the readers, with a line of progress each second. */
+    public FanoutResult await(Consumer<String> out) throws InterruptedException {
+        Progress progress = new Progress(meter, this::unread, out);
+        for (Thread sender : senders) {
+            while (sender.isAlive()) {
+                TimeUnit.SECONDS.timedJoin(sender, 1);
+                if (sender.isAlive()) {
+                    progress.line(System.nanoTime() - meter.window().fromNanos() < 0 ? "warmup" : "measure");
+                }
+            }
+        }
+        for (int second = 0; second < options.drainSeconds() && fatal == null && ledger.lost() > 0; second++) {
+            TimeUnit.SECONDS.sleep(1);
+            progress.line("drain");
+        }
+        reading = false;
+        for (Thread poller : pollers) {
+            poller.join();
+        }
+        if (fatal != null) {
+            throw fatal;
+        }
+        Map<String, Long> faults = new LinkedHashMap<>(Map.of("failed", meter.failed()));
+        if (options.verify()) {
+            ledger.report(faults);
+        }
+        return new FanoutResult(
+                meter.acknowledged(),
+                meter.deleted(),
+                meter.acknowledgedPerSecond(),
+                meter.deletedPerSecond(),
+                progress.acknowledgeMillis(),
+                progress.endToEndMillis(),
+                meter.longestStallMillis(true),
+                faults);
+    }
+
+    @Override
+    public void close() {
+        sending = false;
+        reading = false;
+        target.close();
+    }
+
+    private void send(int sender) {
+        long call = 0;
+        for (long now = System.nanoTime(); sending && now - meter.window().toNanos() < 0; now = System.nanoTime()) {
+            double before = (double) (call * options.senders() + sender) * options.batch();
+            long dueNanos = options.rate() == 0 ? now : startNanos + (long) (before / options.rate() * SECOND_NANOS);
+            if (dueNanos - now > 0) {
+                LockSupport.parkNanos(Math.min(SECOND_NANOS, dueNanos - now));
+            } else if (options.rate() == 0 && unread() / target.readers() > target.lagMax()) {
+                LockSupport.parkNanos(PAUSE_NANOS);
+            } else {
+                long first = call++ * options.batch();
+                attempt(() -> sendBatch(sender, first, dueNanos));
+            }
+        }
+    }
+
+    private void sendBatch(int sender, long first, long dueNanos) {
+        target.send(
+                sender,
+                first,
+                LongStream.range(first, first + options.batch())
+                        .mapToObj(number -> bodies.bytes(sender, number, dueNanos))
+                        .toList());
+        long nowNanos = System.nanoTime();
+        meter.acknowledgedOne(dueNanos, nowNanos);
+        meter.acknowledged(options.batch(), nowNanos);
+        if (options.verify()) {
+            ledger.acknowledged(sender, first, options.batch());
+        }
+    }
+
+    private void poll(Runnable poller) {
+        while (reading) {
+            attempt(poller);
+        }
+    }
+
+    private void received(int reader, int partition, List<String> messages) {
+        long nowNanos = System.nanoTime();
+        messages.stream().filter(bodies::ours).forEach(body -> meter.receivedOne(bodies.intendedNanos(body), nowNanos));
+        meter.deleted(messages.size(), nowNanos);
+        if (options.verify()) {
+            ledger.received(reader, partition, messages);
+        }
+    }
+
+    private long unread() {
+        return meter.acknowledged() * target.readers() - meter.deleted();
+    }
+
+    /** A call without an answer is counted; a rejection ends the load, because it would repeat. */
+    private void attempt(Runnable call) {
+        try {
+            call.run();
+        } catch (SluiceException.TimedOut | SluiceException.Unavailable unanswered) {
+            meter.failed(1);
+        } catch (RuntimeException e) {
+            fatal = e;
+            sending = false;
+            reading = false;
+        }
+    }
+
+    private static Thread thread(Runnable work) {
+        Thread thread = new Thread(work, "sluice-load");
+        thread.setDaemon(true);
+        thread.start();
+        return thread;
+    }
+}

@@ -1,0 +1,29 @@
+package io.sluice.client.bench;
+
+import java.util.List;
+
+/** A temporary topic or stream under load. Closing deletes it. */
+public interface FanoutTarget extends AutoCloseable {
+    /** How many readers get each message. */
+    int readers();
+
+    /** Messages by which the readers may fall behind before senders without a rate wait. */
+    int lagMax();
+
+    /** Returns when the messages, numbered from {@code first} within their sender, are acknowledged. */
+    void send(int sender, long first, List<byte[]> bodies);
+
+    /** Each poller is run again and again by a thread of its own. */
+    List<Runnable> pollers(Sink sink);
+
+    @Override
+    void close();
+
+    /** Takes what was read. */
+    interface Sink {
+        int UNORDERED = -1;
+
+        /** Within one {@code partition} of a reader, each sender's messages must come in order. */
+        void accept(int reader, int partition, List<String> bodies);
+    }
+}

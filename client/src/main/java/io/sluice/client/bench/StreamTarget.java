@@ -1,0 +1,81 @@
+package io.sluice.client.bench;
+
+import io.sluice.client.OutgoingRecord;
+import io.sluice.client.ShardInfo;
+import io.sluice.client.ShardReader;
+import io.sluice.client.SluiceClient;
+import io.sluice.client.StartPosition;
+import io.sluice.client.StreamClient;
+import io.sluice.client.StreamRecord;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+
+/** A stream whose readers each poll all shards. */
+public final class StreamTarget implements FanoutTarget {
+    private static final int RECORDS_MAX = 10_000;
+    private static final int LAG_MAX = 50_000;
+    private static final int POLLERS_MAX = 1_000;
+
+    private final StreamClient streams;
+    private final String stream = "bench-" + Bodies.newRun();
+    private final int readers;
+    private final Duration pollInterval;
+
+    /** Each reader polls each shard at most once per {@code pollInterval}. */
+    public StreamTarget(SluiceClient client, int shards, int readers, Duration pollInterval) {
+        FanoutOptions.range("shards", shards, 1, POLLERS_MAX);
+        this.streams = client.streams();
+        this.readers = FanoutOptions.range("readers", readers, 1, POLLERS_MAX / shards);
+        this.pollInterval = pollInterval;
+        streams.createStream(stream, shards);
+    }
+
+    @Override
+    public int readers() {
+        return readers;
+    }
+
+    @Override
+    public int lagMax() {
+        return LAG_MAX;
+    }
+
+    @Override
+    public void send(int sender, long first, List<byte[]> bodies) {
+        streams.putAll(
+                stream,
+                IntStream.range(0, bodies.size())
+                        .mapToObj(i -> OutgoingRecord.of(sender + "-" + (first + i), bodies.get(i)))
+                        .toList());
+    }
+
+    @Override
+    public List<Runnable> pollers(Sink sink) {
+        List<ShardInfo> shards = streams.shards(stream);
+        List<Runnable> pollers = new ArrayList<>();
+        for (int i = 0; i < readers * shards.size(); i++) {
+            int reader = i % readers;
+            int shard = i / readers;
+            ShardReader records = streams.read(stream, shards.get(shard).id(), StartPosition.oldest());
+            pollers.add(() -> {
+                long nextNanos = System.nanoTime() + pollInterval.toNanos();
+                sink.accept(
+                        reader,
+                        shard,
+                        records.poll(RECORDS_MAX).stream()
+                                .map(StreamRecord::text)
+                                .toList());
+                LockSupport.parkNanos(nextNanos - System.nanoTime());
+            });
+        }
+        return pollers;
+    }
+
+    @Override
+    public void close() {
+        streams.deleteStream(stream);
+    }
+}

@@ -1,0 +1,124 @@
+package io.sluice.client.cli;
+
+import io.sluice.client.ShardInfo;
+import io.sluice.client.ShardReader;
+import io.sluice.client.StartPosition;
+import io.sluice.client.StreamRecord;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code sluice stream read}. */
+@Command(
+        name = "read",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Prints the records of a stream, each shard in order, up to the newest.",
+            "With -o json, prints one object per line. Data that is not UTF-8 is shown in base64."
+        })
+final class ReadCommand implements Callable<Integer> {
+    private static final int RECORDS_MAX = 10_000;
+    private static final long POLL_MILLIS = 200;
+
+    @Mixin
+    private Cluster cluster;
+
+    @Parameters(index = "0", paramLabel = "STREAM", description = "Name of the stream.")
+    private String stream;
+
+    @Option(names = "--shard", paramLabel = "ID", description = "Read only this shard.")
+    private String shard = "";
+
+    @Option(
+            names = "--from",
+            paramLabel = "POSITION",
+            description = "oldest (default), latest, an age such as 10m, a time such as 2027-01-31T08:00:00Z,"
+                    + " or with --shard at:SEQUENCE or after:SEQUENCE.")
+    private String from = "oldest";
+
+    @Option(names = "--max", paramLabel = "N", description = "Stop after this many records.")
+    private long remaining = Long.MAX_VALUE;
+
+    @Option(names = "--follow", description = "Wait for new records until interrupted.")
+    private boolean follow;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        StartPosition position = position();
+        return cluster.run((client, out) -> {
+            List<String> shards = shard.isEmpty()
+                    ? client.streams().shards(stream).stream()
+                            .map(ShardInfo::id)
+                            .toList()
+                    : List.of(shard);
+            List<ShardReader> readers = shards.stream()
+                    .map(id -> client.streams().read(stream, id, position))
+                    .toList();
+            while (remaining > 0 && !out.isClosed()) {
+                if (!pollEach(readers, out)) {
+                    if (!follow) {
+                        return;
+                    }
+                    TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+                }
+            }
+        });
+    }
+
+    private boolean pollEach(List<ShardReader> readers, Output out) {
+        long before = remaining;
+        for (int i = 0; i < readers.size() && remaining > 0; i++) {
+            for (StreamRecord record : readers.get(i).poll((int) Math.min(remaining, RECORDS_MAX))) {
+                print(record, out);
+                remaining--;
+            }
+        }
+        return remaining < before;
+    }
+
+    private StartPosition position() {
+        if (from.matches("(at|after):.*")) {
+            if (shard.isEmpty()) {
+                throw new IllegalArgumentException("a sequence number requires --shard");
+            }
+            String sequenceNumber = from.substring(from.indexOf(':') + 1);
+            return from.startsWith("at:") ? StartPosition.at(sequenceNumber) : StartPosition.after(sequenceNumber);
+        }
+        try {
+            return switch (from) {
+                case "oldest" -> StartPosition.oldest();
+                case "latest" -> StartPosition.latest();
+                default ->
+                    StartPosition.at(
+                            from.matches("[0-9]+[smhd]")
+                                    ? Instant.now().minus(Spans.parse(from))
+                                    : Instant.parse(from));
+            };
+        } catch (DateTimeParseException e) {
+            throw new IllegalArgumentException(
+                    "--from is oldest, latest, an age, a time or a sequence, not " + from, e);
+        }
+    }
+
+    private static void print(StreamRecord record, Output out) {
+        String text = record.text();
+        boolean isText = Arrays.equals(text.getBytes(StandardCharsets.UTF_8), record.bytes());
+        String data = isText ? text : Base64.getEncoder().encodeToString(record.bytes());
+        Map<String, Object> fields = Fields.of(
+                "shard", record.id().shardId(), "sequence_number", record.id().sequenceNumber());
+        fields.put("arrival", record.arrival().toString());
+        fields.put("key", record.partitionKey());
+        fields.put(isText ? "data" : "data_base64", data);
+        out.print(() -> fields, () -> isText ? data : "base64:" + data);
+    }
+}

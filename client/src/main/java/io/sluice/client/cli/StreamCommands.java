@@ -1,0 +1,230 @@
+package io.sluice.client.cli;
+
+import io.sluice.client.StreamInfo;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code sluice stream}. */
+@Command(
+        name = "stream",
+        mixinStandardHelpOptions = true,
+        description = "Manages streams, and puts and reads records.",
+        subcommands = {
+            StreamCommands.Create.class,
+            PutCommand.class,
+            ReadCommand.class,
+            StreamCommands.Describe.class,
+            StreamCommands.Shards.class,
+            StreamCommands.Retention.class,
+            StreamCommands.Delete.class,
+            StreamCommands.ListAll.class,
+            StreamCommands.Tag.class,
+            StreamCommands.Untag.class,
+            StreamCommands.Tags.class
+        })
+final class StreamCommands implements Runnable {
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public void run() {
+        throw new UsageErrors.NoVerb(spec.commandLine(), "missing subcommand");
+    }
+
+    @Command(name = "create", mixinStandardHelpOptions = true, description = "Creates a stream.")
+    static final class Create implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Parameters(
+                index = "0",
+                paramLabel = "NAME",
+                description = "1 to 128 letters, digits, hyphens, underscores and dots.")
+        private String name;
+
+        @Option(names = "--shards", defaultValue = "1", description = "Number of shards, 1 to 1000 (default: 1).")
+        private int shards;
+
+        @Option(names = "--tag", paramLabel = "KEY=VALUE", description = "A tag; repeatable.")
+        private Map<String, String> tags = new TreeMap<>();
+
+        @Override
+        public Integer call() {
+            return cluster.run((client, out) -> {
+                client.streams().createStream(name, shards, tags);
+                out.print(() -> Fields.of("name", name, "shards", shards), () -> "created");
+            });
+        }
+    }
+
+    @Command(name = "describe", mixinStandardHelpOptions = true, description = "Shows the settings of a stream.")
+    static final class Describe implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Parameters(index = "0", paramLabel = "STREAM", description = "Name of the stream.")
+        private String stream;
+
+        @Override
+        public Integer call() {
+            return cluster.run((client, out) -> {
+                StreamInfo info = client.streams().describe(stream);
+                Map<String, Object> fields = Fields.of("name", info.name(), "arn", info.arn(), "status", info.status());
+                fields.put("shards", info.shards());
+                fields.put("retention_hours", info.retention().toHours());
+                fields.put("created", info.created().toString());
+                out.print(() -> fields, () -> Output.pairs("SETTING", fields));
+            });
+        }
+    }
+
+    @Command(name = "shards", mixinStandardHelpOptions = true, description = "Lists the shards of a stream.")
+    static final class Shards implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Parameters(index = "0", paramLabel = "STREAM", description = "Name of the stream.")
+        private String stream;
+
+        @Override
+        public Integer call() {
+            return cluster.run((client, out) -> {
+                List<List<String>> rows = client.streams().shards(stream).stream()
+                        .map(shard -> List.of(
+                                shard.id(),
+                                shard.firstHashKey().toString(),
+                                shard.lastHashKey().toString()))
+                        .toList();
+                var objects = rows.stream()
+                        .map(row ->
+                                Fields.of("id", row.get(0), "first_hash_key", row.get(1), "last_hash_key", row.get(2)))
+                        .toList();
+                out.print(
+                        () -> Map.of("shards", objects),
+                        () -> Output.table(List.of("SHARD", "FIRST HASH KEY", "LAST HASH KEY"), rows));
+            });
+        }
+    }
+
+    @Command(
+            name = "retention",
+            mixinStandardHelpOptions = true,
+            description = "Sets how long records are kept. Older ones are gone at once.")
+    static final class Retention implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Parameters(index = "0", paramLabel = "STREAM", description = "Name of the stream.")
+        private String stream;
+
+        @Parameters(index = "1", paramLabel = "PERIOD", description = "24h to 365d.")
+        private String period;
+
+        @Override
+        public Integer call() {
+            return cluster.run((client, out) -> {
+                Duration retention = Spans.parse(period);
+                client.streams().setRetention(stream, retention);
+                out.print(() -> Fields.of("name", stream, "retention_hours", retention.toHours()), () -> "set");
+            });
+        }
+    }
+
+    @Command(name = "delete", mixinStandardHelpOptions = true, description = "Deletes a stream and its records.")
+    static final class Delete implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Parameters(index = "0", paramLabel = "STREAM", description = "Name of the stream.")
+        private String stream;
+
+        @Override
+        public Integer call() {
+            return cluster.run((client, out) -> {
+                client.streams().deleteStream(stream);
+                out.print(() -> Map.of("deleted", stream), () -> "deleted");
+            });
+        }
+    }
+
+    @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists all streams.")
+    static final class ListAll implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Override
+        public Integer call() {
+            return cluster.run((client, out) -> {
+                List<String> all = client.streams().listStreams();
+                out.print(() -> Map.of("streams", all), () -> String.join("\n", all));
+            });
+        }
+    }
+
+    @Command(name = "tag", mixinStandardHelpOptions = true, description = "Adds or replaces tags.")
+    static final class Tag implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Parameters(index = "0", paramLabel = "STREAM", description = "Name of the stream.")
+        private String stream;
+
+        @Parameters(index = "1..*", arity = "1..*", paramLabel = "KEY=VALUE", description = "The tags.")
+        private Map<String, String> tags = new TreeMap<>();
+
+        @Override
+        public Integer call() {
+            return cluster.run((client, out) -> {
+                client.streams().tag(stream, tags);
+                out.print(() -> Fields.of("name", stream, "tagged", tags), () -> "tagged");
+            });
+        }
+    }
+
+    @Command(name = "untag", mixinStandardHelpOptions = true, description = "Removes tags.")
+    static final class Untag implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Parameters(index = "0", paramLabel = "STREAM", description = "Name of the stream.")
+        private String stream;
+
+        @Parameters(index = "1..*", arity = "1..*", paramLabel = "KEY", description = "Keys of the tags.")
+        private List<String> keys = new ArrayList<>();
+
+        @Override
+        public Integer call() {
+            return cluster.run((client, out) -> {
+                client.streams().untag(stream, keys);
+                out.print(() -> Fields.of("name", stream, "untagged", keys), () -> "untagged");
+            });
+        }
+    }
+
+    @Command(name = "tags", mixinStandardHelpOptions = true, description = "Shows the tags.")
+    static final class Tags implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Parameters(index = "0", paramLabel = "STREAM", description = "Name of the stream.")
+        private String stream;
+
+        @Override
+        public Integer call() {
+            return cluster.run((client, out) -> {
+                Map<String, String> tags = new TreeMap<>(client.streams().tags(stream));
+                out.print(() -> Fields.of("name", stream, "tags", tags), () -> Output.pairs("KEY", tags));
+            });
+        }
+    }
+}

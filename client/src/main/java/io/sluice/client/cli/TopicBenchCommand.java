@@ -1,0 +1,51 @@
+package io.sluice.client.cli;
+
+import io.sluice.client.bench.TopicTarget;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code sluice bench topic}. */
+@Command(
+        name = "topic",
+        mixinStandardHelpOptions = true,
+        description = "Publishes to a temporary topic, and receives and deletes from its queues.")
+final class TopicBenchCommand implements Callable<Integer> {
+    private static final int RECEIVERS = 96;
+
+    @Mixin
+    private Cluster cluster;
+
+    @Mixin
+    private FanoutBench bench;
+
+    @Option(names = "--senders", defaultValue = "48", description = "Publish calls in flight (default: 48).")
+    private int senders;
+
+    @Option(names = "--batch", defaultValue = "10", description = "Messages per call, 1 to 10 (default: 10).")
+    private int batch;
+
+    @Option(names = "--queues", defaultValue = "1", description = "Subscribed queues, 1 to 100 (default: 1).")
+    private int queues;
+
+    @Option(names = "--receivers", description = "Receivers of each queue (default: 96 for all queues together).")
+    private @Nullable Integer receivers;
+
+    @Option(
+            names = "--delivery",
+            paramLabel = "raw|envelope|signed",
+            description = "What the queues get (default: raw).")
+    private TopicTarget.Delivery delivery = TopicTarget.Delivery.RAW;
+
+    @Option(names = "--fifo", description = "Use a FIFO topic and FIFO queues, with one group per sender.")
+    private boolean fifo;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        int each = receivers == null ? Math.max(1, RECEIVERS / Math.max(1, queues)) : receivers;
+        TopicTarget.Shape shape = new TopicTarget.Shape(queues, each, delivery, fifo);
+        return bench.run(cluster, senders, batch, client -> new TopicTarget(client, shape));
+    }
+}
