@@ -67,10 +67,32 @@
       <artifactId>grpc-services</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- A client that nobody here has written. -->
+    <!-- AWS's own clients. -->
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>sqs</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>sns</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>kinesis</artifactId>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -128,7 +150,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Tests are `cluster` (real processes), `soak` (for hours) or neither (no process). `open` ones show a
-               defect that is known and not mended: node/docs/known-defects.md.
+               defect that is known and not mended: node/docs/operations.md.
                -Dcluster.excluded=cluster,soak runs the last only; -Dcluster.excluded=none -Dgroups=soak the soak. -->
           <excludedGroups>${cluster.excluded}</excludedGroups>
           <systemPropertyVariables>

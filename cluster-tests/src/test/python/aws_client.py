@@ -30,7 +30,7 @@ def say(**line):
 class Cluster:
     """One client per endpoint; a call goes to the next one when the current one cannot be reached."""
 
-    def __init__(self, endpoints, deadline):
+    def __init__(self, endpoints, deadline, service="sqs"):
         config = botocore.config.Config(
             retries={"max_attempts": 1}, connect_timeout=2, read_timeout=15, parameter_validation=True
         )
@@ -39,7 +39,7 @@ class Cluster:
         self.current = 0
         self.clients = [
             boto3.client(
-                "sqs",
+                service,
                 endpoint_url=endpoint,
                 region_name="us-east-1",
                 config=config,

@@ -57,6 +57,8 @@ final class AllDisksFullTest {
             purge(endpoint, purged);
             awaitSend(endpoint, purged);
 
+            // Each node learns of the space on its own, and the catalog may have another leader than the queue.
+            await().atMost(SPACE_WITHIN).until(() -> Metrics.of(cluster).sum("sluice_disk_full") == 0);
             String deleted = cluster.createQueue("deleted", Map.of());
             fill(endpoint, deleted);
             receiveAndDelete(endpoint, deleted);

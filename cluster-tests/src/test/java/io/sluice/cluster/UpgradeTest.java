@@ -1,13 +1,20 @@
 package io.sluice.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.api.v1.CreateStreamRequest;
+import io.sluice.api.v1.CreateTopicRequest;
 import io.sluice.api.v1.ListNodesRequest;
 import io.sluice.api.v1.ListTabletsRequest;
 import io.sluice.api.v1.NodeStatus;
+import io.sluice.api.v1.StreamServiceGrpc;
 import io.sluice.api.v1.TabletStatus;
+import io.sluice.api.v1.TopicServiceGrpc;
 import io.sluice.api.v1.TransferLeaderRequest;
+import io.sluice.client.SluiceClient;
+import io.sluice.client.TopicMessage;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.ClusterPlan;
@@ -15,11 +22,13 @@ import io.sluice.cluster.harness.FaultRun;
 import io.sluice.cluster.harness.FirstRelease;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.StoredThings;
+import io.sluice.cluster.harness.Topics;
 import io.sluice.cluster.harness.WorkloadPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -48,12 +57,14 @@ final class UpgradeTest {
     @Timeout(600)
     void aClusterOfTheFirstReleaseIsUpgradedAndKeepsAllThatItHas() throws Exception {
         things.store();
+        cluster.createQueue("subscriber", Map.of());
         SortedMap<String, Object> stored = things.described();
         NodeProcess newer = cluster.node(1);
 
         run("newer-follower", () -> upgrade(newer));
         run("newer-leader", () -> leadAll(newer));
         assertThat(formats(newer)).containsOnly(FIRST);
+        assertNoNewKinds(newer);
         assertThat(things.described()).isEqualTo(stored);
 
         run("all-newer", () -> cluster.nodes().stream().skip(1).forEach(this::upgrade));
@@ -64,6 +75,7 @@ final class UpgradeTest {
                 .until(() -> formats(newer).equals(Set.of(newest)));
         assertThat(things.described()).isEqualTo(stored);
         things.assertRemembered();
+        assertATopicReachesAnOldQueue();
         assertThat(cluster.awaitConverged()).isEmpty();
 
         assertTheFirstReleaseRefusesTheNewFormat(cluster.node(3));
@@ -71,6 +83,28 @@ final class UpgradeTest {
 
     private void run(String queue, Runnable step) throws Exception {
         new FaultRun(cluster, queue, WorkloadPlan.prompt(11)).run(load -> step.run());
+    }
+
+    private void assertNoNewKinds(NodeProcess newer) {
+        var channel = cluster.endpoint(newer).channel();
+        assertThatThrownBy(() -> TopicServiceGrpc.newBlockingStub(channel)
+                        .createTopic(
+                                CreateTopicRequest.newBuilder().setName("early").build()))
+                .hasMessageContaining("not yet understood by every node");
+        assertThatThrownBy(() -> StreamServiceGrpc.newBlockingStub(channel)
+                        .createStream(CreateStreamRequest.newBuilder()
+                                .setStreamName("early")
+                                .build()))
+                .hasMessageContaining("not yet understood by every node");
+    }
+
+    private void assertATopicReachesAnOldQueue() {
+        try (SluiceClient client = cluster.client()) {
+            String topic = client.topics().createTopic("upgraded");
+            client.topics().subscribe(topic, "subscriber", Map.of("RawMessageDelivery", "true"));
+            client.topics().publish(topic, TopicMessage.of("hello"));
+            assertThat(Topics.bodies(client, topic, "subscriber")).containsExactly("hello");
+        }
     }
 
     private void upgrade(NodeProcess node) {

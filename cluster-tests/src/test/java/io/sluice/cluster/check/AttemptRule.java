@@ -22,7 +22,7 @@ final class AttemptRule implements Rule {
     }
 
     @Override
-    public void check(Stories stories, Consumer<Violation> report) {
+    public void check(MessageTimelines stories, Consumer<Violation> report) {
         Map<String, List<Receive>> attempts = new LinkedHashMap<>();
         for (Receive receive : stories.receives()) {
             if (!receive.attemptId().isEmpty() && receive.call().mayHaveActed()) {
@@ -33,7 +33,7 @@ final class AttemptRule implements Rule {
         attempts.values().forEach(askings -> check(stories, askings, report));
     }
 
-    private void check(Stories stories, List<Receive> askings, Consumer<Violation> report) {
+    private void check(MessageTimelines stories, List<Receive> askings, Consumer<Violation> report) {
         int visibilitySeconds =
                 askings.stream().mapToInt(Receive::visibilitySeconds).min().orElseThrow();
         List<Receive> answers =
@@ -58,12 +58,12 @@ final class AttemptRule implements Rule {
         }
     }
 
-    private long leasedUntilNanos(Stories stories, Receive first, int visibilitySeconds) {
+    private long leasedUntilNanos(MessageTimelines stories, Receive first, int visibilitySeconds) {
         return stories.firstInvokeNanos(first.call()) + TimeUnit.SECONDS.toNanos(visibilitySeconds) - skewNanos;
     }
 
     /** Nobody has touched the batch before. */
-    private static long untouchedUntilNanos(Stories stories, Receive first) {
+    private static long untouchedUntilNanos(MessageTimelines stories, Receive first) {
         Stream<Long> touched = first.deliveries().stream()
                 .flatMap(delivery -> stories.story(delivery.messageId()).uses(delivery.receipt()).stream())
                 .filter(Call::mayHaveActed)
@@ -75,10 +75,10 @@ final class AttemptRule implements Rule {
     }
 
     /** From then on some of the batch is certainly deleted, shown or hidden for longer. */
-    private static long overFromNanos(Stories stories, Receive first) {
+    private static long overFromNanos(MessageTimelines stories, Receive first) {
         long over = Long.MAX_VALUE;
         for (Delivery delivery : first.deliveries()) {
-            Story story = stories.story(delivery.messageId());
+            MessageTimeline story = stories.story(delivery.messageId());
             Stream<Call> deletes = story.deletes().stream()
                     .filter(delete -> delete.receipt().equals(delivery.receipt()))
                     .map(Operation.Delete::call);

@@ -26,7 +26,7 @@ final class BatchRule implements Rule {
     }
 
     @Override
-    public void check(Stories stories, Consumer<Violation> report) {
+    public void check(MessageTimelines stories, Consumer<Violation> report) {
         Map<Grant, List<Receive>> grants = new HashMap<>();
         for (Receive receive : stories.receives()) {
             if (isPrompt(stories, receive)) {
@@ -49,24 +49,24 @@ final class BatchRule implements Rule {
     }
 
     /** A late answer may leave out what others have received and deleted meanwhile. */
-    private static boolean isPrompt(Stories stories, Receive receive) {
+    private static boolean isPrompt(MessageTimelines stories, Receive receive) {
         long lasted = receive.call().completeNanos() - stories.firstInvokeNanos(receive.call());
         return lasted < TimeUnit.SECONDS.toNanos(receive.visibilitySeconds());
     }
 
     /** Whether two messages of one batch are of one group, and the same was done about both. */
-    private static boolean endsWith(Stories stories, Delivery one, Delivery other) {
+    private static boolean endsWith(MessageTimelines stories, Delivery one, Delivery other) {
         return !one.place().equals(Place.NONE)
                 && one.place().group().equals(other.place().group())
                 && uses(stories, one).equals(uses(stories, other));
     }
 
-    private static List<Call> uses(Stories stories, Delivery delivery) {
+    private static List<Call> uses(MessageTimelines stories, Delivery delivery) {
         return stories.story(delivery.messageId()).uses(delivery.receipt());
     }
 
-    private static boolean isMissing(Stories stories, Delivery wanted, Receive next) {
-        Story story = stories.story(wanted.messageId());
+    private static boolean isMissing(MessageTimelines stories, Delivery wanted, Receive next) {
+        MessageTimeline story = stories.story(wanted.messageId());
         boolean there = next.deliveries().stream()
                 .anyMatch(delivery -> delivery.messageId().equals(wanted.messageId()));
         boolean maybeDeleted = story.deletes().stream()

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  */
 final class ConservationRule implements Rule {
     @Override
-    public void check(Stories stories, Consumer<Violation> report) {
+    public void check(MessageTimelines stories, Consumer<Violation> report) {
         List<Count> quiescent = stories.counts().stream()
                 .filter(count -> count.call().isOk() && isQuiescent(stories, count))
                 .toList();
@@ -24,7 +24,7 @@ final class ConservationRule implements Rule {
         quiescent.forEach(count -> check(stories, count, report));
     }
 
-    private static boolean isQuiescent(Stories stories, Count count) {
+    private static boolean isQuiescent(MessageTimelines stories, Count count) {
         Call read = count.call();
         return stories.operations().stream()
                 .allMatch(operation -> operation == count
@@ -32,18 +32,18 @@ final class ConservationRule implements Rule {
                         || operation.call().invokeNanos() >= read.completeNanos());
     }
 
-    private static void check(Stories stories, Count count, Consumer<Violation> report) {
+    private static void check(MessageTimelines stories, Count count, Consumer<Violation> report) {
         long read = count.call().invokeNanos();
         History before = new History();
         stories.operations().stream()
                 .filter(operation -> operation.call().completeNanos() <= read)
                 .forEach(before::record);
-        Stories then = new Stories(before.operations());
+        MessageTimelines then = new MessageTimelines(before.operations());
         long least = 0;
         long most = unknownSends(then);
         long held = 0;
         long delayed = 0;
-        for (Story story : then.all()) {
+        for (MessageTimeline story : then.all()) {
             boolean present = !story.isMaybeDeleted() && !then.isMaybePurged(story);
             least += present ? 1 : 0;
             most += then.isSurelyDeleted(story) || then.isSurelyPurged(story) ? 0 : 1;
@@ -62,7 +62,7 @@ final class ConservationRule implements Rule {
     }
 
     /** Sends of unknown outcome whose message nobody has seen yet. */
-    private static long unknownSends(Stories then) {
+    private static long unknownSends(MessageTimelines then) {
         Set<String> seen = new HashSet<>();
         // What a purge took may be sent again.
         then.all().stream().filter(story -> !then.isSurelyPurged(story)).forEach(story -> seen.addAll(story.digests()));
@@ -85,12 +85,12 @@ final class ConservationRule implements Rule {
                 .toList();
     }
 
-    private static boolean isHeld(Story story, Count count) {
+    private static boolean isHeld(MessageTimeline story, Count count) {
         return story.leases().stream()
                 .anyMatch(lease -> story.heldUntilNanos(lease) > count.call().completeNanos());
     }
 
-    private static boolean isDelayed(Stories then, Story story, Count count) {
+    private static boolean isDelayed(MessageTimelines then, MessageTimeline story, Count count) {
         boolean stillDue = !story.sends().isEmpty();
         for (Send send : story.sends()) {
             long due = then.firstInvokeNanos(send.call()) + TimeUnit.SECONDS.toNanos(send.delaySeconds());

@@ -11,12 +11,12 @@ final class CountingRule implements Rule {
     private record Grant(String messageId, int receiveCount, String logicalReceive) {}
 
     @Override
-    public void check(Stories stories, Consumer<Violation> report) {
+    public void check(MessageTimelines stories, Consumer<Violation> report) {
         checkReceipts(stories, report);
         stories.all().forEach(story -> checkStory(stories, story, report));
     }
 
-    private static void checkReceipts(Stories stories, Consumer<Violation> report) {
+    private static void checkReceipts(MessageTimelines stories, Consumer<Violation> report) {
         Map<String, Grant> grants = new HashMap<>();
         for (Receive receive : stories.receives()) {
             String logical = logical(receive);
@@ -39,7 +39,7 @@ final class CountingRule implements Rule {
         return request.isEmpty() ? receive.call().toString() : request;
     }
 
-    private static void checkStory(Stories stories, Story story, Consumer<Violation> report) {
+    private static void checkStory(MessageTimelines stories, MessageTimeline story, Consumer<Violation> report) {
         List<Lease> leases = story.leases();
         for (int i = 0; i < leases.size(); i++) {
             Lease lease = leases.get(i);

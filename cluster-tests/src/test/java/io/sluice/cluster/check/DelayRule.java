@@ -19,8 +19,8 @@ final class DelayRule implements Rule {
     }
 
     @Override
-    public void check(Stories stories, Consumer<Violation> report) {
-        for (Story story : stories.all()) {
+    public void check(MessageTimelines stories, Consumer<Violation> report) {
+        for (MessageTimeline story : stories.all()) {
             List<Send> attempts = story.digests().stream()
                     .flatMap(digest -> stories.sendsByDigest().getOrDefault(digest, List.of()).stream())
                     .filter(send -> send.call().mayHaveActed())
@@ -35,7 +35,7 @@ final class DelayRule implements Rule {
         }
     }
 
-    private void checkNotEarly(Stories stories, List<Send> attempts, long seen, Consumer<Violation> report) {
+    private void checkNotEarly(MessageTimelines stories, List<Send> attempts, long seen, Consumer<Violation> report) {
         long due = attempts.stream()
                 .mapToLong(
                         send -> stories.firstInvokeNanos(send.call()) + TimeUnit.SECONDS.toNanos(send.delaySeconds()))
@@ -46,7 +46,7 @@ final class DelayRule implements Rule {
         }
     }
 
-    private void checkPrompt(Stories stories, Story story, long seen, Consumer<Violation> report) {
+    private void checkPrompt(MessageTimelines stories, MessageTimeline story, long seen, Consumer<Violation> report) {
         // A lease that was granted to a receive without an answer hides its message for a while, rightly so.
         boolean first = story.leases().get(0).receiveCount() <= 1 || stories.noHiddenLeases(story.messageId(), seen);
         if (options.promptSlack().isZero() || story.sends().isEmpty() || !first) {

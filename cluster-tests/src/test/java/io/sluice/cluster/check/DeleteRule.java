@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 /** Q4: after an acknowledged delete with the newest receipt the message is never granted again. */
 final class DeleteRule implements Rule {
     @Override
-    public void check(Stories stories, Consumer<Violation> report) {
-        for (Story story : stories.all()) {
+    public void check(MessageTimelines stories, Consumer<Violation> report) {
+        for (MessageTimeline story : stories.all()) {
             for (Delete delete : story.deletes()) {
                 if (!stories.isSurelyEffective(story, delete)) {
                     continue;

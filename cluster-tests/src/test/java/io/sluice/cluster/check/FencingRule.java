@@ -8,11 +8,11 @@ import java.util.function.Consumer;
  */
 final class FencingRule implements Rule {
     @Override
-    public void check(Stories stories, Consumer<Violation> report) {
+    public void check(MessageTimelines stories, Consumer<Violation> report) {
         if (stories.drained().isEmpty()) {
             return;
         }
-        for (Story story : stories.all()) {
+        for (MessageTimeline story : stories.all()) {
             boolean onlyOutdated = story.isMaybeDeleted()
                     && !stories.isMaybePurged(story)
                     && story.deletes().stream()

@@ -24,10 +24,10 @@ final class GroupRule implements Rule {
     }
 
     /** A message of a group. */
-    private record Member(String sequence, Story story) {}
+    private record Member(String sequence, MessageTimeline story) {}
 
     @Override
-    public void check(Stories stories, Consumer<Violation> report) {
+    public void check(MessageTimelines stories, Consumer<Violation> report) {
         Map<String, List<Member>> groups = groups(stories, report);
         groups.values().forEach(members -> {
             for (int i = 0; i < members.size(); i++) {
@@ -43,9 +43,9 @@ final class GroupRule implements Rule {
     }
 
     /** The messages of each group by their numbers. */
-    private static Map<String, List<Member>> groups(Stories stories, Consumer<Violation> report) {
+    private static Map<String, List<Member>> groups(MessageTimelines stories, Consumer<Violation> report) {
         Map<String, List<Member>> groups = new TreeMap<>();
-        for (Story story : stories.all()) {
+        for (MessageTimeline story : stories.all()) {
             if (story.places().size() > 1) {
                 report.accept(new Violation(
                         "F1", "message " + story.messageId() + " stands in several places: " + story.places()));
@@ -62,7 +62,7 @@ final class GroupRule implements Rule {
         return groups;
     }
 
-    private static void sent(Stories stories, Member lower, Member higher, Consumer<Violation> report) {
+    private static void sent(MessageTimelines stories, Member lower, Member higher, Consumer<Violation> report) {
         long stored = higher.story().sends().stream()
                 .mapToLong(send -> send.call().completeNanos())
                 .min()
@@ -94,7 +94,7 @@ final class GroupRule implements Rule {
         }
     }
 
-    private void behind(Stories stories, Member lower, Member higher, Consumer<Violation> report) {
+    private void behind(MessageTimelines stories, Member lower, Member higher, Consumer<Violation> report) {
         for (Lease held : lower.story().leases()) {
             long until = stories.heldUntilNanos(lower.story(), held) - skewNanos;
             for (Lease other : higher.story().leases()) {
@@ -121,7 +121,7 @@ final class GroupRule implements Rule {
         }
     }
 
-    private static void once(Stories stories, List<Send> sends, Consumer<Violation> report) {
+    private static void once(MessageTimelines stories, List<Send> sends, Consumer<Violation> report) {
         List<Send> sent = sends.stream()
                 .filter(send -> !send.place().equals(Place.NONE) && send.call().isOk())
                 .toList();
@@ -131,7 +131,7 @@ final class GroupRule implements Rule {
         }
     }
 
-    private static long purgesBetween(Stories stories, List<Send> sent) {
+    private static long purgesBetween(MessageTimelines stories, List<Send> sent) {
         return stories.purges().stream()
                 .filter(purge ->
                         sent.stream().anyMatch(send -> stories.firstInvokeNanos(send.call()) < purge.untilNanos()))

@@ -11,9 +11,9 @@ import java.util.function.Consumer;
 /** Q2: every delivery is of a message that was sent, and one logical send makes one message at most. */
 final class InventionRule implements Rule {
     @Override
-    public void check(Stories stories, Consumer<Violation> report) {
+    public void check(MessageTimelines stories, Consumer<Violation> report) {
         Map<String, Set<String>> messagesByDigest = new HashMap<>();
-        for (Story story : stories.all()) {
+        for (MessageTimeline story : stories.all()) {
             if (story.digests().size() > 1) {
                 report.accept(new Violation(
                         "Q2", "message " + story.messageId() + " has several contents: " + story.digests()));

@@ -17,8 +17,8 @@ final class LeaseRule implements Rule {
     }
 
     @Override
-    public void check(Stories stories, Consumer<Violation> report) {
-        for (Story story : stories.all()) {
+    public void check(MessageTimelines stories, Consumer<Violation> report) {
+        for (MessageTimeline story : stories.all()) {
             List<Lease> leases = story.leases();
             for (int i = 0; i < leases.size(); i++) {
                 long heldUntil = story.heldUntilNanos(leases.get(i));
@@ -29,7 +29,7 @@ final class LeaseRule implements Rule {
         }
     }
 
-    private void compare(Story story, Lease held, long heldUntil, Lease next, Consumer<Violation> report) {
+    private void compare(MessageTimeline story, Lease held, long heldUntil, Lease next, Consumer<Violation> report) {
         if (next.receiveCount() <= held.receiveCount() || next.latestNanos() + skewNanos >= heldUntil) {
             return;
         }
@@ -41,7 +41,7 @@ final class LeaseRule implements Rule {
                         + held + " then " + next + " with " + story.hides()));
     }
 
-    private static boolean usedOutdatedReceipt(Story story, Lease held, Lease next) {
+    private static boolean usedOutdatedReceipt(MessageTimeline story, Lease held, Lease next) {
         for (Hide hide : story.hides()) {
             boolean between = hide.call().completeNanos() >= held.latestNanos()
                     && hide.call().invokeNanos() <= next.latestNanos();

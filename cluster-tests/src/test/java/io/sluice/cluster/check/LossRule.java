@@ -8,13 +8,13 @@ import java.util.function.Consumer;
  */
 final class LossRule implements Rule {
     @Override
-    public void check(Stories stories, Consumer<Violation> report) {
+    public void check(MessageTimelines stories, Consumer<Violation> report) {
         if (stories.drained().isEmpty()) {
             report.accept(new Violation("Q1", "the history does not end with an empty queue: nothing is proven"));
             return;
         }
         String rule = stories.purges().isEmpty() ? "Q1" : "Q9";
-        for (Story story : stories.all()) {
+        for (MessageTimeline story : stories.all()) {
             boolean acknowledged = !story.sends().isEmpty();
             if (stories.isMaybePurged(story)) {
                 continue;

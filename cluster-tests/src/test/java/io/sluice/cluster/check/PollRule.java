@@ -22,21 +22,22 @@ final class PollRule implements Rule {
     }
 
     @Override
-    public void check(Stories stories, Consumer<Violation> report) {
+    public void check(MessageTimelines stories, Consumer<Violation> report) {
         if (options.promptSlack().isZero()) {
             return;
         }
         List<Receive> empty = stories.receives().stream()
                 .filter(receive -> receive.call().isOk() && receive.deliveries().isEmpty())
                 .toList();
-        for (Story story : stories.all()) {
+        for (MessageTimeline story : stories.all()) {
             if (!story.sends().isEmpty() && !story.leases().isEmpty()) {
                 check(stories, story, empty, report);
             }
         }
     }
 
-    private static void check(Stories stories, Story story, List<Receive> empty, Consumer<Violation> report) {
+    private static void check(
+            MessageTimelines stories, MessageTimeline story, List<Receive> empty, Consumer<Violation> report) {
         long visible = story.sends().stream().mapToLong(PollRule::due).min().orElseThrow();
         // Before this nobody can have held it, if no receive ended without an answer.
         long held =

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
  */
 final class PurgeRule implements Rule {
     @Override
-    public void check(Stories stories, Consumer<Violation> report) {
+    public void check(MessageTimelines stories, Consumer<Violation> report) {
         for (PurgeSpan purge : stories.purges()) {
             if (purge.isAcknowledged()) {
                 stories.receives().forEach(receive -> received(stories, purge, receive, report));
@@ -18,21 +18,23 @@ final class PurgeRule implements Rule {
         }
     }
 
-    private static void received(Stories stories, PurgeSpan purge, Receive receive, Consumer<Violation> report) {
+    private static void received(
+            MessageTimelines stories, PurgeSpan purge, Receive receive, Consumer<Violation> report) {
         // An attempt that is asked again after the purge is a new receive.
         if (stories.firstInvokeNanos(receive.call()) <= purge.untilNanos()) {
             return;
         }
         for (Delivery delivery : receive.deliveries()) {
-            if (Stories.isBefore(stories.story(delivery.messageId()), purge)) {
+            if (MessageTimelines.isBefore(stories.story(delivery.messageId()), purge)) {
                 report.accept(new Violation(
                         "Q9", "message " + delivery.messageId() + " came after its " + purge + ": " + receive));
             }
         }
     }
 
-    private static void repeated(Stories stories, PurgeSpan purge, Story story, Consumer<Violation> report) {
-        if (Stories.isBefore(story, purge)) {
+    private static void repeated(
+            MessageTimelines stories, PurgeSpan purge, MessageTimeline story, Consumer<Violation> report) {
+        if (MessageTimelines.isBefore(story, purge)) {
             story.sends().stream()
                     .filter(send -> stories.firstInvokeNanos(send.call()) > purge.untilNanos())
                     .forEach(send -> report.accept(

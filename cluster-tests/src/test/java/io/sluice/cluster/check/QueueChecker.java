@@ -33,7 +33,7 @@ public final class QueueChecker {
 
     /** What is certainly wrong, in order of the rules; empty when nothing is. */
     public List<Violation> check(History history) {
-        Stories stories = new Stories(history.operations());
+        MessageTimelines stories = new MessageTimelines(history.operations());
         List<Violation> violations = new ArrayList<>();
         for (Rule rule : rules) {
             List<Violation> found = new ArrayList<>();

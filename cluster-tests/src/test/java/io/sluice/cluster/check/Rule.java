@@ -4,5 +4,5 @@ import java.util.function.Consumer;
 
 /** One invariant, judged over a whole history. It reports what is certainly wrong, never a suspicion. */
 interface Rule {
-    void check(Stories stories, Consumer<Violation> report);
+    void check(MessageTimelines stories, Consumer<Violation> report);
 }

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Debian's boto3 and command line, which speak the query protocol, and AWS's SDK for JavaScript, which does not. */
 final class AwsClients {
@@ -32,11 +34,15 @@ final class AwsClients {
 
     /** AWS's SDK for JavaScript. */
     static ForeignClient javaScript() {
+        return javaScript("aws_client.js");
+    }
+
+    static ForeignClient javaScript(String file) {
         Path directory = ForeignClient.root().resolve("src/test/node");
         if (!Files.isDirectory(directory.resolve("node_modules/@aws-sdk/client-sqs"))) {
             ForeignClient.missing("@aws-sdk/client-sqs", "npm ci --prefix cluster-tests/src/test/node");
         }
-        Path program = directory.resolve("aws_client.js");
+        Path program = directory.resolve(file);
         return new ForeignClient("AWS SDK for JavaScript", List.of("node", program.toString()), CREDENTIALS);
     }
 
@@ -76,6 +82,12 @@ final class AwsClients {
 
     /** The same with this key. */
     static String cli(AccessCredentials key, String endpoint, String... words) {
+        return aws(
+                key, endpoint, Stream.concat(Stream.of("sqs"), Stream.of(words)).toList());
+    }
+
+    /** The words begin with the service. */
+    static String aws(AccessCredentials key, String endpoint, List<String> words) {
         String program = "/usr/bin/aws";
         if (Commands.attempt(program, "--version").exitCode() != 0) {
             ForeignClient.missing("the AWS command line", REMEDY);
@@ -85,12 +97,27 @@ final class AwsClients {
         // The later one of two counts.
         command.add("AWS_ACCESS_KEY_ID=" + key.keyId());
         command.add("AWS_SECRET_ACCESS_KEY=" + key.secret());
-        command.addAll(List.of(program, "--endpoint-url", endpoint, "--output", "json", "sqs"));
-        command.addAll(List.of(words));
+        command.addAll(List.of(program, "--endpoint-url", endpoint, "--output", "json"));
+        command.addAll(words);
         Commands.Result result = Commands.attempt(command.toArray(String[]::new));
         if (result.exitCode() != 0) {
             throw new AssertionError(String.join(" ", words) + " failed: " + result.output());
         }
         return result.output();
+    }
+
+    /** A program with the packages of requirements.txt, which are newer than those of the system. */
+    static ForeignClient python(String file) {
+        Path packages = ForeignClient.root().resolve("target/python");
+        if (!Files.isDirectory(packages)) {
+            ForeignClient.missing(
+                    "Celery with boto3",
+                    "pip install --target cluster-tests/target/python"
+                            + " -r cluster-tests/src/test/python/requirements.txt");
+        }
+        Map<String, String> environment = new TreeMap<>(CREDENTIALS);
+        environment.put("PYTHONPATH", packages.toString());
+        Path program = ForeignClient.root().resolve("src/test/python").resolve(file);
+        return new ForeignClient(file, List.of("python3", program.toString()), environment);
     }
 }

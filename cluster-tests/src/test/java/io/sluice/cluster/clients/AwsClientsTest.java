@@ -27,14 +27,14 @@ final class AwsClientsTest {
     void botoLosesNothingWhenANodeDiesAndComesBack() throws Exception {
         Cluster cluster = CLUSTER.get();
 
-        AwsClients.boto().runOverHttp("boto", cluster, event -> Deaths.on(event, cluster));
+        AwsClients.boto().runOverHttp("boto", cluster, event -> NodeFailures.on(event, cluster));
     }
 
     @Test
     void javaScriptLosesNothingWhenANodeDiesAndComesBack() throws Exception {
         Cluster cluster = CLUSTER.get();
 
-        AwsClients.javaScript().runOverHttp("javascript", cluster, event -> Deaths.on(event, cluster));
+        AwsClients.javaScript().runOverHttp("javascript", cluster, event -> NodeFailures.on(event, cluster));
     }
 
     @Test

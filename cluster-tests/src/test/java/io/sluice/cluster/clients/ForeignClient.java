@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sluice.client.AccessCredentials;
 import io.sluice.cluster.harness.Cluster;
+import io.sluice.cluster.harness.Commands;
 import io.sluice.cluster.harness.Endpoint;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -134,5 +135,14 @@ record ForeignClient(String language, List<String> command, Map<String, String> 
 
     static Path emptyDirectory(String name) throws IOException {
         return Files.createDirectories(Path.of("target", name).toAbsolutePath());
+    }
+
+    /** Runs the program with its own arguments, and returns what it printed. */
+    String output(String... arguments) {
+        List<String> words = new ArrayList<>(List.of("env"));
+        environment.forEach((name, value) -> words.add(name + "=" + value));
+        words.addAll(command);
+        words.addAll(List.of(arguments));
+        return Commands.run(words.toArray(String[]::new));
     }
 }

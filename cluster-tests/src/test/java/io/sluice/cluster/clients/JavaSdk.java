@@ -6,6 +6,8 @@ import java.net.URI;
 import java.util.List;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
+import software.amazon.awssdk.awscore.client.builder.AwsSyncClientBuilder;
 import software.amazon.awssdk.http.nio.netty.NettyNioAsyncHttpClient;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
@@ -28,9 +30,15 @@ final class JavaSdk {
     }
 
     static SqsClient sync(String endpoint) {
-        return SqsClient.builder()
-                .httpClientBuilder(UrlConnectionHttpClient.builder())
-                .endpointOverride(URI.create(endpoint))
+        return sync(SqsClient.builder(), endpoint);
+    }
+
+    static <B extends AwsClientBuilder<B, C> & AwsSyncClientBuilder<B, C>, C> C sync(B builder, String endpoint) {
+        return build(builder.httpClientBuilder(UrlConnectionHttpClient.builder()), endpoint);
+    }
+
+    static <B extends AwsClientBuilder<B, C>, C> C build(B builder, String endpoint) {
+        return builder.endpointOverride(URI.create(endpoint))
                 .region(Region.US_EAST_1)
                 .credentialsProvider(ANY)
                 .build();
@@ -41,11 +49,6 @@ final class JavaSdk {
     }
 
     static SqsAsyncClient async(String endpoint, NettyNioAsyncHttpClient.Builder http) {
-        return SqsAsyncClient.builder()
-                .httpClientBuilder(http)
-                .endpointOverride(URI.create(endpoint))
-                .region(Region.US_EAST_1)
-                .credentialsProvider(ANY)
-                .build();
+        return build(SqsAsyncClient.builder().httpClientBuilder(http), endpoint);
     }
 }

@@ -28,7 +28,9 @@ final class KeyedClientsTest {
     void botoSignsThroughTheDeathOfANode() throws Exception {
         Cluster cluster = CLUSTER.get();
 
-        AwsClients.boto().with(key(cluster)).runOverHttp("keyed-boto", cluster, event -> Deaths.on(event, cluster));
+        AwsClients.boto()
+                .with(key(cluster))
+                .runOverHttp("keyed-boto", cluster, event -> NodeFailures.on(event, cluster));
     }
 
     @Test
@@ -37,7 +39,7 @@ final class KeyedClientsTest {
 
         AwsClients.javaScript()
                 .with(key(cluster))
-                .runOverHttp("keyed-javascript", cluster, event -> Deaths.on(event, cluster));
+                .runOverHttp("keyed-javascript", cluster, event -> NodeFailures.on(event, cluster));
     }
 
     @Test
@@ -46,7 +48,7 @@ final class KeyedClientsTest {
 
         PythonClient.ready()
                 .with(key(cluster))
-                .run("keyed-python", cluster.endpoints(), event -> Deaths.on(event, cluster));
+                .run("keyed-python", cluster.endpoints(), event -> NodeFailures.on(event, cluster));
     }
 
     @Test
@@ -55,7 +57,7 @@ final class KeyedClientsTest {
 
         NodeJsClient.ready()
                 .with(key(cluster))
-                .run("keyed-nodejs", cluster.endpoints(), event -> Deaths.on(event, cluster));
+                .run("keyed-nodejs", cluster.endpoints(), event -> NodeFailures.on(event, cluster));
     }
 
     @Test

@@ -16,6 +16,6 @@ final class NodeClientTest {
     void losesNothingWhenANodeDiesAndComesBack() throws Exception {
         Cluster cluster = CLUSTER.get();
 
-        NodeJsClient.ready().run("nodejs", cluster.endpoints(), event -> Deaths.on(event, cluster));
+        NodeJsClient.ready().run("nodejs", cluster.endpoints(), event -> NodeFailures.on(event, cluster));
     }
 }

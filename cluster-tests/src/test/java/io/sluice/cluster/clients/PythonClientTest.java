@@ -16,6 +16,6 @@ final class PythonClientTest {
     void losesNothingWhenANodeDiesAndComesBack() throws Exception {
         Cluster cluster = CLUSTER.get();
 
-        PythonClient.ready().run("python", cluster.endpoints(), event -> Deaths.on(event, cluster));
+        PythonClient.ready().run("python", cluster.endpoints(), event -> NodeFailures.on(event, cluster));
     }
 }

@@ -3,8 +3,8 @@ package io.sluice.cluster.contract;
 import io.grpc.Status;
 
 /**
- * The table of SQS's errors (contract, SQS 1.3) without those that are {@link Unprovoked}, and the status of gRPC that
- * stands for each. All of them are the sender's fault.
+ * The table of SQS's errors (contract, SQS 1.3) without those that are {@link UnreachableErrors}, and the status of
+ * gRPC that stands for each. All of them are the sender's fault.
  */
 enum AwsError {
     QUEUE_DOES_NOT_EXIST("QueueDoesNotExist", "AWS.SimpleQueueService.NonExistentQueue", 400, Status.Code.NOT_FOUND),

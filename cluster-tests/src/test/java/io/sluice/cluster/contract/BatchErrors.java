@@ -29,7 +29,7 @@ final class BatchErrors {
 
     private BatchErrors() {}
 
-    static List<Provocation> provocations() {
+    static List<ErrorCase> provocations() {
         return Stream.of(
                         ofBatches(SEND, BODY),
                         ofBatches(DELETE, GARBAGE),
@@ -41,31 +41,31 @@ final class BatchErrors {
     }
 
     /** What all batches have in common; the rest is what else an entry has. */
-    private static List<Provocation> ofBatches(String operation, String rest) {
+    private static List<ErrorCase> ofBatches(String operation, String rest) {
         String[] many = IntStream.range(0, 11).mapToObj(i -> "e" + i).toArray(String[]::new);
         return List.of(
-                Provocation.of(
+                ErrorCase.of(
                         operation,
                         EMPTY_BATCH_REQUEST,
                         entries(rest),
                         "There should be at least one " + operation + "RequestEntry in the request."),
-                Provocation.of(
+                ErrorCase.of(
                         operation,
                         TOO_MANY_ENTRIES_IN_BATCH_REQUEST,
                         entries(rest, many),
                         "Maximum number of entries per request are 10. You have sent 11."),
-                Provocation.of(
+                ErrorCase.of(
                         operation,
                         BATCH_ENTRY_IDS_NOT_DISTINCT,
                         entries(rest, "id_1", "id_2", "id_2", "id_1"),
                         "Id id_2 repeated."),
-                Provocation.of(
+                ErrorCase.of(
                         operation,
                         INVALID_BATCH_ENTRY_ID,
                         entries(rest, "a.b"),
                         "A batch entry id can only contain alphanumeric characters, hyphens and underscores. It can be"
                                 + " at most 80 letters long."),
-                Provocation.of(operation, MISSING_PARAMETER, entries(rest, "").replace("'Id':'',", "")));
+                ErrorCase.of(operation, MISSING_PARAMETER, entries(rest, "").replace("'Id':'',", "")));
     }
 
     private static String entries(String rest, String... ids) {
@@ -74,27 +74,27 @@ final class BatchErrors {
                 .collect(Collectors.joining(",", "{'QueueUrl':'refused-jobs','Entries':[", "]}"));
     }
 
-    private static List<Provocation> ofSends() {
+    private static List<ErrorCase> ofSends() {
         return List.of(
-                Provocation.of(
+                ErrorCase.of(
                         SEND,
                         BATCH_REQUEST_TOO_LONG,
                         entries("'MessageBody':'<x600000>'", "e", "f"),
                         "Batch requests cannot be longer than 1048576 bytes. You have sent 1200000 bytes."),
-                Provocation.ofEntry(SEND, MISSING_PARAMETER, entries("'MessageBody':''", "e")),
-                Provocation.ofEntry(SEND, INVALID_MESSAGE_CONTENTS, entries("'MessageBody':'\\u0001'", "e")),
-                Provocation.ofEntry(
+                ErrorCase.ofEntry(SEND, MISSING_PARAMETER, entries("'MessageBody':''", "e")),
+                ErrorCase.ofEntry(SEND, INVALID_MESSAGE_CONTENTS, entries("'MessageBody':'\\u0001'", "e")),
+                ErrorCase.ofEntry(
                         SEND,
                         INVALID_PARAMETER_VALUE,
                         entries("'MessageBody':'<x1025>'", "e").replace("refused-jobs", "refused-small"),
                         "One or more parameters cannot be validated. Reason: Message must be shorter than 1024"
                                 + " bytes."),
-                Provocation.ofEntry(
+                ErrorCase.ofEntry(
                         SEND,
                         INVALID_PARAMETER_VALUE,
                         entries(BODY + ",'MessageAttributes':{'X':{'DataType':'String','StringValue':''}}", "e"),
                         "Message (user) attribute 'X' must contain a non-empty value of type 'String'."),
-                Provocation.ofEntry(
+                ErrorCase.ofEntry(
                         SEND,
                         UNSUPPORTED_OPERATION,
                         entries(
@@ -102,25 +102,25 @@ final class BatchErrors {
                                 "e")));
     }
 
-    private static List<Provocation> ofReceipts() {
+    private static List<ErrorCase> ofReceipts() {
         return List.of(
-                Provocation.ofEntry(DELETE, RECEIPT_HANDLE_IS_INVALID, entries(GARBAGE, "e"), GARBAGE_TEXT),
-                Provocation.ofEntry(DELETE, RECEIPT_HANDLE_IS_INVALID, entries("'ReceiptHandle':'<foreign>'", "e")),
-                Provocation.ofEntry(DELETE, MISSING_PARAMETER, entries("'ReceiptHandle':''", "e")),
-                Provocation.ofEntry(
+                ErrorCase.ofEntry(DELETE, RECEIPT_HANDLE_IS_INVALID, entries(GARBAGE, "e"), GARBAGE_TEXT),
+                ErrorCase.ofEntry(DELETE, RECEIPT_HANDLE_IS_INVALID, entries("'ReceiptHandle':'<foreign>'", "e")),
+                ErrorCase.ofEntry(DELETE, MISSING_PARAMETER, entries("'ReceiptHandle':''", "e")),
+                ErrorCase.ofEntry(
                         HIDE,
                         RECEIPT_HANDLE_IS_INVALID,
                         entries(GARBAGE + ",'VisibilityTimeout':5", "e"),
                         GARBAGE_TEXT),
-                Provocation.ofEntry(
+                ErrorCase.ofEntry(
                         HIDE,
                         INVALID_PARAMETER_VALUE,
                         entries("'ReceiptHandle':'<deleted>','VisibilityTimeout':5", "e"),
                         "…Reason: Message does not exist or is not available for visibility timeout change."),
-                Provocation.ofEntry(
+                ErrorCase.ofEntry(
                         HIDE,
                         INVALID_PARAMETER_VALUE,
                         entries("'ReceiptHandle':'<receipt>','VisibilityTimeout':43201", "e")),
-                Provocation.ofEntry(HIDE, MISSING_PARAMETER, entries("'ReceiptHandle':'<receipt>'", "e")));
+                ErrorCase.ofEntry(HIDE, MISSING_PARAMETER, entries("'ReceiptHandle':'<receipt>'", "e")));
     }
 }

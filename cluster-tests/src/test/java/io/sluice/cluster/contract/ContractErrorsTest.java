@@ -15,7 +15,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * All {@link Provocations} on a real cluster. Each error is told by gRPC, by JSON and by the query protocol, each time
+ * All {@link ErrorCases} on a real cluster. Each error is told by gRPC, by JSON and by the query protocol, each time
  * by another node: code, status, fault, and text where the contract has words.
  */
 @Tag("cluster")
@@ -25,21 +25,21 @@ final class ContractErrorsTest {
 
     private final HttpCalls http = new HttpCalls(SqsModel.read());
 
-    private Faces faces() {
-        return new Faces(CLUSTER.get(), http);
+    private ApiProtocols faces() {
+        return new ApiProtocols(CLUSTER.get(), http);
     }
 
     @TestFactory
     Stream<DynamicContainer> isToldByEveryProtocol() {
         Stage stage = Stage.set(CLUSTER.get());
-        return Provocations.byTheme().entrySet().stream()
+        return ErrorCases.byTheme().entrySet().stream()
                 .map(theme -> DynamicContainer.dynamicContainer(
                         theme.getKey(),
                         theme.getValue().stream()
                                 .map(one -> DynamicTest.dynamicTest(one.toString(), () -> provoke(stage, one)))));
     }
 
-    private void provoke(Stage stage, Provocation provocation) throws IOException, InterruptedException {
+    private void provoke(Stage stage, ErrorCase provocation) throws IOException, InterruptedException {
         faces().provoke(provocation, stage.request(provocation), stage.text(provocation));
     }
 
@@ -49,11 +49,11 @@ final class ContractErrorsTest {
         String queue = root + "000000000000/refused-any";
 
         assertThat(http.form(root, "Action=FooBar&Version=2012-11-05"))
-                .isEqualTo(new Told(
+                .isEqualTo(new ObservedError(
                         "InvalidAction", "400", "Sender", "The action FooBar is not valid for this endpoint."));
         for (String operation : List.of("CreateQueue", "ListQueues")) {
             assertThat(http.form(queue, "Action=" + operation + "&Version=2012-11-05"))
-                    .isEqualTo(new Told(
+                    .isEqualTo(new ObservedError(
                             "InvalidAction",
                             "400",
                             "Sender",

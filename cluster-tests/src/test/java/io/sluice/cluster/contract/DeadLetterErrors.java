@@ -16,76 +16,76 @@ final class DeadLetterErrors {
 
     private DeadLetterErrors() {}
 
-    static List<Provocation> provocations() {
+    static List<ErrorCase> provocations() {
         return Stream.of(ofSources(), ofMoves()).flatMap(List::stream).toList();
     }
 
-    private static List<Provocation> ofSources() {
+    private static List<ErrorCase> ofSources() {
         return List.of(
-                Provocation.of(
+                ErrorCase.of(
                         SET,
                         INVALID_PARAMETER_VALUE,
                         "{'QueueUrl':'refused-jobs','Attributes':{'RedrivePolicy':'<no-receives>'}}",
                         "Value <no-receives> for parameter RedrivePolicy is invalid. Reason: Invalid value for"
                                 + " maxReceiveCount: 1001, valid values are from 1 to 1000 both inclusive."),
-                Provocation.of(
+                ErrorCase.of(
                         SET,
                         INVALID_PARAMETER_VALUE,
                         "{'QueueUrl':'refused-jobs','Attributes':{'RedrivePolicy':'<to-shut>'}}"),
-                Provocation.of(
+                ErrorCase.of(
                         SET,
                         INVALID_PARAMETER_VALUE,
                         "{'QueueUrl':'refused-jobs','Attributes':{'RedrivePolicy':'<to-fifo>'}}"),
-                Provocation.of(
+                ErrorCase.of(
                         "CreateQueue",
                         INVALID_PARAMETER_VALUE,
                         "{'QueueName':'refused-new','Attributes':{'RedrivePolicy':'<to-nowhere>'}}"),
-                Provocation.of(
+                ErrorCase.of(
                         "ListDeadLetterSourceQueues",
                         INVALID_PARAMETER_VALUE,
                         "{'QueueUrl':'refused-dead','MaxResults':1001}"),
-                Provocation.of(
+                ErrorCase.of(
                         "ListDeadLetterSourceQueues",
                         INVALID_PARAMETER_VALUE,
                         "{'QueueUrl':'refused-dead','MaxResults':1,'NextToken':'garbage'}"));
     }
 
-    private static List<Provocation> ofMoves() {
+    private static List<ErrorCase> ofMoves() {
         return List.of(
-                Provocation.of(START, MISSING_PARAMETER, "{'SourceArn':''}"),
-                Provocation.of(START, RESOURCE_NOT_FOUND, "{'SourceArn':'" + Stage.ARN + "refused-nowhere'}"),
-                Provocation.of(
+                ErrorCase.of(START, MISSING_PARAMETER, "{'SourceArn':''}"),
+                ErrorCase.of(START, RESOURCE_NOT_FOUND, "{'SourceArn':'" + Stage.ARN + "refused-nowhere'}"),
+                ErrorCase.of(
                         START,
                         RESOURCE_NOT_FOUND,
                         "{'SourceArn':'" + Stage.ARN + "refused-dead','DestinationArn':'" + Stage.ARN
                                 + "refused-nowhere'}"),
-                Provocation.of(
+                ErrorCase.of(
                         START,
                         INVALID_PARAMETER_VALUE,
                         "{'SourceArn':'" + Stage.ARN + "refused-jobs'}",
                         "Source queue must be configured as a Dead Letter Queue."),
-                Provocation.of(
+                ErrorCase.of(
                         START,
                         INVALID_PARAMETER_VALUE,
                         "{'SourceArn':'" + Stage.ARN + "refused-moving'}",
                         "There is already a task running. Only one active task is allowed for a source queue arn at a"
                                 + " given time."),
-                Provocation.of(
+                ErrorCase.of(
                         START,
                         INVALID_PARAMETER_VALUE,
                         "{'SourceArn':'" + Stage.ARN + "refused-dead','MaxNumberOfMessagesPerSecond':501}"),
-                Provocation.of(START, INVALID_PARAMETER_VALUE, "{'SourceArn':'refused-dead'}"),
-                Provocation.of(LIST, MISSING_PARAMETER, "{'SourceArn':''}"),
-                Provocation.of(LIST, RESOURCE_NOT_FOUND, "{'SourceArn':'" + Stage.ARN + "refused-nowhere'}"),
-                Provocation.of(
+                ErrorCase.of(START, INVALID_PARAMETER_VALUE, "{'SourceArn':'refused-dead'}"),
+                ErrorCase.of(LIST, MISSING_PARAMETER, "{'SourceArn':''}"),
+                ErrorCase.of(LIST, RESOURCE_NOT_FOUND, "{'SourceArn':'" + Stage.ARN + "refused-nowhere'}"),
+                ErrorCase.of(
                         LIST, INVALID_PARAMETER_VALUE, "{'SourceArn':'" + Stage.ARN + "refused-dead','MaxResults':11}"),
-                Provocation.of(CANCEL, MISSING_PARAMETER, "{'TaskHandle':''}"),
-                Provocation.of(
+                ErrorCase.of(CANCEL, MISSING_PARAMETER, "{'TaskHandle':''}"),
+                ErrorCase.of(
                         CANCEL,
                         INVALID_PARAMETER_VALUE,
                         "{'TaskHandle':'garbage'}",
                         "Value for parameter TaskHandle is invalid."),
-                Provocation.of(
+                ErrorCase.of(
                         CANCEL,
                         RESOURCE_NOT_FOUND,
                         "{'TaskHandle':'" + Stage.STRANGE_TASK + "'}",

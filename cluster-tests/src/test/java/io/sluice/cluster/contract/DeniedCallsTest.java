@@ -20,12 +20,11 @@ final class DeniedCallsTest {
     @TestFactory
     Stream<DynamicTest> isDenied() {
         AwsCredentialsIdentity root = AwsCredentialsIdentity.create(AccessKeys.ROOT.keyId(), AccessKeys.ROOT.secret());
-        Faces faces = new Faces(CLUSTER.get(), new HttpCalls(SqsModel.read(), Optional.of(root)));
+        ApiProtocols faces = new ApiProtocols(CLUSTER.get(), new HttpCalls(SqsModel.read(), Optional.of(root)));
         return Samples.operations().stream()
                 .map(operation -> DynamicTest.dynamicTest(operation, () -> {
                     String request = Samples.of(operation, "refused-jobs");
-                    faces.provoke(
-                            Provocation.of(operation, AwsError.ACCESS_DENIED, request), Stage.parsed(request), "");
+                    faces.provoke(ErrorCase.of(operation, AwsError.ACCESS_DENIED, request), Stage.parsed(request), "");
                 }));
     }
 }

@@ -17,45 +17,45 @@ final class FifoErrors {
 
     private FifoErrors() {}
 
-    static List<Provocation> provocations() {
+    static List<ErrorCase> provocations() {
         return Stream.of(ofSends(), ofReceipts(), ofAttributes())
                 .flatMap(List::stream)
                 .toList();
     }
 
-    private static List<Provocation> ofSends() {
+    private static List<ErrorCase> ofSends() {
         return List.of(
-                Provocation.of(
+                ErrorCase.of(
                         "SendMessage",
                         MISSING_PARAMETER,
                         "{'QueueUrl':'refused-jobs.fifo','MessageBody':'b','MessageDeduplicationId':'new'}",
                         "The request must contain the parameter MessageGroupId."),
-                Provocation.of(
+                ErrorCase.of(
                         "SendMessage",
                         INVALID_PARAMETER_VALUE,
                         "{'QueueUrl':'refused-jobs.fifo','MessageBody':'b','MessageGroupId':'g'}",
                         DEDUPLICATION_TEXT),
-                Provocation.of(
+                ErrorCase.of(
                         "SendMessage",
                         INVALID_PARAMETER_VALUE,
                         "{'QueueUrl':'refused-jobs.fifo','MessageBody':'b','MessageGroupId':'<x129>',"
                                 + "'MessageDeduplicationId':'new'}",
                         "Value <x129> for parameter MessageGroupId is invalid. Reason: MessageGroupId can only include"
                                 + " alphanumeric and punctuation characters. 1 to 128 in length."),
-                Provocation.of(
+                ErrorCase.of(
                         "SendMessage",
                         INVALID_PARAMETER_VALUE,
                         "{'QueueUrl':'refused-jobs.fifo','MessageBody':'b','MessageGroupId':'g',"
                                 + "'MessageDeduplicationId':'new','DelaySeconds':2}",
                         "Value 2 for parameter DelaySeconds is invalid. Reason: The request include parameter that is"
                                 + " not valid for this queue type."),
-                Provocation.of(
+                ErrorCase.of(
                         "SendMessageBatch",
                         INVALID_PARAMETER_VALUE,
                         "{'QueueUrl':'refused-jobs.fifo','Entries':[{'Id':'e','MessageBody':'b',"
                                 + "'MessageDeduplicationId':'new'}]}",
                         "The request must contain the parameter MessageGroupId."),
-                Provocation.of(
+                ErrorCase.of(
                         "SendMessageBatch",
                         INVALID_PARAMETER_VALUE,
                         "{'QueueUrl':'refused-jobs.fifo','Entries':[{'Id':'e','MessageBody':'b','MessageGroupId':'g'},"
@@ -63,41 +63,41 @@ final class FifoErrors {
                         DEDUPLICATION_TEXT));
     }
 
-    private static List<Provocation> ofReceipts() {
+    private static List<ErrorCase> ofReceipts() {
         return List.of(
-                Provocation.of(
+                ErrorCase.of(
                         "DeleteMessage",
                         INVALID_PARAMETER_VALUE,
                         "{'QueueUrl':'refused-jobs.fifo','ReceiptHandle':'<expired>'}",
                         EXPIRED_TEXT),
-                Provocation.ofEntry(
+                ErrorCase.ofEntry(
                         "DeleteMessageBatch",
                         INVALID_PARAMETER_VALUE,
                         "{'QueueUrl':'refused-jobs.fifo','Entries':[{'Id':'e','ReceiptHandle':'<expired>'}]}",
                         EXPIRED_TEXT),
-                Provocation.of(
+                ErrorCase.of(
                         "ChangeMessageVisibility",
                         MESSAGE_NOT_INFLIGHT,
                         "{'QueueUrl':'refused-jobs.fifo','ReceiptHandle':'<expired>','VisibilityTimeout':5}"),
-                Provocation.ofEntry(
+                ErrorCase.ofEntry(
                         "ChangeMessageVisibilityBatch",
                         MESSAGE_NOT_INFLIGHT,
                         "{'QueueUrl':'refused-jobs.fifo','Entries':[{'Id':'e','ReceiptHandle':'<expired>',"
                                 + "'VisibilityTimeout':5}]}"));
     }
 
-    private static List<Provocation> ofAttributes() {
+    private static List<ErrorCase> ofAttributes() {
         return List.of(
-                Provocation.of(
+                ErrorCase.of(
                         "ReceiveMessage",
                         INVALID_PARAMETER_VALUE,
                         "{'QueueUrl':'refused-jobs.fifo','ReceiveRequestAttemptId':'<x129>'}"),
-                Provocation.of(
+                ErrorCase.of(
                         "CreateQueue",
                         INVALID_ATTRIBUTE_VALUE,
                         "{'QueueName':'refused-new.fifo','Attributes':{'FifoQueue':'true','FifoThroughputLimit':"
                                 + "'perMessageGroupId','DeduplicationScope':'queue'}}"),
-                Provocation.of(
+                ErrorCase.of(
                         "SetQueueAttributes",
                         INVALID_ATTRIBUTE_VALUE,
                         "{'QueueUrl':'refused-jobs.fifo','Attributes':{'FifoQueue':'false'}}",

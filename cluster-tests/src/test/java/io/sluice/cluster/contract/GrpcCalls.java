@@ -23,7 +23,7 @@ final class GrpcCalls {
     private GrpcCalls() {}
 
     /** What a node tells of such a request. */
-    static Told ask(Endpoint node, String operation, JsonNode request) {
+    static ObservedError ask(Endpoint node, String operation, JsonNode request) {
         MethodDescriptor<Message, Message> method = method(operation);
         Message.Builder message = prototype(method).newBuilderForType();
         fill(message, request);
@@ -32,17 +32,18 @@ final class GrpcCalls {
             return entry(ClientCalls.blockingUnaryCall(node.channel(), method, options, message.build()));
         } catch (StatusRuntimeException e) {
             Refusal refusal = Refusal.of(e);
-            return new Told(refusal.code(), refusal.status().name(), "", refusal.text());
+            return new ObservedError(refusal.code(), refusal.status().name(), "", refusal.text());
         }
     }
 
-    private static Told entry(Message answer) {
+    private static ObservedError entry(Message answer) {
         FieldDescriptor failed = answer.getDescriptorForType().findFieldByName("failed");
         if (failed == null || answer.getRepeatedFieldCount(failed) == 0) {
-            return new Told("", "OK", "", answer.toString());
+            return new ObservedError("", "OK", "", answer.toString());
         }
         BatchResultErrorEntry first = (BatchResultErrorEntry) answer.getRepeatedField(failed, 0);
-        return new Told(first.getCode(), "OK", first.getSenderFault() ? "Sender" : "Receiver", first.getMessage());
+        return new ObservedError(
+                first.getCode(), "OK", first.getSenderFault() ? "Sender" : "Receiver", first.getMessage());
     }
 
     @SuppressWarnings("unchecked") // every method of the service has messages

@@ -48,7 +48,7 @@ final class HttpCalls {
     }
 
     /** What the node at this address tells of a request in JSON. */
-    Told json(String address, String operation, JsonNode request, boolean queryMode)
+    ObservedError json(String address, String operation, JsonNode request, boolean queryMode)
             throws IOException, InterruptedException {
         Map<String, String> headers = new TreeMap<>(
                 Map.of("Content-Type", "application/x-amz-json-1.0", "X-Amz-Target", "AmazonSQS." + operation));
@@ -60,18 +60,18 @@ final class HttpCalls {
         JsonNode body = JSON.readTree(response.body());
         JsonNode failed = body.path("Failed").path(0);
         if (failed.isObject()) {
-            return new Told(
+            return new ObservedError(
                     failed.path("Code").asText(),
                     status,
                     failed.path("SenderFault").asBoolean() ? "Sender" : "Receiver",
                     failed.path("Message").asText());
         }
         if (!body.has("__type")) {
-            return new Told("", status, "", response.body());
+            return new ObservedError("", status, "", response.body());
         }
         String[] queryError =
                 response.headers().firstValue("x-amzn-query-error").orElse(";").split(";", -1);
-        return new Told(
+        return new ObservedError(
                 body.path("__type").asText() + " " + queryError[0],
                 status,
                 queryError[1],
@@ -79,12 +79,12 @@ final class HttpCalls {
     }
 
     /** What the node at this address tells of a request in a form. */
-    Told query(String address, String operation, JsonNode request) throws IOException, InterruptedException {
+    ObservedError query(String address, String operation, JsonNode request) throws IOException, InterruptedException {
         return form(address, "Action=" + operation + "&Version=2012-11-05&" + model.form(operation, request));
     }
 
     /** The same of any form. */
-    Told form(String address, String form) throws IOException, InterruptedException {
+    ObservedError form(String address, String form) throws IOException, InterruptedException {
         return xml(post(address, Map.of("Content-Type", "application/x-www-form-urlencoded; charset=utf-8"), form));
     }
 
@@ -93,17 +93,18 @@ final class HttpCalls {
         return client.send(call(address).GET().build(), TEXT);
     }
 
-    private static Told xml(HttpResponse<String> response) throws IOException {
+    private static ObservedError xml(HttpResponse<String> response) throws IOException {
         String status = Integer.toString(response.statusCode());
         Document document = parsed(response.body());
         if (document.getElementsByTagName("BatchResultErrorEntry").getLength() > 0) {
             boolean sender = Boolean.parseBoolean(first(document, "SenderFault"));
-            return new Told(
+            return new ObservedError(
                     first(document, "Code"), status, sender ? "Sender" : "Receiver", first(document, "Message"));
         }
         return document.getElementsByTagName("Error").getLength() == 0
-                ? new Told("", status, "", response.body())
-                : new Told(first(document, "Code"), status, first(document, "Type"), first(document, "Message"));
+                ? new ObservedError("", status, "", response.body())
+                : new ObservedError(
+                        first(document, "Code"), status, first(document, "Type"), first(document, "Message"));
     }
 
     private static Document parsed(String xml) throws IOException {

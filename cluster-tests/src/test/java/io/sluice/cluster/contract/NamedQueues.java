@@ -13,33 +13,33 @@ final class NamedQueues {
 
     private NamedQueues() {}
 
-    static List<Provocation> provocations() {
-        Stream<Provocation> byUrl = Samples.operations().stream()
+    static List<ErrorCase> provocations() {
+        Stream<ErrorCase> byUrl = Samples.operations().stream()
                 .filter(Samples::takesUrl)
                 .flatMap(operation -> Stream.of(
-                        Provocation.of(
+                        ErrorCase.of(
                                 operation,
                                 QUEUE_DOES_NOT_EXIST,
                                 Samples.of(operation, NOWHERE),
                                 "The specified queue does not exist."),
-                        Provocation.of(operation, QUEUE_DOES_NOT_EXIST, Samples.of(operation, WITHOUT_NAME)),
-                        Provocation.of(
+                        ErrorCase.of(operation, QUEUE_DOES_NOT_EXIST, Samples.of(operation, WITHOUT_NAME)),
+                        ErrorCase.of(
                                 operation,
                                 MISSING_PARAMETER,
                                 Samples.of(operation, ""),
                                 "The request must contain the parameter QueueUrl.")));
-        Stream<Provocation> byName = Stream.of(
-                Provocation.of(
+        Stream<ErrorCase> byName = Stream.of(
+                ErrorCase.of(
                         "GetQueueUrl",
                         QUEUE_DOES_NOT_EXIST,
                         "{'QueueName':'refused-nowhere'}",
                         "The specified queue does not exist."),
-                Provocation.of(
+                ErrorCase.of(
                         "GetQueueUrl",
                         QUEUE_DOES_NOT_EXIST,
                         "{'QueueName':'refused-jobs','QueueOwnerAWSAccountId':'999999999999'}",
                         "The specified queue does not exist."),
-                Provocation.of("GetQueueUrl", MISSING_PARAMETER, "{'QueueName':''}"));
+                ErrorCase.of("GetQueueUrl", MISSING_PARAMETER, "{'QueueName':''}"));
         return Stream.concat(byUrl, byName).toList();
     }
 }

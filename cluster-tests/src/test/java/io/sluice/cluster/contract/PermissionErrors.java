@@ -14,46 +14,45 @@ final class PermissionErrors {
 
     private PermissionErrors() {}
 
-    static List<Provocation> provocations() {
+    static List<ErrorCase> provocations() {
         return List.of(
-                Provocation.of(
+                ErrorCase.of(
                         ADD,
                         INVALID_PARAMETER_VALUE,
                         adding("l1", "111111111111", "'SendMessage'"),
                         "…Label is invalid. Reason: Already exists."),
-                Provocation.of(ADD, INVALID_PARAMETER_VALUE, adding("new", "nobody", "'SendMessage'")),
-                Provocation.of(ADD, INVALID_PARAMETER_VALUE, adding("new", "111111111111", "'DeleteQueue'")),
-                Provocation.of(ADD, MISSING_PARAMETER, adding("", "111111111111", "'SendMessage'")),
-                Provocation.of(ADD, OVER_LIMIT, adding("new", "111111111111", "'SendMessage'")),
-                Provocation.of(
+                ErrorCase.of(ADD, INVALID_PARAMETER_VALUE, adding("new", "nobody", "'SendMessage'")),
+                ErrorCase.of(ADD, INVALID_PARAMETER_VALUE, adding("new", "111111111111", "'DeleteQueue'")),
+                ErrorCase.of(ADD, MISSING_PARAMETER, adding("", "111111111111", "'SendMessage'")),
+                ErrorCase.of(ADD, OVER_LIMIT, adding("new", "111111111111", "'SendMessage'")),
+                ErrorCase.of(
                         ADD,
                         OVER_LIMIT,
                         adding("new", "111111111111", "'*'" + ",'SendMessage'".repeat(7))
                                 .replace("refused-labelled", "refused-jobs")),
-                Provocation.of(
+                ErrorCase.of(
                         "RemovePermission",
                         INVALID_PARAMETER_VALUE,
                         "{'QueueUrl':'refused-labelled','Label':'new'}",
                         "…Reason: can't find label."),
-                Provocation.of("RemovePermission", MISSING_PARAMETER, "{'QueueUrl':'refused-labelled','Label':''}"),
-                Provocation.of(
+                ErrorCase.of("RemovePermission", MISSING_PARAMETER, "{'QueueUrl':'refused-labelled','Label':''}"),
+                ErrorCase.of(
                         SET,
                         OVER_LIMIT,
                         setting("<many-statements>"),
                         "21 statements were found in the submitted policy, max allowed is 20"),
-                Provocation.of(
+                ErrorCase.of(
                         SET,
                         OVER_LIMIT,
                         setting("<many-actions>"),
                         "8 actions were found in a statement from the submitted policy, max allowed is 7"),
-                Provocation.of(SET, OVER_LIMIT, setting("<long-policy>"), "Submitted policy is over max allowed size."),
-                Provocation.of(SET, INVALID_ATTRIBUTE_VALUE, setting("no JSON")),
-                Provocation.of(
+                ErrorCase.of(SET, OVER_LIMIT, setting("<long-policy>"), "Submitted policy is over max allowed size."),
+                ErrorCase.of(SET, INVALID_ATTRIBUTE_VALUE, setting("no JSON")),
+                ErrorCase.of(
                         "TagQueue", INVALID_PARAMETER_VALUE, "{'QueueUrl':'refused-tagged','Tags':{'one':'more'}}"),
-                Provocation.of(
-                        "TagQueue", INVALID_PARAMETER_VALUE, "{'QueueUrl':'refused-jobs','Tags':{'<x129>':'v'}}"),
-                Provocation.of("TagQueue", MISSING_PARAMETER, "{'QueueUrl':'refused-jobs','Tags':{}}"),
-                Provocation.of(
+                ErrorCase.of("TagQueue", INVALID_PARAMETER_VALUE, "{'QueueUrl':'refused-jobs','Tags':{'<x129>':'v'}}"),
+                ErrorCase.of("TagQueue", MISSING_PARAMETER, "{'QueueUrl':'refused-jobs','Tags':{}}"),
+                ErrorCase.of(
                         "UntagQueue", INVALID_PARAMETER_VALUE, "{'QueueUrl':'refused-jobs','TagKeys':['<x129>']}"));
     }
 

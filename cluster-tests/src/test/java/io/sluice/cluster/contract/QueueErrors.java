@@ -18,29 +18,29 @@ final class QueueErrors {
 
     private QueueErrors() {}
 
-    static List<Provocation> provocations() {
+    static List<ErrorCase> provocations() {
         return Stream.of(ofNames(), ofNewQueues(), ofQueues())
                 .flatMap(List::stream)
                 .toList();
     }
 
-    private static List<Provocation> ofNames() {
+    private static List<ErrorCase> ofNames() {
         return List.of(
-                Provocation.of(
+                ErrorCase.of(
                         CREATE,
                         QUEUE_NAME_EXISTS,
                         "{'QueueName':'refused-jobs','Attributes':{'VisibilityTimeout':'31'}}",
                         "A queue already exists with the same name and a different value for attribute"
                                 + " VisibilityTimeout"),
-                Provocation.of(CREATE, QUEUE_DELETED_RECENTLY, "{'QueueName':'refused-deleted'}"),
-                Provocation.of(CREATE, MISSING_PARAMETER, "{'QueueName':''}"),
-                Provocation.of(
+                ErrorCase.of(CREATE, QUEUE_DELETED_RECENTLY, "{'QueueName':'refused-deleted'}"),
+                ErrorCase.of(CREATE, MISSING_PARAMETER, "{'QueueName':''}"),
+                ErrorCase.of(
                         CREATE,
                         INVALID_PARAMETER_VALUE,
                         "{'QueueName':'refused.new'}",
                         "Can only include alphanumeric characters, hyphens, or underscores. 1 to 80 in length"),
-                Provocation.of(CREATE, INVALID_PARAMETER_VALUE, "{'QueueName':'refused-new.fifo'}"),
-                Provocation.of(
+                ErrorCase.of(CREATE, INVALID_PARAMETER_VALUE, "{'QueueName':'refused-new.fifo'}"),
+                ErrorCase.of(
                         CREATE,
                         INVALID_PARAMETER_VALUE,
                         "{'QueueName':'refused-new','Attributes':{'FifoQueue':'true'}}",
@@ -48,56 +48,56 @@ final class QueueErrors {
                                 + " must end with .fifo suffix and be 1 to 80 in length"));
     }
 
-    private static List<Provocation> ofNewQueues() {
+    private static List<ErrorCase> ofNewQueues() {
         return List.of(
-                Provocation.of(
+                ErrorCase.of(
                         CREATE,
                         INVALID_ATTRIBUTE_NAME,
                         "{'QueueName':'refused-new','Attributes':{'Foobar':'1'}}",
                         "Unknown Attribute Foobar."),
-                Provocation.of(
+                ErrorCase.of(
                         CREATE,
                         INVALID_ATTRIBUTE_NAME,
                         "{'QueueName':'refused-new','Attributes':{'FifoQueue':'false'}}",
                         "Unknown Attribute FifoQueue."),
-                Provocation.of(
+                ErrorCase.of(
                         CREATE,
                         INVALID_ATTRIBUTE_NAME,
                         "{'QueueName':'refused-new','Attributes':{'DeduplicationScope':'queue'}}",
                         "You can specify the DeduplicationScope only when FifoQueue is set to true."),
-                Provocation.of(
+                ErrorCase.of(
                         CREATE,
                         INVALID_ATTRIBUTE_NAME,
                         "{'QueueName':'refused-new','Attributes':{'KmsMasterKeyId':'k','SqsManagedSseEnabled':'true'}}",
                         "You can use one type of server-side encryption (SSE) at one time. You can either enable KMS"
                                 + " SSE or SQS SSE."),
-                Provocation.of(
+                ErrorCase.of(
                         CREATE,
                         INVALID_ATTRIBUTE_VALUE,
                         "{'QueueName':'refused-new','Attributes':{'DelaySeconds':'901'}}"));
     }
 
-    private static List<Provocation> ofQueues() {
+    private static List<ErrorCase> ofQueues() {
         return List.of(
-                Provocation.of(
+                ErrorCase.of(
                         SET,
                         INVALID_ATTRIBUTE_NAME,
                         "{'QueueUrl':'refused-jobs','Attributes':{'ContentBasedDeduplication':'true'}}",
                         "Unknown Attribute ContentBasedDeduplication."),
-                Provocation.of(
+                ErrorCase.of(
                         SET, INVALID_ATTRIBUTE_NAME, "{'QueueUrl':'refused-jobs','Attributes':{'FifoQueue':'true'}}"),
-                Provocation.of(
+                ErrorCase.of(
                         SET,
                         INVALID_ATTRIBUTE_VALUE,
                         "{'QueueUrl':'refused-jobs','Attributes':{'MessageRetentionPeriod':'59'}}"),
-                Provocation.of(SET, MISSING_PARAMETER, "{'QueueUrl':'refused-jobs','Attributes':{}}"),
-                Provocation.of(
+                ErrorCase.of(SET, MISSING_PARAMETER, "{'QueueUrl':'refused-jobs','Attributes':{}}"),
+                ErrorCase.of(
                         "GetQueueAttributes",
                         INVALID_ATTRIBUTE_NAME,
                         "{'QueueUrl':'refused-jobs','AttributeNames':['Foobar']}",
                         "Unknown Attribute Foobar."),
-                Provocation.of("ListQueues", INVALID_PARAMETER_VALUE, "{'MaxResults':1001}"),
-                Provocation.of(
+                ErrorCase.of("ListQueues", INVALID_PARAMETER_VALUE, "{'MaxResults':1001}"),
+                ErrorCase.of(
                         "PurgeQueue",
                         PURGE_QUEUE_IN_PROGRESS,
                         "{'QueueUrl':'refused-purged'}",

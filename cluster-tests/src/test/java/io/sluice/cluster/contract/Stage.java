@@ -62,7 +62,7 @@ final class Stage {
     }
 
     /** The request of a provocation. */
-    JsonNode request(Provocation provocation) {
+    JsonNode request(ErrorCase provocation) {
         String request = provocation.request().replace('\'', '"');
         for (Map.Entry<String, String> word : words.entrySet()) {
             String quoted = new String(JsonStringEncoder.getInstance().quoteAsString(word.getValue()));
@@ -85,7 +85,7 @@ final class Stage {
     }
 
     /** The text that it must be answered with. */
-    String text(Provocation provocation) {
+    String text(ErrorCase provocation) {
         String text = provocation.text();
         for (Map.Entry<String, String> word : words.entrySet()) {
             text = text.replace("<" + word.getKey() + ">", word.getValue());

@@ -38,7 +38,7 @@ final class PipelineTest {
 
     @ParameterizedTest
     @CsvSource({"ACKNOWLEDGE_UNSENT,Q1", "SEND_TWICE,Q2", "ACKNOWLEDGE_UNDELETED,Q4", "REPLAY_RECEIVE,Q6"})
-    void aLiarIsCaught(Lie lie, String rule) {
+    void aLiarIsCaught(InjectedFault lie, String rule) {
         try (FakeCluster cluster = FakeCluster.start(1)) {
             Endpoint good = cluster.endpoints().get(0);
 
@@ -51,12 +51,12 @@ final class PipelineTest {
         try (FakeCluster cluster = FakeCluster.start(1)) {
             Endpoint good = cluster.endpoints().get(0);
 
-            assertThat(throughProxy(good, Lie.NONE)).isEmpty();
+            assertThat(throughProxy(good, InjectedFault.NONE)).isEmpty();
         }
     }
 
-    private static List<Violation> throughProxy(Endpoint good, Lie lie) {
-        try (LyingProxy proxy = LyingProxy.before(good, lie, 20);
+    private static List<Violation> throughProxy(Endpoint good, InjectedFault lie) {
+        try (FaultyProxy proxy = FaultyProxy.before(good, lie, 20);
                 Endpoint endpoint = proxy.endpoint();
                 Workload load = new Workload(List.of(endpoint), "queue", UNRULY)) {
             load.start();

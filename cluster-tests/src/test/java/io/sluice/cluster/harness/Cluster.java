@@ -10,6 +10,7 @@ import io.sluice.api.v1.ListNodesRequest;
 import io.sluice.api.v1.ListTabletsRequest;
 import io.sluice.api.v1.NodeStatus;
 import io.sluice.api.v1.TabletStatus;
+import io.sluice.client.SluiceClient;
 import io.sluice.cluster.check.ReplicaCheck;
 import io.sluice.cluster.check.Violation;
 import java.io.IOException;
@@ -90,6 +91,13 @@ public final class Cluster implements AutoCloseable {
     /** The node with this number, counted from 1. */
     public NodeProcess node(int number) {
         return nodes.get(number - 1);
+    }
+
+    /** A client of all nodes whose calls outlast a restart of the cluster. */
+    public SluiceClient client() {
+        return SluiceClient.builder(endpoints().stream().map(Endpoint::address).toArray(String[]::new))
+                .callTimeout(HEALTHY_WITHIN.multipliedBy(2))
+                .build();
     }
 
     /** The node with this id. */

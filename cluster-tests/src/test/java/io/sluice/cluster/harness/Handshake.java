@@ -111,10 +111,10 @@ public final class Handshake {
         KeyStore store = empty();
         Certificate[] chain = {certificate(own.file(name + ".pem"))};
         store.setKeyEntry("own", key(own.file(name + ".key")), PASSWORD, chain);
-        // Shown whatever authorities the server names: it is the server that is to refuse.
+        // AlwaysSentKey whatever authorities the server names: it is the server that is to refuse.
         KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509");
         factory.init(store, PASSWORD);
-        return new KeyManager[] {new Shown(factory.getKeyManagers()[0])};
+        return new KeyManager[] {new AlwaysSentKey(factory.getKeyManagers()[0])};
     }
 
     private static KeyStore empty() throws IOException, GeneralSecurityException {

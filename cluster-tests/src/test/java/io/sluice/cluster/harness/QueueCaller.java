@@ -62,7 +62,7 @@ final class QueueCaller {
         }
     }
 
-    Optional<String> send(Parcel parcel, int delaySeconds, Manner manner) {
+    Optional<String> send(TestPayload parcel, int delaySeconds, Manner manner) {
         SendMessageRequest.Builder request = SendMessageRequest.newBuilder()
                 .setQueueUrl(queueUrl)
                 .setMessageBody(parcel.body())
@@ -87,7 +87,7 @@ final class QueueCaller {
                 .filter(id -> !id.isEmpty());
     }
 
-    void sendBatch(List<Parcel> parcels, int delaySeconds, Manner manner) {
+    void sendBatch(List<TestPayload> parcels, int delaySeconds, Manner manner) {
         SendMessageBatchRequest.Builder request =
                 SendMessageBatchRequest.newBuilder().setQueueUrl(queueUrl).setRequestId(manner.requestId());
         for (int i = 0; i < parcels.size(); i++) {
@@ -292,7 +292,7 @@ final class QueueCaller {
     static Delivery delivery(Message message) {
         return new Delivery(
                 message.getMessageId(),
-                new Parcel(message.getBody(), message.getMessageAttributesMap()).digest(),
+                new TestPayload(message.getBody(), message.getMessageAttributesMap()).digest(),
                 message.getReceiptHandle(),
                 Integer.parseInt(message.getAttributesOrDefault(COUNT, "0")),
                 place(message));

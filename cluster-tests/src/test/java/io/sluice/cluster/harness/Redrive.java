@@ -82,10 +82,11 @@ public final class Redrive implements AutoCloseable {
     public void send() {
         QueueCaller sender = caller("sender", source);
         for (int i = 0; i < MESSAGES / BATCH; i++) {
-            List<Parcel> batch = new ArrayList<>();
+            List<TestPayload> batch = new ArrayList<>();
             for (int j = 0; j < BATCH; j++) {
                 String message = name + "-" + i + "-" + j;
-                batch.add(fifo ? Parcel.inGroup(message, 100, "g" + j * i % GROUPS) : Parcel.of(message, 100));
+                batch.add(
+                        fifo ? TestPayload.inGroup(message, 100, "g" + j * i % GROUPS) : TestPayload.of(message, 100));
             }
             sender.sendBatch(batch, 0, new Manner(name + "-send-" + i, BUDGET));
         }

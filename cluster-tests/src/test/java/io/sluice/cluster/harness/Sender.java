@@ -26,7 +26,7 @@ final class Sender implements Runnable {
     private final WorkloadPlan plan;
     private final SplittableRandom random;
     private final StopSignal stop;
-    private final Deque<Parcel> recent = new ArrayDeque<>();
+    private final Deque<TestPayload> recent = new ArrayDeque<>();
     private int parcels;
     private int calls;
     private int purges;
@@ -64,7 +64,7 @@ final class Sender implements Runnable {
         if (random.nextBoolean()) {
             caller.send(parcel(), delaySeconds, manner);
         } else {
-            List<Parcel> batch = new ArrayList<>();
+            List<TestPayload> batch = new ArrayList<>();
             for (int i = 0; i < BATCH; i++) {
                 batch.add(parcel());
             }
@@ -72,22 +72,22 @@ final class Sender implements Runnable {
         }
     }
 
-    private Parcel parcel() {
+    private TestPayload parcel() {
         int paddingBytes = random.nextInt(plan.bodyBytesMax() + 1);
         if (plan.groups() == 0) {
-            return Parcel.of(name + "-" + parcels++, paddingBytes);
+            return TestPayload.of(name + "-" + parcels++, paddingBytes);
         }
         if (plan.fair()) {
             // One of them sends half of all, and some messages have none.
             int tenant = random.nextBoolean() ? 1 : random.nextInt(plan.groups());
             String name = tenant == 0 ? "" : "tenant-" + tenant;
-            return Parcel.ofTenant(this.name + "-" + parcels++, paddingBytes, name, random.nextInt(10));
+            return TestPayload.ofTenant(this.name + "-" + parcels++, paddingBytes, name, random.nextInt(10));
         }
         if (isToRepeat()) {
             return recent.removeFirst();
         }
         String group = "group-" + random.nextInt(plan.groups());
-        Parcel parcel = Parcel.inGroup(name + "-" + parcels++, paddingBytes, group);
+        TestPayload parcel = TestPayload.inGroup(name + "-" + parcels++, paddingBytes, group);
         recent.addLast(parcel);
         if (recent.size() > RECENT) {
             recent.removeFirst();

@@ -17,11 +17,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /** A history, sorted by message. */
-final class Stories {
+final class MessageTimelines {
     private final List<Operation> operations;
     private final Map<String, Long> firstInvokes = new HashMap<>();
     private final Map<String, Long> firstAttempts = new HashMap<>();
-    private final Map<String, Story> stories = new LinkedHashMap<>();
+    private final Map<String, MessageTimeline> stories = new LinkedHashMap<>();
     private final Map<String, List<Send>> sendsByDigest = new LinkedHashMap<>();
     private final List<Receive> receives = new ArrayList<>();
     private final List<Count> counts = new ArrayList<>();
@@ -29,7 +29,7 @@ final class Stories {
     private final List<Receive> unanswered = new ArrayList<>();
     private final Map<String, Set<String>> shown = new HashMap<>();
 
-    Stories(List<Operation> operations) {
+    MessageTimelines(List<Operation> operations) {
         this.operations = List.copyOf(operations);
         for (Operation operation : operations) {
             Call call = operation.call();
@@ -100,15 +100,15 @@ final class Stories {
     }
 
     /** The one of this message. */
-    Story story(String messageId) {
-        return stories.computeIfAbsent(messageId, id -> new Story(id, this::firstInvokeNanos));
+    MessageTimeline story(String messageId) {
+        return stories.computeIfAbsent(messageId, id -> new MessageTimeline(id, this::firstInvokeNanos));
     }
 
     List<Operation> operations() {
         return operations;
     }
 
-    Collection<Story> all() {
+    Collection<MessageTimeline> all() {
         return stories.values();
     }
 
@@ -163,40 +163,40 @@ final class Stories {
     }
 
     /** True when the delete certainly removed its message. */
-    boolean isSurelyDeleted(Story story) {
+    boolean isSurelyDeleted(MessageTimeline story) {
         return story.deletes().stream().anyMatch(delete -> isSurelyEffective(story, delete));
     }
 
     /** True when the delete certainly used the newest receipt. */
-    boolean isSurelyEffective(Story story, Delete delete) {
+    boolean isSurelyEffective(MessageTimeline story, Delete delete) {
         return delete.call().isOk()
                 && story.isSurelyEffective(
                         delete, noHiddenLeases(story.messageId(), delete.call().completeNanos()));
     }
 
     /** True when a purge may have taken the message: it was not certainly sent or received after each of them. */
-    boolean isMaybePurged(Story story) {
+    boolean isMaybePurged(MessageTimeline story) {
         return purges().stream().anyMatch(purge -> !isAfter(story, purge));
     }
 
-    private boolean isAfter(Story story, PurgeSpan purge) {
+    private boolean isAfter(MessageTimeline story, PurgeSpan purge) {
         return story.sends().stream().anyMatch(send -> firstInvokeNanos(send.call()) > purge.untilNanos())
                 || story.leases().stream().anyMatch(lease -> lease.earliestNanos() > purge.untilNanos());
     }
 
     /** True when a purge has certainly taken the message. */
-    boolean isSurelyPurged(Story story) {
+    boolean isSurelyPurged(MessageTimeline story) {
         return purges().stream().anyMatch(purge -> purge.isAcknowledged() && isBefore(story, purge));
     }
 
     /** True when the message was certainly there, or had been, when the purge began. */
-    static boolean isBefore(Story story, PurgeSpan purge) {
+    static boolean isBefore(MessageTimeline story, PurgeSpan purge) {
         return story.sends().stream().anyMatch(send -> send.call().completeNanos() < purge.fromNanos())
                 || story.leases().stream().anyMatch(lease -> lease.latestNanos() < purge.fromNanos());
     }
 
     /** Until when the lease certainly excluded every other; a purge ends it too. */
-    long heldUntilNanos(Story story, Lease lease) {
+    long heldUntilNanos(MessageTimeline story, Lease lease) {
         long held = story.heldUntilNanos(lease);
         for (PurgeSpan purge : purges()) {
             held = purge.untilNanos() > lease.earliestNanos() ? Math.min(held, purge.fromNanos()) : held;

@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** All provocations. Which errors these leave out, and why, {@link Unprovoked} says. */
-final class Provocations {
-    private Provocations() {}
+/** All provocations. Which errors these leave out, and why, {@link UnreachableErrors} says. */
+final class ErrorCases {
+    private ErrorCases() {}
 
     /** All of them, each to be made on a {@link Stage}. */
-    static Map<String, List<Provocation>> byTheme() {
+    static Map<String, List<ErrorCase>> byTheme() {
         return new TreeMap<>(Map.of(
                 "batches", BatchErrors.provocations(),
                 "dead letters and moves", DeadLetterErrors.provocations(),
@@ -22,7 +22,7 @@ final class Provocations {
     }
 
     /** The same without themes. */
-    static Stream<Provocation> all() {
+    static Stream<ErrorCase> all() {
         return byTheme().values().stream().flatMap(List::stream);
     }
 }

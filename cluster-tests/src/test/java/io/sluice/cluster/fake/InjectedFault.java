@@ -1,7 +1,7 @@
 package io.sluice.cluster.fake;
 
 /** How a proxy may betray those who call through it. */
-public enum Lie {
+public enum InjectedFault {
     /** None: everything is passed on. */
     NONE,
     /** Acknowledges some sends without passing them on, as a node would that answers before its disk does. */

@@ -9,35 +9,37 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** All faces of a cluster, at all its nodes. */
-record Faces(Cluster cluster, HttpCalls http) {
+record ApiProtocols(Cluster cluster, HttpCalls http) {
     /** Where a node takes calls by HTTP; nodes are counted from 0, again and again. */
     String address(int node) {
         return cluster.httpAddress(cluster.nodes().get(node % cluster.nodes().size())) + "/";
     }
 
     /** Makes a request by every face, and holds each to what must be told there. */
-    void provoke(Provocation provocation, JsonNode request, String text) throws IOException, InterruptedException {
-        Map<Face, Told> expected = new TreeMap<>();
-        Map<Face, Told> told = new TreeMap<>();
-        for (Face face : Face.values()) {
-            Told answer = ask(face, provocation.operation(), request);
+    void provoke(ErrorCase provocation, JsonNode request, String text) throws IOException, InterruptedException {
+        Map<ApiProtocol, ObservedError> expected = new TreeMap<>();
+        Map<ApiProtocol, ObservedError> told = new TreeMap<>();
+        for (ApiProtocol face : ApiProtocol.values()) {
+            ObservedError answer = ask(face, provocation.operation(), request);
             String words = words(text, provocation, face);
             told.put(face, answer);
             expected.put(
                     face,
-                    Told.expected(provocation, face, Provocation.fits(words, answer.text()) ? answer.text() : words));
+                    ObservedError.expected(
+                            provocation, face, ErrorCase.fits(words, answer.text()) ? answer.text() : words));
         }
 
         assertThat(told).isEqualTo(expected);
     }
 
     /** The query protocol had other words for a queue that is not there, and has kept them. */
-    private static String words(String text, Provocation provocation, Face face) {
-        boolean older = face == Face.QUERY && provocation.error() == AwsError.QUEUE_DOES_NOT_EXIST;
+    private static String words(String text, ErrorCase provocation, ApiProtocol face) {
+        boolean older = face == ApiProtocol.QUERY && provocation.error() == AwsError.QUEUE_DOES_NOT_EXIST;
         return older ? "The specified queue does not exist for this wsdl version." : text;
     }
 
-    private Told ask(Face face, String operation, JsonNode request) throws IOException, InterruptedException {
+    private ObservedError ask(ApiProtocol face, String operation, JsonNode request)
+            throws IOException, InterruptedException {
         return switch (face) {
             case GRPC -> GrpcCalls.ask(cluster.endpoints().get(0), operation, request);
             case JSON -> http.json(address(1), operation, request, true);

@@ -1,7 +1,7 @@
 package io.sluice.cluster.contract;
 
 /** The ways to call a node. */
-enum Face {
+enum ApiProtocol {
     GRPC,
     /** awsJson 1.0 as SDKs speak it that knew the query protocol before. */
     JSON,

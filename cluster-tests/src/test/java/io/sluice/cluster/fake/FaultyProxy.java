@@ -35,16 +35,16 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /** Stands before a good node and makes it look broken, so that the checkers must notice. */
-public final class LyingProxy implements AutoCloseable {
+public final class FaultyProxy implements AutoCloseable {
     private final Server server;
 
-    private LyingProxy(Server server) {
+    private FaultyProxy(Server server) {
         this.server = server;
     }
 
     /** A proxy before this node, which lies at every {@code period}th call of the kind in question. */
-    public static LyingProxy before(Endpoint node, Lie lie, int period) {
-        return new LyingProxy(FakeCluster.serve(new Service(node, lie, period)));
+    public static FaultyProxy before(Endpoint node, InjectedFault lie, int period) {
+        return new FaultyProxy(FakeCluster.serve(new Service(node, lie, period)));
     }
 
     /** The proxy as a raw endpoint; the caller closes it. */
@@ -59,13 +59,13 @@ public final class LyingProxy implements AutoCloseable {
 
     private static final class Service extends QueueServiceImplBase {
         private final Endpoint node;
-        private final Lie lie;
+        private final InjectedFault lie;
         private final int period;
         private final AtomicInteger calls = new AtomicInteger();
         private final AtomicReference<ReceiveMessageResponse> former =
                 new AtomicReference<>(ReceiveMessageResponse.getDefaultInstance());
 
-        private Service(Endpoint node, Lie lie, int period) {
+        private Service(Endpoint node, InjectedFault lie, int period) {
             this.node = node;
             this.lie = lie;
             this.period = period;
@@ -75,13 +75,13 @@ public final class LyingProxy implements AutoCloseable {
             return node.queues();
         }
 
-        private boolean liesNow(Lie kind) {
+        private boolean liesNow(InjectedFault kind) {
             return lie == kind && calls.incrementAndGet() % period == 0;
         }
 
         @Override
         public void sendMessage(SendMessageRequest request, StreamObserver<SendMessageResponse> observer) {
-            if (liesNow(Lie.ACKNOWLEDGE_UNSENT)) {
+            if (liesNow(InjectedFault.ACKNOWLEDGE_UNSENT)) {
                 pass(
                         observer,
                         () -> SendMessageResponse.newBuilder()
@@ -89,7 +89,7 @@ public final class LyingProxy implements AutoCloseable {
                                 .build());
                 return;
             }
-            if (liesNow(Lie.SEND_TWICE)) {
+            if (liesNow(InjectedFault.SEND_TWICE)) {
                 StreamObserver<SendMessageResponse> nobody = new Nobody<>();
                 pass(nobody, () -> good().sendMessage(request));
                 pass(
@@ -98,7 +98,7 @@ public final class LyingProxy implements AutoCloseable {
                                         request.toBuilder().clearRequestId().build()));
                 return;
             }
-            if (lie == Lie.FORGET_DEDUPLICATION) {
+            if (lie == InjectedFault.FORGET_DEDUPLICATION) {
                 String id = request.getMessageDeduplicationId() + "-" + calls.incrementAndGet();
                 SendMessageRequest other =
                         request.toBuilder().setMessageDeduplicationId(id).build();
@@ -116,15 +116,15 @@ public final class LyingProxy implements AutoCloseable {
 
         @Override
         public void receiveMessage(ReceiveMessageRequest request, StreamObserver<ReceiveMessageResponse> observer) {
-            if (liesNow(Lie.REPLAY_RECEIVE)) {
+            if (liesNow(InjectedFault.REPLAY_RECEIVE)) {
                 pass(observer, former::get);
                 return;
             }
-            if (liesNow(Lie.TURN_ROUND)) {
+            if (liesNow(InjectedFault.TURN_ROUND)) {
                 pass(observer, () -> turned(good().receiveMessage(request)));
                 return;
             }
-            if (liesNow(Lie.FORGET_ATTEMPT)) {
+            if (liesNow(InjectedFault.FORGET_ATTEMPT)) {
                 ReceiveMessageRequest other =
                         request.toBuilder().clearReceiveRequestAttemptId().build();
                 pass(observer, () -> good().receiveMessage(other));
@@ -147,7 +147,7 @@ public final class LyingProxy implements AutoCloseable {
 
         @Override
         public void deleteMessage(DeleteMessageRequest request, StreamObserver<DeleteMessageResponse> observer) {
-            if (liesNow(Lie.ACKNOWLEDGE_UNDELETED)) {
+            if (liesNow(InjectedFault.ACKNOWLEDGE_UNDELETED)) {
                 pass(observer, DeleteMessageResponse::getDefaultInstance);
                 return;
             }
@@ -170,7 +170,8 @@ public final class LyingProxy implements AutoCloseable {
         public void changeMessageVisibilityBatch(
                 ChangeMessageVisibilityBatchRequest request,
                 StreamObserver<ChangeMessageVisibilityBatchResponse> observer) {
-            ChangeMessageVisibilityBatchRequest passed = liesNow(Lie.RELEASE_IN_PARTS) ? inParts(request) : request;
+            ChangeMessageVisibilityBatchRequest passed =
+                    liesNow(InjectedFault.RELEASE_IN_PARTS) ? inParts(request) : request;
             pass(observer, () -> good().changeMessageVisibilityBatch(passed));
         }
 
@@ -190,7 +191,7 @@ public final class LyingProxy implements AutoCloseable {
 
         @Override
         public void purgeQueue(PurgeQueueRequest request, StreamObserver<PurgeQueueResponse> observer) {
-            if (liesNow(Lie.ACKNOWLEDGE_UNPURGED)) {
+            if (liesNow(InjectedFault.ACKNOWLEDGE_UNPURGED)) {
                 pass(observer, PurgeQueueResponse::getDefaultInstance);
                 return;
             }

@@ -9,26 +9,26 @@ package io.sluice.cluster.contract;
  * @param request AWS's members in JSON, with {@code '} for the quotation marks and words of the {@link Stage}
  * @param text what is said, with such words; {@code …} and the end of it; or nothing, where the contract has no words
  */
-record Provocation(String operation, AwsError error, boolean ofEntry, String request, String text) {
+record ErrorCase(String operation, AwsError error, boolean ofEntry, String request, String text) {
     private static final String ANYTHING_BEFORE = "…";
 
     /** An error of the whole call. */
-    static Provocation of(String operation, AwsError error, String request, String text) {
-        return new Provocation(operation, error, false, request, text);
+    static ErrorCase of(String operation, AwsError error, String request, String text) {
+        return new ErrorCase(operation, error, false, request, text);
     }
 
     /** The same where the contract has no words for it. */
-    static Provocation of(String operation, AwsError error, String request) {
+    static ErrorCase of(String operation, AwsError error, String request) {
         return of(operation, error, request, "");
     }
 
     /** An error of the first entry of a batch. */
-    static Provocation ofEntry(String operation, AwsError error, String request, String text) {
-        return new Provocation(operation, error, true, request, text);
+    static ErrorCase ofEntry(String operation, AwsError error, String request, String text) {
+        return new ErrorCase(operation, error, true, request, text);
     }
 
     /** The same where the contract has no words for it. */
-    static Provocation ofEntry(String operation, AwsError error, String request) {
+    static ErrorCase ofEntry(String operation, AwsError error, String request) {
         return ofEntry(operation, error, request, "");
     }
 

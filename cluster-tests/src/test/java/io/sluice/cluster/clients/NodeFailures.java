@@ -4,8 +4,8 @@ import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.NodeProcess;
 
 /** What happens to the cluster while a client in another language works. */
-final class Deaths {
-    private Deaths() {}
+final class NodeFailures {
+    private NodeFailures() {}
 
     /** In the midst of sending the leader dies; in the midst of receiving it comes back. */
     static void on(String event, Cluster cluster) {

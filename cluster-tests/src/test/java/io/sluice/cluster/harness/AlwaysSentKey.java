@@ -10,12 +10,12 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /** Shows its only certificate even to a server that says it would not accept it. */
-final class Shown extends X509ExtendedKeyManager {
+final class AlwaysSentKey extends X509ExtendedKeyManager {
     private static final String ALIAS = "own";
 
     private final X509ExtendedKeyManager keys;
 
-    Shown(KeyManager keys) {
+    AlwaysSentKey(KeyManager keys) {
         this.keys = (X509ExtendedKeyManager) keys;
     }
 

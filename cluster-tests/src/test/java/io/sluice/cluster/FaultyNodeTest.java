@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.cluster.check.CheckOptions;
 import io.sluice.cluster.check.QueueChecker;
 import io.sluice.cluster.check.Violation;
-import io.sluice.cluster.fake.Lie;
-import io.sluice.cluster.fake.LyingProxy;
+import io.sluice.cluster.fake.FaultyProxy;
+import io.sluice.cluster.fake.InjectedFault;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.Endpoint;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A real cluster behind a liar is a broken build, and the whole course of a test catches it. */
 @Tag("cluster")
-final class LyingNodeTest {
+final class FaultyNodeTest {
     private static final int LIES_PERIOD = 40;
     private static final int FIFO_LIES_PERIOD = 2;
     private static final int PROGRESSES = 3;
@@ -37,7 +37,7 @@ final class LyingNodeTest {
 
     @ParameterizedTest
     @CsvSource({"ACKNOWLEDGE_UNSENT,Q1", "SEND_TWICE,Q2", "ACKNOWLEDGE_UNDELETED,Q4", "REPLAY_RECEIVE,Q6"})
-    void aBrokenBuildIsCaught(Lie lie, String rule) {
+    void aBrokenBuildIsCaught(InjectedFault lie, String rule) {
         String queue = "lies-" + lie.name().toLowerCase(Locale.ROOT);
         caught(
                 lie,
@@ -49,7 +49,7 @@ final class LyingNodeTest {
 
     @ParameterizedTest
     @CsvSource({"TURN_ROUND,F2", "FORGET_DEDUPLICATION,F6"})
-    void aBuildThatMixesGroupsUpIsCaught(Lie lie, String rule) {
+    void aBuildThatMixesGroupsUpIsCaught(InjectedFault lie, String rule) {
         String queue = "lies-" + lie.name().toLowerCase(Locale.ROOT) + ".fifo";
         caught(
                 lie,
@@ -61,7 +61,7 @@ final class LyingNodeTest {
 
     @ParameterizedTest
     @CsvSource({"FORGET_ATTEMPT,REPEATS,F7", "RELEASE_IN_PARTS,RELEASES,F9"})
-    void aBuildThatTearsBatchesIsCaught(Lie lie, Habit habit, String rule) {
+    void aBuildThatTearsBatchesIsCaught(InjectedFault lie, Habit habit, String rule) {
         String queue = "lies-" + lie.name().toLowerCase(Locale.ROOT) + ".fifo";
         caught(
                 lie,
@@ -74,7 +74,7 @@ final class LyingNodeTest {
     @Test
     void aBuildThatAcknowledgesAPurgeAndKeepsMessagesIsCaught() {
         caught(
-                Lie.ACKNOWLEDGE_UNPURGED,
+                InjectedFault.ACKNOWLEDGE_UNPURGED,
                 "Q9",
                 CLUSTER.get().createQueue("lies-purge", Map.of()),
                 1,
@@ -82,14 +82,14 @@ final class LyingNodeTest {
                 Workload::beginToPurge);
     }
 
-    private static void caught(Lie lie, String rule, String url, int period, WorkloadPlan plan) {
+    private static void caught(InjectedFault lie, String rule, String url, int period, WorkloadPlan plan) {
         caught(lie, rule, url, period, plan, load -> {});
     }
 
     private static void caught(
-            Lie lie, String rule, String url, int period, WorkloadPlan plan, Consumer<Workload> midst) {
+            InjectedFault lie, String rule, String url, int period, WorkloadPlan plan, Consumer<Workload> midst) {
         Cluster cluster = CLUSTER.get();
-        try (LyingProxy proxy = LyingProxy.before(cluster.endpoints().get(0), lie, period);
+        try (FaultyProxy proxy = FaultyProxy.before(cluster.endpoints().get(0), lie, period);
                 Endpoint endpoint = proxy.endpoint();
                 Workload load = new Workload(List.of(endpoint), url, plan)) {
             load.start();

@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Whatever SQS's model says that an operation may tell is provoked, or it is said why it cannot be. */
-final class ProvocationsTest {
+final class ErrorCasesTest {
     private final SqsModel model = SqsModel.read();
     private final Set<String> provoked =
-            Provocations.all().map(Provocation::pair).collect(Collectors.toCollection(TreeSet::new));
+            ErrorCases.all().map(ErrorCase::pair).collect(Collectors.toCollection(TreeSet::new));
 
     /** What the model names, and what comes from AWS's framework, which no model has. */
     private Set<String> errors(String operation) {
@@ -30,7 +30,7 @@ final class ProvocationsTest {
     void everyErrorOfTheModelIsProvokedOrCannotBe() {
         List<String> neither = model.operations().stream()
                 .flatMap(operation -> errors(operation).stream()
-                        .filter(error -> !Unprovoked.isTold(operation, error))
+                        .filter(error -> !UnreachableErrors.isTold(operation, error))
                         .map(error -> pair(operation, error)))
                 .filter(pair -> !provoked.contains(pair))
                 .toList();
@@ -40,14 +40,14 @@ final class ProvocationsTest {
 
     @Test
     void everyOperationIsRefusedSomehow() {
-        assertThat(Provocations.all().map(Provocation::operation).collect(Collectors.toSet()))
+        assertThat(ErrorCases.all().map(ErrorCase::operation).collect(Collectors.toSet()))
                 .containsExactlyInAnyOrderElementsOf(model.operations());
         assertThat(Samples.operations()).containsExactlyInAnyOrderElementsOf(model.operations());
     }
 
     @Test
     void nothingIsExcusedThatIsProvoked() {
-        List<String> both = Unprovoked.all().stream()
+        List<String> both = UnreachableErrors.all().stream()
                 .flatMap(one -> one.operations().stream().map(operation -> pair(operation, one.error())))
                 .filter(provoked::contains)
                 .toList();
@@ -57,16 +57,17 @@ final class ProvocationsTest {
                 .collect(Collectors.toSet());
 
         assertThat(both).isEmpty();
-        assertThat(Unprovoked.all().stream().map(Unprovoked::error)).containsExactlyInAnyOrderElementsOf(left);
+        assertThat(UnreachableErrors.all().stream().map(UnreachableErrors::error))
+                .containsExactlyInAnyOrderElementsOf(left);
     }
 
     /** What is told of entries is named by the operations of one message. */
     @Test
     void noCallIsToldAnErrorThatTheModelDoesNotName() {
-        List<String> unnamed = Provocations.all()
+        List<String> unnamed = ErrorCases.all()
                 .filter(one -> !one.ofEntry()
                         && !errors(one.operation()).contains(one.error().shape()))
-                .map(Provocation::pair)
+                .map(ErrorCase::pair)
                 .toList();
 
         assertThat(unnamed).isEmpty();

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
  * @param error by its shape
  * @param operations the operations that it is so for; none for all that it is not provoked for
  */
-record Unprovoked(String error, List<String> operations, String reason) {
-    Unprovoked {
+record UnreachableErrors(String error, List<String> operations, String reason) {
+    UnreachableErrors {
         operations = List.copyOf(operations);
     }
 
@@ -20,7 +20,7 @@ record Unprovoked(String error, List<String> operations, String reason) {
     }
 
     /** Everything that is said here. */
-    static List<Unprovoked> all() {
+    static List<UnreachableErrors> all() {
         return Stream.concat(
                         Stream.of(
                                         "KmsAccessDenied",
@@ -36,7 +36,7 @@ record Unprovoked(String error, List<String> operations, String reason) {
                 .toList();
     }
 
-    private static Stream<Unprovoked> others() {
+    private static Stream<UnreachableErrors> others() {
         return Stream.of(
                 everywhere(
                         "InvalidSecurity",
@@ -48,7 +48,7 @@ record Unprovoked(String error, List<String> operations, String reason) {
                         "RequestThrottled",
                         "told while as many commands wait for a tablet as raft.waitingBytesMax allows, 4 MB at least,"
                                 + " which lasts for milliseconds; and where 100 moves run, which takes too long"),
-                new Unprovoked(
+                new UnreachableErrors(
                         "UnsupportedOperation",
                         List.of(
                                 "AddPermission",
@@ -74,15 +74,16 @@ record Unprovoked(String error, List<String> operations, String reason) {
                                 "UntagQueue"),
                         "all that they take is supported, by every queue"),
                 everywhere("InvalidAddress", "AWS tells it no more: such a URL is one of a queue that is not there"),
-                new Unprovoked(
+                new UnreachableErrors(
                         "InvalidParameterValueException",
                         List.of("DeleteQueue", "GetQueueAttributes", "GetQueueUrl", "ListQueueTags", "PurgeQueue"),
                         "they take a queue and names alone, and have other errors for these"),
-                new Unprovoked("MissingRequiredParameterException", List.of("ListQueues"), "it needs no parameter"));
+                new UnreachableErrors(
+                        "MissingRequiredParameterException", List.of("ListQueues"), "it needs no parameter"));
     }
 
-    private static Unprovoked everywhere(String error, String reason) {
-        return new Unprovoked(error, List.of(), reason);
+    private static UnreachableErrors everywhere(String error, String reason) {
+        return new UnreachableErrors(error, List.of(), reason);
     }
 
     private boolean covers(String operation, String error) {

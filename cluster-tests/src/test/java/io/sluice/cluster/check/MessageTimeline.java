@@ -16,7 +16,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** All that is known of one message. */
-final class Story {
+final class MessageTimeline {
     private final String messageId;
     private final ToLongFunction<Call> firstInvoke;
     private final Set<String> digests = new LinkedHashSet<>();
@@ -26,7 +26,7 @@ final class Story {
     private final List<Delete> deletes = new ArrayList<>();
     private final List<Hide> hides = new ArrayList<>();
 
-    Story(String messageId, ToLongFunction<Call> firstInvoke) {
+    MessageTimeline(String messageId, ToLongFunction<Call> firstInvoke) {
         this.messageId = messageId;
         this.firstInvoke = firstInvoke;
     }

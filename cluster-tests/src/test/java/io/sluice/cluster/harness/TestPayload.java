@@ -19,44 +19,44 @@ import java.util.TreeMap;
  * @param deduplicationId empty for a standard queue
  * @param priority absent: none is given
  */
-record Parcel(
+record TestPayload(
         String body,
         Map<String, MessageAttributeValue> attributes,
         String group,
         String deduplicationId,
         OptionalInt priority) {
-    Parcel {
+    TestPayload {
         attributes = Map.copyOf(attributes);
     }
 
     /** What a receiver finds. */
-    Parcel(String body, Map<String, MessageAttributeValue> attributes) {
+    TestPayload(String body, Map<String, MessageAttributeValue> attributes) {
         this(body, attributes, "", "", OptionalInt.empty());
     }
 
     /** A parcel with a name of its own and this much padding. */
-    static Parcel of(String name, int paddingBytes) {
+    static TestPayload of(String name, int paddingBytes) {
         return inGroup(name, paddingBytes, "", "", OptionalInt.empty());
     }
 
     /** The same for a standard queue that is shared by tenants; an empty one is none. */
-    static Parcel ofTenant(String name, int paddingBytes, String tenant, int priority) {
+    static TestPayload ofTenant(String name, int paddingBytes, String tenant, int priority) {
         return inGroup(name, paddingBytes, tenant, "", OptionalInt.of(priority));
     }
 
     /** The same for a FIFO queue, told apart by its name. */
-    static Parcel inGroup(String name, int paddingBytes, String group) {
+    static TestPayload inGroup(String name, int paddingBytes, String group) {
         return inGroup(name, paddingBytes, group, name, OptionalInt.empty());
     }
 
-    private static Parcel inGroup(
+    private static TestPayload inGroup(
             String name, int paddingBytes, String group, String deduplicationId, OptionalInt priority) {
         MessageAttributeValue attribute = MessageAttributeValue.newBuilder()
                 .setDataType("String")
                 .setStringValue(name)
                 .build();
         String body = name + " " + "x".repeat(paddingBytes);
-        return new Parcel(body, Map.of("name", attribute), group, deduplicationId, priority);
+        return new TestPayload(body, Map.of("name", attribute), group, deduplicationId, priority);
     }
 
     /** Where it stands by its sequence number, if it is in an order at all. */

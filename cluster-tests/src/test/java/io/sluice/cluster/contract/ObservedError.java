@@ -7,23 +7,23 @@ package io.sluice.cluster.contract;
  * @param status of HTTP or of gRPC
  * @param fault {@code Sender} or {@code Receiver}; empty where the status alone tells
  */
-record Told(String code, String status, String fault, String text) {
+record ObservedError(String code, String status, String fault, String text) {
     private static final String SENDER = "Sender";
 
     /** What must be told by a face, if the text is this. */
-    static Told expected(Provocation provocation, Face face, String text) {
+    static ObservedError expected(ErrorCase provocation, ApiProtocol face, String text) {
         AwsError error = provocation.error();
         if (provocation.ofEntry()) {
-            return new Told(error.queryCode(), face == Face.GRPC ? "OK" : "200", SENDER, text);
+            return new ObservedError(error.queryCode(), face == ApiProtocol.GRPC ? "OK" : "200", SENDER, text);
         }
         String status = Integer.toString(error.httpStatus());
         return switch (face) {
-            case GRPC -> new Told(error.grpcCode(), error.grpcStatus().name(), "", text);
-            case JSON -> new Told(json(error), status, SENDER, text);
+            case GRPC -> new ObservedError(error.grpcCode(), error.grpcStatus().name(), "", text);
+            case JSON -> new ObservedError(json(error), status, SENDER, text);
             // Without a word of the query protocol, statuses are those of JSON alone.
             case BARE_JSON ->
-                new Told(json(error), error == AwsError.RESOURCE_NOT_FOUND ? status : "400", SENDER, text);
-            case QUERY -> new Told(error.queryCode(), status, SENDER, text);
+                new ObservedError(json(error), error == AwsError.RESOURCE_NOT_FOUND ? status : "400", SENDER, text);
+            case QUERY -> new ObservedError(error.queryCode(), status, SENDER, text);
         };
     }
 

@@ -1,0 +1,130 @@
+package io.sluice.cluster.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.sluice.client.AccessCredentials;
+import io.sluice.client.OutgoingRecord;
+import io.sluice.client.ReceiveOptions;
+import io.sluice.client.ReceivedMessage;
+import io.sluice.client.RecordId;
+import io.sluice.client.ShardReader;
+import io.sluice.client.SluiceClient;
+import io.sluice.client.StartPosition;
+import io.sluice.client.TopicMessage;
+import io.sluice.cluster.harness.Cluster;
+import io.sluice.cluster.harness.ClusterExtension;
+import io.sluice.cluster.harness.Topics;
+import java.util.List;
+import java.util.Map;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Topics and streams on a cluster that requires access keys. */
+@Tag("cluster")
+final class FanoutAccessTest {
+    @RegisterExtension
+    static final ClusterExtension CLUSTER = AccessKeys.cluster();
+
+    private static final String OWN = "111111111111";
+    private static final String OTHER = "222222222222";
+    private static final Map<String, String> RAW = Map.of("RawMessageDelivery", "true");
+
+    private final Cluster cluster = CLUSTER.get();
+
+    @Test
+    void celeryBroadcastsToEveryWorker() {
+        assertThat(AwsClients.python("celery_fanout.py")
+                        .with(key(OWN, "sqs:*", "sns:*"))
+                        .output("127.0.0.1:" + cluster.node(1).httpPort()))
+                .contains("both workers ran 5 tasks");
+    }
+
+    @Test
+    void signedCallsReachAllThreeServices() throws Exception {
+        AwsClients.python("fanout_client.py")
+                .with(key(OWN, "sqs:*", "sns:*", "kinesis:*"))
+                .runOverHttp("signed", cluster, event -> {});
+    }
+
+    @Test
+    void theQueuesPolicyDecidesAndRefusedMessagesAreDeadLetters() {
+        try (SluiceClient own = client(OWN, "*");
+                SluiceClient other = client(OTHER, "*")) {
+            String topic = own.topics().createTopic("guarded");
+            own.queues().createQueue("refused");
+            other.queues().createQueue("foreign");
+            own.topics()
+                    .subscribe(
+                            topic,
+                            "arn:aws:sqs:us-east-1:" + OTHER + ":foreign",
+                            Map.of(
+                                    "RawMessageDelivery",
+                                    "true",
+                                    "RedrivePolicy",
+                                    "{\"deadLetterTargetArn\":\"refused\"}"));
+
+            own.topics().publish(topic, TopicMessage.of("no policy"));
+            assertThat(Topics.bodies(own, topic, "refused")).containsExactly("no policy");
+
+            other.queues().setAttributes("foreign", allowing(topic + "-other"));
+            own.topics().publish(topic, TopicMessage.of("another source"));
+            assertThat(Topics.bodies(own, topic, "refused")).containsExactly("another source");
+
+            other.queues().setAttributes("foreign", allowing(topic));
+            own.topics().publish(topic, TopicMessage.of("allowed"));
+            assertThat(Topics.bodies(own, topic, "refused")).isEmpty();
+            assertThat(other.queues().receive("foreign", ReceiveOptions.upTo(10)))
+                    .map(ReceivedMessage::body)
+                    .containsExactly("allowed");
+        }
+    }
+
+    @Test
+    void scopesAndTopicPoliciesLimitCallers() {
+        try (SluiceClient own = client(OWN, "*");
+                SluiceClient other = client(OTHER, "*");
+                SluiceClient writer = client(OWN, "sns:Publish", "kinesis:PutRecords", "kinesis:GetShardIterator")) {
+            String policy = "{\"Statement\":{\"Effect\":\"Allow\",\"Principal\":{\"AWS\":\"" + OTHER
+                    + "\"},\"Action\":\"SNS:Publish\"}}";
+            String open = own.topics().createTopic("open", Map.of("Policy", policy), Map.of());
+            String closed = own.topics().createTopic("closed");
+            own.streams().createStream("scoped", 1);
+            TopicMessage message = TopicMessage.of("x");
+
+            other.topics().publish(open, message);
+            writer.topics().publishBatch(closed, List.of(message)).requireSuccess();
+            RecordId id = writer.streams().put("scoped", OutgoingRecord.of("k", "x"));
+            ShardReader reader = writer.streams().read("scoped", id.shardId(), StartPosition.oldest());
+
+            assertThat(other.streams().listStreams()).isEmpty();
+            assertThat(List.<ThrowingCallable>of(
+                            () -> other.topics().publish(closed, message),
+                            () -> other.topics().subscribe(open, "any", RAW),
+                            () -> other.topics().deleteTopic(open),
+                            () -> writer.topics().createTopic("new"),
+                            () -> writer.topics().subscriptions(),
+                            () -> writer.streams().createStream("new", 1),
+                            () -> writer.streams().listStreams(),
+                            () -> writer.streams().deleteStream("scoped"),
+                            () -> reader.poll(1)))
+                    .allSatisfy(call -> assertThatThrownBy(call).hasMessageContaining("is not authorized"));
+        }
+    }
+
+    private static Map<String, String> allowing(String topic) {
+        return Map.of("Policy", """
+                {"Statement":[{"Effect":"Allow","Principal":{"Service":"sns.amazonaws.com"},
+                "Action":"SQS:SendMessage","Condition":{"ArnLike":{"aws:SourceArn":"%s"}}}]}""".formatted(topic));
+    }
+
+    private SluiceClient client(String account, String... actions) {
+        return AccessKeys.client(cluster, key(account, actions));
+    }
+
+    private AccessCredentials key(String account, String... actions) {
+        return AccessKeys.create(cluster, account, List.of(actions)).credentials();
+    }
+}

@@ -1,0 +1,169 @@
+package io.sluice.cluster.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sluice.client.AccessCredentials;
+import io.sluice.client.SluiceClient;
+import io.sluice.cluster.harness.Cluster;
+import io.sluice.cluster.harness.ClusterExtension;
+import io.sluice.cluster.harness.Topics;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import software.amazon.awssdk.core.SdkBytes;
+import software.amazon.awssdk.services.kinesis.KinesisAsyncClient;
+import software.amazon.awssdk.services.kinesis.KinesisClient;
+import software.amazon.awssdk.services.sns.SnsClient;
+import software.amazon.awssdk.services.sqs.SqsClient;
+
+/** Stock clients use a topic and a stream while the node that they call dies and comes back. */
+@Tag("cluster")
+final class FanoutClientsTest {
+    @RegisterExtension
+    static final ClusterExtension CLUSTER = ClusterExtension.shared();
+
+    private static final AccessCredentials ANY = new AccessCredentials("any", "any");
+
+    private final Cluster cluster = CLUSTER.get();
+    private final String first = cluster.httpAddress(cluster.node(1));
+    private final String second = cluster.httpAddress(cluster.node(2));
+
+    @Test
+    void boto() throws Exception {
+        AwsClients.python("fanout_client.py").runOverHttp("boto-fanout", cluster, this::on);
+    }
+
+    @Test
+    void javaScript() throws Exception {
+        AwsClients.javaScript("fanout_client.js").runOverHttp("javascript-fanout", cluster, this::on);
+    }
+
+    @Test
+    void goOverGrpc() throws Exception {
+        Path program = ForeignClient.root().resolve("target/go-client");
+        if (!Files.exists(program)) {
+            ForeignClient.missing("the Go client", "cluster-tests/src/test/go/build.sh");
+        }
+        new ForeignClient("Go", List.of(program.toString()), Map.of()).run("go-fanout", cluster.endpoints(), this::on);
+    }
+
+    /** The SDK speaks CBOR to Kinesis, and its asynchronous client HTTP/2. It checks the MD5 of each message. */
+    @Test
+    void javaSdk() {
+        String name = "java-fanout";
+        Instant began = Instant.now().minusSeconds(5);
+        String url = cluster.createQueue(name, Map.of());
+        SdkBytes binary = SdkBytes.fromByteArray(new byte[] {0, -1, -128});
+        try (SnsClient sns = JavaSdk.sync(SnsClient.builder(), first);
+                KinesisClient kinesis = JavaSdk.sync(KinesisClient.builder(), first);
+                SnsClient laterSns = JavaSdk.sync(SnsClient.builder(), second);
+                KinesisAsyncClient later = JavaSdk.build(KinesisAsyncClient.builder(), second);
+                SqsClient sqs = JavaSdk.sync(second)) {
+            String topic = sns.createTopic(request -> request.name(name)).topicArn();
+            sns.subscribe(request -> request.topicArn(topic).protocol("sqs").endpoint(topic.replace(":sns:", ":sqs:")));
+            kinesis.createStream(request -> request.streamName(name).shardCount(1));
+            kinesis.waiter().waitUntilStreamExists(request -> request.streamName(name));
+            sns.publish(request -> request.topicArn(topic).message("before"));
+            var put = kinesis.putRecord(
+                    request -> request.streamName(name).partitionKey("before").data(binary));
+            String iterator = kinesis.getShardIterator(request -> request.streamName(name)
+                            .shardId(put.shardId())
+                            .shardIteratorType("AT_TIMESTAMP")
+                            .timestamp(began))
+                    .shardIterator();
+
+            cluster.node(1).kill();
+            laterSns.publish(request -> request.topicArn(topic).message("after"));
+            later.putRecord(request ->
+                            request.streamName(name).partitionKey("after").data(binary))
+                    .join();
+
+            assertThat(later.getRecords(request -> request.shardIterator(iterator))
+                            .join()
+                            .records())
+                    .allMatch(record -> record.data().equals(binary)
+                            && record.approximateArrivalTimestamp().isAfter(began))
+                    .map(record -> record.partitionKey())
+                    .containsExactly("before", "after");
+            awaitDelivered(name);
+            assertThat(sqs.receiveMessage(request -> request.queueUrl(url).maxNumberOfMessages(10))
+                            .messages())
+                    .map(message -> new ObjectMapper()
+                            .readTree(message.body())
+                            .path("Message")
+                            .asText())
+                    .containsExactly("before", "after");
+        }
+    }
+
+    @Test
+    void awsCommandLine() throws IOException {
+        String arn = "arn:aws:sns:us-east-1:000000000000:cli";
+        cluster.createQueue("cli", Map.of());
+        aws(first, "sns create-topic --name cli");
+        aws(
+                first,
+                "sns subscribe --topic-arn " + arn + " --protocol sqs --attributes RawMessageDelivery=true"
+                        + " --notification-endpoint " + arn.replace(":sns:", ":sqs:"));
+        aws(first, "sns publish --topic-arn " + arn + " --message before");
+        aws(first, "kinesis create-stream --stream-name cli --shard-count 1");
+        aws(first, "kinesis put-record --stream-name cli --partition-key k --data b25l");
+
+        cluster.node(1).kill();
+        aws(second, "sns publish --topic-arn " + arn + " --message after");
+        aws(second, "kinesis put-record --stream-name cli --partition-key k --data dHdv");
+
+        String iterator = aws(
+                        second,
+                        "kinesis get-shard-iterator --stream-name cli --shard-id 0"
+                                + " --shard-iterator-type TRIM_HORIZON")
+                .path("ShardIterator")
+                .asText();
+        assertThat(aws(second, "kinesis get-records --shard-iterator " + iterator)
+                        .findValuesAsText("Data"))
+                .containsExactly("b25l", "dHdv");
+        awaitDelivered("cli");
+        assertThat(aws(
+                                second,
+                                "sqs receive-message --max-number-of-messages 10 --queue-url " + second
+                                        + "/000000000000/cli")
+                        .findValuesAsText("Body"))
+                .containsExactly("before", "after");
+    }
+
+    /** The recordings are not part of the project: {@code -Dcontract.cases=FOLDER} names them. */
+    @Test
+    @EnabledIfSystemProperty(named = "contract.cases", matches = ".+")
+    void answersAsAwsDid() {
+        String report = AwsClients.python("contract_cases.py").output(System.getProperty("contract.cases"), first);
+        System.out.print(report);
+        assertThat(report).contains(" 0 fail");
+    }
+
+    private void on(String event) {
+        if (event.equals("half_sent")) {
+            cluster.node(1).kill();
+        } else {
+            cluster.node(1).start();
+        }
+    }
+
+    private void awaitDelivered(String topic) {
+        try (SluiceClient client = cluster.client()) {
+            Topics.awaitDelivered(client, topic);
+        }
+    }
+
+    private static JsonNode aws(String endpoint, String line) throws IOException {
+        return new ObjectMapper().readTree(AwsClients.aws(ANY, endpoint, List.of(line.split(" "))));
+    }
+}

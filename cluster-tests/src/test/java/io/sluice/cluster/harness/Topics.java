@@ -1,0 +1,42 @@
+package io.sluice.cluster.harness;
+
+import io.sluice.client.ReceiveOptions;
+import io.sluice.client.ReceivedMessage;
+import io.sluice.client.SluiceClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.awaitility.Awaitility;
+
+/** Waits for the deliveries of topics. */
+public final class Topics {
+    private Topics() {}
+
+    public static void awaitDelivered(SluiceClient client, String topic) {
+        Awaitility.await()
+                .atMost(Cluster.HEALTHY_WITHIN)
+                .until(() -> client.topics().describe(topic).undelivered() == 0);
+    }
+
+    /** Receives and deletes all that a queue has once the topic has delivered everything. */
+    public static List<ReceivedMessage> drain(SluiceClient client, String topic, String queue) {
+        awaitDelivered(client, topic);
+        ReceiveOptions options = new ReceiveOptions(10, Duration.ZERO, null, List.of("All"), List.of("All"));
+        List<ReceivedMessage> all = new ArrayList<>();
+        while (true) {
+            List<ReceivedMessage> messages = client.queues().receive(queue, options);
+            if (!all.addAll(messages)) {
+                return all;
+            }
+            client.queues()
+                    .deleteBatch(
+                            queue,
+                            messages.stream().map(ReceivedMessage::receipt).toList())
+                    .requireSuccess();
+        }
+    }
+
+    public static List<String> bodies(SluiceClient client, String topic, String queue) {
+        return drain(client, topic, queue).stream().map(ReceivedMessage::body).toList();
+    }
+}
