@@ -17,6 +17,9 @@ import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -127,6 +130,12 @@ final class PeerConnections implements AutoCloseable {
         public RpcFactory newFactory(Parameters parameters) {
             PeerConnections connections = parameters.getNonNull(KEY, PeerConnections.class);
             return new GrpcFactory(parameters) {
+                @Override
+                public LogAppender newLogAppender(
+                        RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
+                    return new ResumingAppender(server, leader, follower);
+                }
+
                 @Override
                 public GrpcServices newRaftServerRpc(RaftServer server) {
                     GrpcServices services = super.newRaftServerRpc(server);

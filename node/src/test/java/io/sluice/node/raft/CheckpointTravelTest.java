@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.node.model.NodeId;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -81,5 +82,28 @@ class CheckpointTravelTest {
         long written = cluster.appliedIndex(leader);
         await().atMost(30, TimeUnit.SECONDS)
                 .until(() -> cluster.host(leader).replica(TABLET).orElseThrow().snapshotIndex() >= written);
+    }
+
+    @Test
+    void aFollowerWhoseRowsEndRightBeforeTheLeadersLogCatchesUp(@TempDir Path folder) throws Exception {
+        try (TestCluster cluster = new TestCluster(folder).startAll(LIMITS)) {
+            NodeId away = cluster.leader();
+            cluster.proposeMany(away, 3, 10);
+            List<NodeId> others = cluster.followers();
+            others.forEach(cluster::stop); // so that the leader cannot hand over
+            cluster.stop(away); // flushes its rows, and the next term begins a new segment
+            for (NodeId other : others) {
+                cluster.start(other, LIMITS);
+            }
+            await().atMost(60, TimeUnit.SECONDS)
+                    .until(() -> cluster.proposeAnywhere() > 0
+                            && !RecoveryTest.holdsFirstSegment(cluster, cluster.leader()));
+
+            cluster.start(away, LIMITS);
+
+            await().atMost(30, TimeUnit.SECONDS)
+                    .until(() -> cluster.appliedIndex(away) == cluster.appliedIndex(cluster.leader()));
+            assertThat(cluster.fatal).isEmpty();
+        }
     }
 }
