@@ -44,7 +44,8 @@ def main():
     try:
         assert all("ready\n" in worker.stdout for worker in workers), "a worker did not start"
         for number in range(TASKS):
-            note.delay(number)
+            # Kombu publishes to SNS only if this process has declared the exchange.
+            note.apply_async((number,), declare=[app.conf.task_queues[0].exchange])
         for worker in workers:
             ran = sorted(worker.stdout.readline() for _ in range(TASKS))
             assert ran == [f"ran {number}\n" for number in range(TASKS)], ran

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /** Checks that every reader gets every acknowledged message once, intact and in order. Thread-safe. */
@@ -13,6 +14,7 @@ final class FanoutLedger {
     private final int senders;
     private final List<Ledger> readers;
     private final Map<Sequence, AtomicLongArray> nextNumbers = new ConcurrentHashMap<>();
+    private final LongAdder duplicated = new LongAdder();
     private final LongAdder reordered = new LongAdder();
     private final LongAdder corrupted = new LongAdder();
 
@@ -32,10 +34,11 @@ final class FanoutLedger {
         }
     }
 
-    void received(int reader, int partition, List<String> messages) {
+    void received(int reader, int partition, List<String> messages, IntPredicate redelivered) {
         AtomicLongArray next =
                 nextNumbers.computeIfAbsent(new Sequence(reader, partition), any -> new AtomicLongArray(senders));
-        for (String body : messages) {
+        for (int i = 0; i < messages.size(); i++) {
+            String body = messages.get(i);
             if (!bodies.ours(body) || !bodies.intact(body)) {
                 corrupted.increment();
                 continue;
@@ -43,6 +46,9 @@ final class FanoutLedger {
             int sender = bodies.lane(body);
             long number = bodies.number(body);
             boolean first = readers.get(reader).delivered(0, number * senders + sender);
+            if (!first && !redelivered.test(i)) {
+                duplicated.increment();
+            }
             if (first && partition != FanoutTarget.Sink.UNORDERED && next.getAndSet(sender, number + 1) > number) {
                 reordered.increment();
             }
@@ -55,7 +61,7 @@ final class FanoutLedger {
 
     void report(Map<String, Long> faults) {
         faults.put("lost", lost());
-        faults.put("duplicated", readers.stream().mapToLong(Ledger::duplicated).sum());
+        faults.put("duplicated", duplicated.sum());
         faults.put("reordered", reordered.sum());
         faults.put("corrupted", corrupted.sum());
     }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +79,7 @@ public final class FanoutLoad implements AutoCloseable {
         if (fatal != null) {
             throw fatal;
         }
-        Map<String, Long> faults = new LinkedHashMap<>(Map.of("failed", meter.failed()));
+        Map<String, Long> faults = new LinkedHashMap<>(Map.of(FanoutResult.UNANSWERED, meter.failed()));
         if (options.verify()) {
             ledger.report(faults);
         }
@@ -137,12 +138,12 @@ public final class FanoutLoad implements AutoCloseable {
         }
     }
 
-    private void received(int reader, int partition, List<String> messages) {
+    private void received(int reader, int partition, List<String> messages, IntPredicate redelivered) {
         long nowNanos = System.nanoTime();
         messages.stream().filter(bodies::ours).forEach(body -> meter.receivedOne(bodies.intendedNanos(body), nowNanos));
         meter.deleted(messages.size(), nowNanos);
         if (options.verify()) {
-            ledger.received(reader, partition, messages);
+            ledger.received(reader, partition, messages, redelivered);
         }
     }
 

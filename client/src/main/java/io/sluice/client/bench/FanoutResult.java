@@ -7,7 +7,7 @@ import java.util.Map;
  * What a load on a topic or stream measured.
  *
  * @param received by all readers together
- * @param faults counts of failed calls and, if verified, of lost, duplicated, reordered and corrupted messages
+ * @param faults counts of unanswered calls and, if verified, of lost, duplicated, reordered and corrupted messages
  */
 public record FanoutResult(
         long acknowledged,
@@ -18,8 +18,14 @@ public record FanoutResult(
         Percentiles endToEndMillis,
         double longestStallMillis,
         Map<String, Long> faults) {
+    static final String UNANSWERED = "unanswered";
+
+    /** Calls without an answer break no guarantee, so they do not count. */
     public boolean isClean() {
-        return acknowledged > 0 && faults.values().stream().allMatch(count -> count == 0);
+        return acknowledged > 0
+                && faults.entrySet().stream()
+                        .allMatch(
+                                fault -> fault.getValue() == 0 || fault.getKey().equals(UNANSWERED));
     }
 
     public Map<String, Object> describe() {

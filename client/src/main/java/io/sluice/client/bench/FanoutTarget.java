@@ -1,6 +1,7 @@
 package io.sluice.client.bench;
 
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /** A temporary topic or stream under load. Closing deletes it. */
 public interface FanoutTarget extends AutoCloseable {
@@ -23,7 +24,10 @@ public interface FanoutTarget extends AutoCloseable {
     interface Sink {
         int UNORDERED = -1;
 
-        /** Within one {@code partition} of a reader, each sender's messages must come in order. */
-        void accept(int reader, int partition, List<String> bodies);
+        /**
+         * Within one {@code partition} of a reader, each sender's messages must come in order. A message that its queue
+         * {@code redelivered} after a lease ran out is not a second copy.
+         */
+        void accept(int reader, int partition, List<String> bodies, IntPredicate redelivered);
     }
 }

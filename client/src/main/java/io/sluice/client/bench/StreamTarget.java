@@ -67,7 +67,8 @@ public final class StreamTarget implements FanoutTarget {
                         shard,
                         records.poll(RECORDS_MAX).stream()
                                 .map(StreamRecord::text)
-                                .toList());
+                                .toList(),
+                        index -> false);
                 LockSupport.parkNanos(nextNanos - System.nanoTime());
             });
         }

@@ -14,13 +14,11 @@ import java.util.stream.IntStream;
 /** A topic with subscribed queues, each of which is a reader. */
 public final class TopicTarget implements FanoutTarget {
     private static final String ENVELOPE_BODY = "\"Message\" : \"";
+    private static final String RECEIVES = "ApproximateReceiveCount";
     private static final int LAG_MAX = 2_000;
 
-    /** Outlasts an outage, so that a message that comes twice is a second copy. */
-    private static final Duration VISIBILITY = Duration.ofMinutes(10);
-
     private static final ReceiveOptions POLL =
-            new ReceiveOptions(10, Duration.ofSeconds(1), VISIBILITY, List.of(), List.of());
+            new ReceiveOptions(10, Duration.ofSeconds(1), null, List.of(RECEIVES), List.of());
 
     private final SluiceClient client;
     private final Shape shape;
@@ -92,15 +90,17 @@ public final class TopicTarget implements FanoutTarget {
         String queue = queues.get(reader);
         List<ReceivedMessage> messages = client.queues().receive(queue, POLL);
         if (!messages.isEmpty()) {
+            int partition = shape.fifo() ? 0 : Sink.UNORDERED;
             sink.accept(
                     reader,
-                    shape.fifo() ? 0 : Sink.UNORDERED,
-                    messages.stream().map(this::body).toList());
+                    partition,
+                    messages.stream().map(this::body).toList(),
+                    index -> !"1".equals(messages.get(index).systemAttributes().get(RECEIVES)));
+            // A message that is not deleted comes again, marked as a redelivery.
             client.queues()
                     .deleteBatch(
                             queue,
-                            messages.stream().map(ReceivedMessage::receipt).toList())
-                    .requireSuccess();
+                            messages.stream().map(ReceivedMessage::receipt).toList());
         }
     }
 

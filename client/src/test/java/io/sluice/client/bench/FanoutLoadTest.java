@@ -25,7 +25,7 @@ final class FanoutLoadTest {
     /** Damages the first batch of the first sender on its way to the second reader. */
     private static final class FaultyTarget implements FanoutTarget {
         private final String fault;
-        private Sink sink = (reader, partition, bodies) -> {};
+        private Sink sink = (reader, partition, bodies, redelivered) -> {};
 
         FaultyTarget(String fault) {
             this.fault = fault;
@@ -45,7 +45,8 @@ final class FanoutLoadTest {
         public void send(int sender, long first, List<byte[]> bodies) {
             List<String> texts = new ArrayList<>();
             bodies.forEach(body -> texts.add(new String(body, StandardCharsets.UTF_8)));
-            sink.accept(0, 0, texts);
+            sink.accept(0, 0, texts, index -> false);
+            sink.accept(0, 0, texts, index -> true);
             switch (sender == 0 && first == 0 ? fault : "none") {
                 case "lost" -> texts.remove(0);
                 case "duplicated" -> texts.add(texts.get(0));
@@ -53,7 +54,7 @@ final class FanoutLoadTest {
                 case "corrupted" -> texts.add(texts.get(0) + "x");
                 default -> {}
             }
-            sink.accept(1, 0, texts);
+            sink.accept(1, 0, texts, index -> false);
         }
 
         @Override
