@@ -14,7 +14,7 @@ final class BacklogSoakTest {
 
     @RegisterExtension
     static final ClusterExtension CLUSTER =
-            ClusterExtension.of(() -> ClusterPlan.ofThree().withHeap(512));
+            ClusterExtension.of(() -> ClusterPlan.ofThree().withHeap(512).optimized());
 
     @Test
     @Timeout(4 * 60 * 60)

@@ -41,8 +41,8 @@ final class BacklogTest {
     private static final int THREADS = 48;
 
     @RegisterExtension
-    static final ClusterExtension CLUSTER =
-            ClusterExtension.of(() -> ClusterPlan.ofThree().withHeap(HEAP_MEGABYTES));
+    static final ClusterExtension CLUSTER = ClusterExtension.of(
+            () -> ClusterPlan.ofThree().withHeap(HEAP_MEGABYTES).optimized());
 
     @Test
     @Timeout(300)

@@ -19,7 +19,7 @@ final class StreamBenchCommand implements Callable<Integer> {
     @Mixin
     private FanoutBench bench;
 
-    @Option(names = "--senders", defaultValue = "4", description = "Put calls in flight (default: 4).")
+    @Option(names = "--senders", defaultValue = "8", description = "Put calls in flight (default: 8).")
     private int senders;
 
     @Option(names = "--batch", defaultValue = "500", description = "Records per call, 1 to 500 (default: 500).")

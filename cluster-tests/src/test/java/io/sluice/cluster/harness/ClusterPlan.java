@@ -52,6 +52,11 @@ public record ClusterPlan(
         return new ClusterPlan(nodes, heapMegabytes, settings, dataDirectories, true, network, program);
     }
 
+    /** With the optimizing compiler, for nodes that work for minutes. */
+    public ClusterPlan optimized() {
+        return with("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=4");
+    }
+
     /** The same with another heap. */
     public ClusterPlan withHeap(int megabytes) {
         return new ClusterPlan(nodes, megabytes, settings, dataDirectories, tls, network, program);

@@ -18,9 +18,11 @@ public final class NodeProcess {
     /** How long an orderly stop may take before the process is killed. */
     private static final long STOP_SECONDS_MAX = 30;
 
-    /** As the launcher starts a node. */
+    /** As the launcher starts a node, but without the optimizing compiler, which costs a short life half its CPU. */
     private static final List<String> JVM = List.of(
             "-XX:MaxDirectMemorySize=256m",
+            "-XX:MetaspaceSize=128m",
+            "-XX:TieredStopAtLevel=1",
             "-Xss512k",
             "-XX:+UseParallelGC",
             "-XX:NewRatio=1",

@@ -3,11 +3,14 @@ package io.sluice.node.edge.topic.filter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.resource.UserAttribute;
 import java.math.BigDecimal;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,11 +19,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The attributes or the body of a message, or a part of them, as filters see it: arrays are flattened, and a key with
- * dots equals nested objects. Parse it once for all subscriptions.
+ * dots equals nested objects. Parse it once for all subscriptions; only the paths that they ask for are expanded. Not
+ * thread-safe.
  */
 public final class Field {
     static final Field ABSENT = new Field();
 
+    private final Deque<JsonNode> unexpanded = new ArrayDeque<>(1);
     private final List<JsonNode> values = new ArrayList<>();
     private final List<Map<String, Field>> objects = new ArrayList<>();
 
@@ -43,23 +48,21 @@ public final class Field {
         Field root = new Field();
         for (UserAttribute attribute : attributes) {
             if (!attribute.binary()) {
-                at(root.members(), attribute.name()).add(valueOf(attribute), false);
+                put(root.members(), attribute.name(), valueOf(attribute));
             }
         }
         return attributes.isEmpty() ? Optional.empty() : Optional.of(root);
     }
 
-    static List<String> path(String key) {
-        return List.of(key.split("\\.", -1));
-    }
-
     /** Texts, numbers, booleans and nulls. */
     List<JsonNode> values() {
+        expand();
         return values;
     }
 
     /** At least one, so that the members of something that is not an object are absent. */
     List<Map<String, Field>> objects() {
+        expand();
         return objects.isEmpty() ? List.of(Map.of()) : objects;
     }
 
@@ -79,20 +82,25 @@ public final class Field {
         } else if (node.isObject()) {
             Map<String, Field> object = inArray ? newObject() : members();
             for (Map.Entry<String, JsonNode> member : node.properties()) {
-                at(object, member.getKey()).add(member.getValue(), false);
+                put(object, member.getKey(), member.getValue());
             }
         } else {
             values.add(node);
         }
     }
 
-    private static Field at(Map<String, Field> object, String key) {
-        List<String> path = path(key);
-        Field field = object.computeIfAbsent(path.get(0), any -> new Field());
-        for (String name : path.subList(1, path.size())) {
-            field = field.members().computeIfAbsent(name, any -> new Field());
+    private static void put(Map<String, Field> object, String key, JsonNode value) {
+        String[] parts = key.split("\\.", 2);
+        JsonNode nested = parts.length == 1
+                ? value
+                : JsonNodeFactory.instance.objectNode().set(parts[1], value);
+        object.computeIfAbsent(parts[0], any -> new Field()).unexpanded.add(nested);
+    }
+
+    private void expand() {
+        while (!unexpanded.isEmpty()) {
+            add(unexpanded.remove(), false);
         }
-        return field;
     }
 
     private Map<String, Field> members() {

@@ -82,7 +82,7 @@ final class PolicyParser {
     }
 
     private List<List<FieldCondition>> member(String key, List<String> parent, int depth) throws IOException {
-        List<String> path = concat(parent, Field.path(key));
+        List<String> path = concat(parent, List.of(key.split("\\.", -1)));
         limit(path.size(), DEPTH_MAX);
         if (tokens.next() == JsonToken.START_OBJECT) {
             return object(path, depth + 1, false);
