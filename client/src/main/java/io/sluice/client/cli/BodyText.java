@@ -57,4 +57,15 @@ final class BodyText {
         }
         return SavedText.read(file);
     }
+
+    /** Like {@link #attributes}, but refuses an empty file, which would silently remove a filter or policy. */
+    static Map<String, String> settings(Map<String, String> given) throws IOException {
+        Map<String, String> read = attributes(given);
+        for (Map.Entry<String, String> entry : given.entrySet()) {
+            if (entry.getValue().startsWith("@") && "".equals(read.get(entry.getKey()))) {
+                throw new IOException("the file " + entry.getValue().substring(1) + " is empty");
+            }
+        }
+        return read;
+    }
 }

@@ -60,7 +60,7 @@ final class SubscriptionCommands {
             return cluster.run((client, out) -> {
                 Map<String, String> attributes = new TreeMap<>();
                 attributes.put("RawMessageDelivery", Boolean.toString(raw));
-                attributes.put("FilterPolicy", BodyText.of(filter).strip());
+                attributes.putAll(BodyText.settings(Map.of("FilterPolicy", filter)));
                 attributes.put("FilterPolicyScope", filterBody ? "MessageBody" : "MessageAttributes");
                 if (!deadLetterQueue.isEmpty()) {
                     attributes.put(
@@ -150,7 +150,7 @@ final class SubscriptionCommands {
         @Override
         public Integer call() throws IOException {
             return cluster.run((client, out) -> {
-                BodyText.attributes(attributes)
+                BodyText.settings(attributes)
                         .forEach((name, value) -> client.topics().setSubscriptionAttribute(arn, name, value));
                 Map<String, String> all = new TreeMap<>(client.topics().subscriptionAttributes(arn));
                 out.print(() -> Map.of("attributes", all), () -> Output.pairs("ATTRIBUTE", all));

@@ -67,7 +67,7 @@ final class TopicCommands implements Runnable {
         @Override
         public Integer call() throws IOException {
             return cluster.run((client, out) -> {
-                String arn = client.topics().createTopic(name, BodyText.attributes(attributes), tags);
+                String arn = client.topics().createTopic(name, BodyText.settings(attributes), tags);
                 out.print(() -> Fields.of("name", name, "arn", arn), () -> arn);
             });
         }
@@ -114,7 +114,7 @@ final class TopicCommands implements Runnable {
         @Override
         public Integer call() throws IOException {
             return cluster.run((client, out) -> {
-                BodyText.attributes(attributes)
+                BodyText.settings(attributes)
                         .forEach((name, value) -> client.topics().setAttribute(topic, name, value));
                 out.print(() -> Fields.of("name", topic, "set", attributes), () -> "set");
             });
