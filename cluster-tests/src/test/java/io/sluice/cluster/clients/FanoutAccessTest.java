@@ -43,6 +43,15 @@ final class FanoutAccessTest {
     }
 
     @Test
+    void theRootKeyIsToldWhichKeyToCreate() {
+        try (SluiceClient root = AccessKeys.client(cluster, AccessKeys.ROOT)) {
+            assertThatThrownBy(() -> root.queues().createQueue("first")).hasMessageEndingWith("sluice key create NAME");
+            assertThatThrownBy(() -> root.topics().createTopic("first"))
+                    .hasMessageEndingWith("sluice key create NAME --allow 'sns:*'");
+        }
+    }
+
+    @Test
     void signedCallsReachAllThreeServices() throws Exception {
         AwsClients.python("fanout_client.py")
                 .with(key(OWN, "sqs:*", "sns:*", "kinesis:*"))

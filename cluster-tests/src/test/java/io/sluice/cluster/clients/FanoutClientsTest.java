@@ -1,6 +1,7 @@
 package io.sluice.cluster.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -72,6 +73,8 @@ final class FanoutClientsTest {
             sns.subscribe(request -> request.topicArn(topic).protocol("sqs").endpoint(topic.replace(":sns:", ":sqs:")));
             kinesis.createStream(request -> request.streamName(name).shardCount(1));
             kinesis.waiter().waitUntilStreamExists(request -> request.streamName(name));
+            assertThatThrownBy(sns::listPlatformApplications).hasMessageContaining("does not support ListPlatform");
+            assertThatThrownBy(kinesis::describeLimits).hasMessageContaining("does not support DescribeLimits");
             sns.publish(request -> request.topicArn(topic).message("before"));
             var put = kinesis.putRecord(
                     request -> request.streamName(name).partitionKey("before").data(binary));

@@ -122,7 +122,7 @@ final class ReplicationServices {
         this.shutdown = shutdown;
     }
 
-    /** What the API layer needs from the layers below. */
+    /** What the API layer needs from the layers below. It completes {@code fanouts}, which deliveries wait for. */
     record Running(
             Members members,
             Tablets tablets,

@@ -63,7 +63,7 @@ public sealed interface CatalogReply extends Reply {
     /** A node of the cluster. */
     record Member(NodeId node, boolean draining) {}
 
-    /** A retired resource whose rows may still exist. */
+    /** A retired resource and a tablet that may still have rows of it. All its tablets are listed together. */
     record Retired(ResourceId resource, TabletId tablet) {}
 
     /**

@@ -22,7 +22,10 @@ public sealed interface TabletReply extends Reply {
         R messages(OutboxBatch reply);
     }
 
-    /** Sequences of the outbox messages that were refused. The others have been accepted, now or earlier. */
+    /**
+     * What was refused: sequences of outbox messages, or ids of the targets of a delivery. The others have been
+     * accepted, now or earlier.
+     */
     record Accepted(List<Long> refused) implements TabletReply {
         @Override
         public <R> R accept(Visitor<R> visitor) {

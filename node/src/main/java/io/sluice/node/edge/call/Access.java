@@ -6,6 +6,7 @@ import io.sluice.node.edge.access.Policy;
 import io.sluice.node.edge.access.PolicyEvaluator;
 import io.sluice.node.edge.access.PolicyEvaluator.Verdict;
 import io.sluice.node.edge.access.RequestContext;
+import io.sluice.node.model.ResourceKind;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -16,7 +17,7 @@ import java.util.Optional;
 public final class Access {
     /** Added for keys that only allow administration, such as the root key, the only key of a new cluster. */
     private static final String ADMINISTRATOR =
-            ". This access key is for administration only; make one for queues: sluice key create NAME";
+            ". This access key is for administration only; create another: sluice key create NAME";
 
     /** The resource of all cluster operations. */
     private static final String CLUSTER_ARN = "arn:sluice:cluster:::cluster";
@@ -52,6 +53,14 @@ public final class Access {
                 "User: " + caller.identity().arn() + " is not authorized to perform: "
                         + call.action().comparable() + " on resource: " + call.arn()
                         + (told ? " with an explicit deny in a resource-based policy" : "")
-                        + (caller.identity().scope().administersOnly() ? ADMINISTRATOR : ""));
+                        + (caller.identity().scope().administersOnly()
+                                ? ADMINISTRATOR + scopeOption(call.action())
+                                : ""));
+    }
+
+    /** A new key may use queues unless this option says otherwise. */
+    private static String scopeOption(Action action) {
+        String service = action.name().substring(0, action.name().indexOf(':'));
+        return service.equals(ResourceKind.QUEUE.service()) ? "" : " --allow '" + service + ":*'";
     }
 }

@@ -10,12 +10,11 @@ import java.util.Optional;
 /**
  * An AWS service bound to one of our gRPC services.
  *
- * @param operations all operations of the model, by AWS's name
+ * @param operations the supported operations, by AWS's name
  */
 record BoundService(ServiceModel model, Map<String, BoundOperation> operations, ErrorNames errors) {
     /**
-     * Binds every operation of a model to the method of the same name; throws if one is missing, which prevents the
-     * start.
+     * Binds each operation of a model to the method of the same name; one without a method is not supported.
      */
     static BoundService of(ServiceModel model, ServerServiceDefinition service) {
         Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
@@ -33,5 +32,12 @@ record BoundService(ServiceModel model, Map<String, BoundOperation> operations, 
 
     Optional<BoundOperation> operation(String name) {
         return Optional.ofNullable(operations.get(name));
+    }
+
+    /** The error for an operation that cannot be called; an unknown one is named as {@code shown}. */
+    WireError refusal(String name, String shown) {
+        return model.operations().containsKey(name) && !operations.containsKey(name)
+                ? errors.unsupported(name)
+                : errors.unknownOperation(shown);
     }
 }

@@ -76,13 +76,7 @@ final class ErrorNames {
     }
 
     WireError unknownOperation(String action) {
-        if (model.operations().containsKey(action)) {
-            return sender(
-                    "UnknownOperationException",
-                    "InvalidAction",
-                    BAD_REQUEST,
-                    "Sluice does not support " + action + ".");
-        }
+
         String text = action.isEmpty() ? "" : "The action " + action + " is not valid for this endpoint.";
         return sender("UnknownOperationException", "InvalidAction", BAD_REQUEST, text);
     }
@@ -98,6 +92,12 @@ final class ErrorNames {
                 "RequestEntityTooLarge",
                 TOO_LARGE,
                 "Request size exceeds " + bytesMax + " bytes.");
+    }
+
+    /** For an operation that AWS has and Sluice does not. */
+    WireError unsupported(String action) {
+        return sender(
+                "UnknownOperationException", "InvalidAction", BAD_REQUEST, "Sluice does not support " + action + ".");
     }
 
     /** SNS and Kinesis end every name with "Exception", and SNS has its own name for denied access. */

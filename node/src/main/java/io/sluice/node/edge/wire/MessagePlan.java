@@ -156,7 +156,7 @@ final class MessagePlan {
         throw new IllegalStateException("a value that is no " + field.getFullName());
     }
 
-    /** Converts a message to a structure. */
+    /** Converts a message to a structure, with or without its empty lists. */
     Structure read(MessageOrBuilder message, boolean emptyLists) {
         Structure structure = new Structure(shape);
         for (Part part : parts) {
@@ -169,8 +169,8 @@ final class MessagePlan {
     }
 
     /**
-     * Null for what AWS omits: empty lists, maps and strings, and unset fields with presence. Numbers and booleans
-     * without presence are always sent.
+     * Null for what AWS omits: empty strings, for SQS empty lists and maps, and unset fields with presence. Numbers and
+     * booleans without presence are always sent.
      */
     private static @Nullable Value value(Part part, MessageOrBuilder message, boolean emptyLists) {
         FieldDescriptor field = part.field();

@@ -103,12 +103,12 @@ final class RequestRouter {
             return new RoutedRequest.Unroutable(unknownOperation());
         }
         String name = target.substring(target.indexOf('.') + 1);
-        String shown = service.get().model().operations().containsKey(name) ? name : "";
+
         return service.get()
                 .operation(name)
                 .<RoutedRequest>map(operation -> new RoutedRequest.Call(service.get(), operation, protocol.get()))
-                .orElseGet(() -> new RoutedRequest.Refused(
-                        protocol.get(), service.get().errors().unknownOperation(shown)));
+                .orElseGet(() ->
+                        new RoutedRequest.Refused(protocol.get(), service.get().refusal(name, "")));
     }
 
     private Optional<Protocol> document(WireRequest request, BoundService service) {
@@ -152,7 +152,7 @@ final class RequestRouter {
                 .flatMap(service -> service.operation(action.get())
                         .<RoutedRequest>map(operation -> new RoutedRequest.Call(
                                 service, operation, new QueryProtocol(service.model(), addressed, asJson(request)))))
-                .orElseGet(() -> refusal(request, form, one -> one.errors().unknownOperation(action.get())));
+                .orElseGet(() -> refusal(request, form, one -> one.refusal(action.get(), action.get())));
     }
 
     /** Whether JSON is the first type in {@code Accept}; the query protocol then answers in JSON. */
@@ -166,8 +166,7 @@ final class RequestRouter {
 
     /**
      * Finds the service by API version. If several services have the query protocol, the credential scope of the
-     * signature selects one. A request without a version is accepted if only one service is left, or if it was sent to
-     * a queue's URL.
+     * signature selects one. A request without a version goes to the first service that has its action.
      */
     private Optional<BoundService> ofVersion(WireRequest request, String version, String action) {
         List<BoundService> spoken = services.stream()
