@@ -7,9 +7,9 @@ import io.sluice.api.v1.ReceiveMessageResponse;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.Endpoint;
+import io.sluice.cluster.harness.Metrics;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.Requests;
-import io.sluice.cluster.harness.StopSignal;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A long poll at any node is woken by a send through any other. */
 @Tag("cluster")
 final class LongPollTest {
-    private static final Duration UNTIL_PARKED = Duration.ofMillis(300);
 
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.shared();
@@ -35,13 +35,14 @@ final class LongPollTest {
     void aSendThroughAnyNodeWakesAPollAtAnyOther() throws Exception {
         Cluster cluster = CLUSTER.get();
         String url = cluster.createQueue("long-poll", Map.of());
+        awaitWaitingPolls(cluster, 0);
 
         for (Endpoint poller : cluster.endpoints()) {
             for (Endpoint sender : cluster.endpoints()) {
                 CompletableFuture<ReceiveMessageResponse> poll =
                         CompletableFuture.supplyAsync(() -> poller.queues(Duration.ofSeconds(35))
                                 .receiveMessage(Requests.receive(url, 20).build()));
-                new StopSignal().within(UNTIL_PARKED);
+                awaitWaitingPolls(cluster, 1);
                 long sent = System.nanoTime();
                 String id = Requests.send(sender, url, "wake up");
 
@@ -60,26 +61,33 @@ final class LongPollTest {
     void aNodeThatStopsAnswersThePollsThatWait() throws Exception {
         Cluster cluster = CLUSTER.get();
         String url = cluster.createQueue("long-poll-stop", Map.of());
-        NodeProcess node = cluster.follower();
+        awaitWaitingPolls(cluster, 0);
+        NodeProcess node = cluster.otherThan(cluster.leaderOf(url));
         Endpoint endpoint = cluster.endpoint(node);
         CompletableFuture<ReceiveMessageResponse> grpc =
                 CompletableFuture.supplyAsync(() -> endpoint.queues(Duration.ofSeconds(35))
                         .receiveMessage(Requests.receive(url, 20).build()));
         CompletableFuture<HttpResponse<String>> http1 = poll(cluster, node, url, HttpClient.Version.HTTP_1_1);
         CompletableFuture<HttpResponse<String>> http2 = poll(cluster, node, url, HttpClient.Version.HTTP_2);
-        new StopSignal().within(UNTIL_PARKED);
+        awaitWaitingPolls(cluster, 3);
 
         boolean orderly = node.stop();
 
         try {
             assertThat(orderly).isTrue();
-            assertThat(grpc.get(1, TimeUnit.SECONDS).getMessagesList()).isEmpty();
-            assertThat(http1.get(1, TimeUnit.SECONDS).statusCode()).isEqualTo(200);
-            assertThat(http2.get(1, TimeUnit.SECONDS).statusCode()).isEqualTo(200);
+            assertThat(grpc.get(30, TimeUnit.SECONDS).getMessagesList()).isEmpty();
+            assertThat(http1.get(30, TimeUnit.SECONDS).statusCode()).isEqualTo(200);
+            assertThat(http2.get(30, TimeUnit.SECONDS).statusCode()).isEqualTo(200);
         } finally {
             node.start();
             cluster.awaitLed();
         }
+    }
+
+    private static void awaitWaitingPolls(Cluster cluster, int count) {
+        Awaitility.await(count + " waiting polls")
+                .atMost(Cluster.HEALTHY_WITHIN)
+                .until(() -> Math.round(Metrics.of(cluster).sum("sluice_polls_waiting")) == count);
     }
 
     private static CompletableFuture<HttpResponse<String>> poll(

@@ -241,10 +241,12 @@ final class ReplicationServices {
         ExecutorService delivering = Executors.newFixedThreadPool(
                 Runtime.getRuntime().availableProcessors(), new DefaultThreadFactory("topic-delivery", true));
         shutdown.add("topic-delivery", delivering::shutdownNow);
+        QueueDuties queues = new QueueDuties();
+        Gauge.builder("sluice.polls.waiting", queues, QueueDuties::waitingPolls)
+                .description("long polls that wait for messages on the tablets that this node leads")
+                .register(meters);
         List<KindDuties> kinds = List.of(
-                new QueueDuties(),
-                new TopicDuties(fanoutsLater, delivering, DeliveryMeters.of(meters)),
-                new StreamDuties());
+                queues, new TopicDuties(fanoutsLater, delivering, DeliveryMeters.of(meters)), new StreamDuties());
         return new Leadership(tabletsLater::join, catalogLater::join, routerLater::join, timer, leading, kinds);
     }
 

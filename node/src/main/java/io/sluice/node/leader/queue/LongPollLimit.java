@@ -24,6 +24,10 @@ final class LongPollLimit {
         taken.addAndGet(by);
     }
 
+    int waiting() {
+        return taken.get();
+    }
+
     int max() {
         return max;
     }

@@ -14,4 +14,9 @@ public final class QueueDuties implements KindDuties {
     public List<Duty> create(LeaderContext context, OutboxDispatcher outbox) {
         return List.of(new PollDuty(context, limit, outbox), MoveRunner.duty(context), ScheduleRunner.duty(context));
     }
+
+    /** Number of long polls that wait on all tablets that this node leads. */
+    public int waitingPolls() {
+        return limit.waiting();
+    }
 }
