@@ -9,6 +9,10 @@ build_aws() {
     "$root/mvnw" -q -Dquick -DskipTests -pl client/aws-bench -am package
 }
 
+client_archive() {
+    echo "$archives/client-classes-java$(java_release "$(java_bin)").jsa"
+}
+
 # Becomes the client's command line, in the environment as it is.
 client() {
     local program=(-jar "$cli_jar")
@@ -18,14 +22,24 @@ client() {
     fi
     local life=(-XX:TieredStopAtLevel=1) # a short one is not worth the optimizing compiler
     case ${1:-} in
-        consume) life=() ;;
+        consume | backup) life=() ;;
         # What drives a cluster as fast as it goes must not spend itself on collecting.
         bench | demo) life=(-Xms640m -Xmx640m -XX:NewRatio=1) ;;
     esac
     # Java opens files by names that the locale can write; without one, as under cron, that is ASCII.
     [[ $(locale charmap 2>/dev/null) == UTF-8 ]] || export LC_ALL=C.UTF-8
-    exec "$(java_bin)" -Xmx512m -XX:+UseSerialGC -Xshare:auto "${no_leak_traces[@]}" ${life[@]+"${life[@]}"} \
-        "${program[@]}" "$@"
+    local java archive
+    java=$(java_bin)
+    archive=$(client_archive)
+    local run=("$java" -Xmx512m -XX:+UseSerialGC -Xshare:auto -Xlog:cds=off -Xlog:cds+dynamic=off
+        "${no_leak_traces[@]}" ${life[@]+"${life[@]}"})
+    # An archive of its classes halves the time of a command. The wait for a starting cluster writes it.
+    if [[ $archive -nt $cli_jar ]]; then
+        run+=("-XX:SharedArchiveFile=$archive")
+    elif [[ -n ${write_archive:-} && -w $archives ]]; then
+        run+=("-XX:ArchiveClassesAtExit=$archive.$$")
+    fi
+    exec "${run[@]}" "${program[@]}" "$@"
 }
 
 # Has the client reach the cluster of $data. Where it listens and which authority vouches for it is known here, so
@@ -60,6 +74,7 @@ cli() {
 # usual ports.
 require_other_nodes() {
     case " $* " in
+        " backup list "* | " backup verify "* | " backup restore "*) ;;
         " certs "* | " completion "* | *" --endpoints"[\ =]* | *" --help "* | *" -h "* | *" --version "* | *" -V "*) ;;
         *) die "there is no cluster in $data: start one by deploy/sluice up, or name its nodes by --endpoints" 3 ;;
     esac

@@ -3,6 +3,7 @@ package io.sluice.client;
 import io.grpc.MethodDescriptor;
 import io.sluice.client.transport.CallSpec;
 import io.sluice.client.transport.Transport;
+import java.time.Duration;
 import java.util.function.Function;
 
 /**
@@ -36,5 +37,13 @@ final class PromptCalls {
     /** Returns the queue name of a name or URL; leaders are cached by queue name. */
     static String key(String queue) {
         return queue.substring(queue.lastIndexOf('/') + 1);
+    }
+
+    /** Calls any node, which may take this much longer than usual. */
+    <Q, R> R work(MethodDescriptor<Q, R> method, Q request, Duration work) {
+        return new Pending<R, R>(
+                        transport.call(method, request, new CallSpec("", config.callTimeout(), work)),
+                        Function.identity())
+                .await();
     }
 }

@@ -1,9 +1,6 @@
 package io.sluice.client;
 
-import io.sluice.client.transport.Address;
-import io.sluice.client.transport.TlsFiles;
 import io.sluice.client.transport.Transport;
-import io.sluice.client.transport.TransportConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,10 +30,11 @@ public final class SluiceClient implements AutoCloseable {
     private final DeliveryClient delivery;
     private final DeadLetterClient deadLetters;
     private final AdminClient admin;
+    private final MemberClient members;
     private final AccessKeyClient keys;
 
     private SluiceClient(ClientConfig config) {
-        this.transport = Transport.open(transportConfig(config));
+        this.transport = Transports.open(config, config.addresses());
         PromptCalls calls = new PromptCalls(transport, config);
         this.queues = new QueueClient(calls, transport, config);
         this.topics = new TopicClient(calls, config.callbacks());
@@ -44,6 +42,7 @@ public final class SluiceClient implements AutoCloseable {
         this.groups = new GroupClient(calls);
         this.delivery = new DeliveryClient(calls);
         this.deadLetters = new DeadLetterClient(calls);
+        this.members = new MemberClient(calls);
         this.admin = new AdminClient(transport, config);
         this.keys = new AccessKeyClient(transport, config);
     }
@@ -96,27 +95,15 @@ public final class SluiceClient implements AutoCloseable {
         return admin;
     }
 
+    /** Adds, removes, replaces and moves nodes. */
+    public MemberClient members() {
+        return members;
+    }
+
     /** Fails calls in progress with {@link SluiceException.Closed} and closes all connections. */
     @Override
     public void close() {
         transport.close();
-    }
-
-    private static TransportConfig transportConfig(ClientConfig config) {
-        List<Address> addresses =
-                config.addresses().stream().map(Address::parse).toList();
-        TransportConfig defaults = TransportConfig.of(addresses);
-        return new TransportConfig(
-                addresses,
-                config.attemptTimeout(),
-                config.backoffMin(),
-                config.backoffMax(),
-                config.badFor(),
-                config.inboundBytesMax(),
-                defaults.keepAlive(),
-                defaults.keepAliveTimeout(),
-                config.tls().map(tls -> new TlsFiles(tls.authorities(), tls.certificate(), tls.key())),
-                config.credentials().map(AccessCredentials::written).orElse(""));
     }
 
     /** Builds a client with a {@link ClientConfig}. */

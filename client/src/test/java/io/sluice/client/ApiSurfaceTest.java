@@ -49,6 +49,7 @@ final class ApiSurfaceTest {
                 GroupPage.class,
                 GroupInfo.class,
                 AdminClient.class,
+                MemberClient.class,
                 QueueSender.class,
                 QueueSender.Limits.class,
                 ConsumeStream.class,

@@ -17,7 +17,7 @@ final class DependenciesTest {
     private static final Pattern DEPENDENCY = Pattern.compile("<dependency>(.*?)</dependency>", Pattern.DOTALL);
     private static final Pattern ARTIFACT = Pattern.compile("<artifactId>(.*?)</artifactId>");
     private static final List<String> FOR_THE_COMMAND_LINE =
-            List.of("picocli", "jackson-databind", "logback-classic", "jul-to-slf4j");
+            List.of("picocli", "jackson-databind", "logback-classic", "jul-to-slf4j", "s3", "url-connection-client");
 
     @Test
     void whatTheCommandLineNeedsIsOptional() throws Exception {
@@ -48,7 +48,12 @@ final class DependenciesTest {
             assertThat(others)
                     .isNotEmpty()
                     .allSatisfy(file -> assertThat(Files.readString(file, StandardCharsets.ISO_8859_1))
-                            .doesNotContain("picocli/", "com/fasterxml/", "ch/qos/logback/", "org/slf4j/bridge/"));
+                            .doesNotContain(
+                                    "picocli/",
+                                    "software/amazon/",
+                                    "com/fasterxml/",
+                                    "ch/qos/logback/",
+                                    "org/slf4j/bridge/"));
         }
     }
 }

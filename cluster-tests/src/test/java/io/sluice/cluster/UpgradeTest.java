@@ -21,11 +21,13 @@ import io.sluice.cluster.harness.ClusterPlan;
 import io.sluice.cluster.harness.FaultRun;
 import io.sluice.cluster.harness.FirstRelease;
 import io.sluice.cluster.harness.NodeProcess;
+import io.sluice.cluster.harness.Operator;
 import io.sluice.cluster.harness.StoredThings;
 import io.sluice.cluster.harness.Topics;
 import io.sluice.cluster.harness.WorkloadPlan;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -51,10 +53,12 @@ final class UpgradeTest {
             ClusterExtension.of(() -> ClusterPlan.ofThree().running(FirstRelease.node()));
 
     private final Cluster cluster = CLUSTER.get();
+    private final Operator operator = new Operator(cluster);
+    private final Path backups = cluster.directory().resolve("backups");
     private final StoredThings things = new StoredThings(cluster);
 
     @Test
-    @Timeout(600)
+    @Timeout(900)
     void aClusterOfTheFirstReleaseIsUpgradedAndKeepsAllThatItHas() throws Exception {
         things.store();
         cluster.createQueue("subscriber", Map.of());
@@ -67,7 +71,24 @@ final class UpgradeTest {
         assertNoNewKinds(newer);
         assertThat(things.described()).isEqualTo(stored);
 
-        run("all-newer", () -> cluster.nodes().stream().skip(1).forEach(this::upgrade));
+        assertThat(operator.attempt("cluster finalize").output()).contains("n2 runs an earlier release");
+        run("all-newer-and-back", () -> {
+            cluster.nodes().stream().skip(1).forEach(this::upgrade);
+            assertThat(operator.run("status")).contains("sluice cluster finalize");
+            assertThat(operator.attempt("node remove n3").output()).contains("only after 'sluice cluster finalize'");
+            operator.run("backup create " + backups);
+            // Killed, so that the first release also replays a log that this one wrote.
+            newer.kill();
+            newer.install(Optional.of(FirstRelease.node()));
+            newer.start();
+            cluster.awaitLed();
+            leadAll(newer);
+        });
+        assertThat(formats(cluster.node(2))).containsOnly(FIRST);
+        run("finalized", () -> {
+            upgrade(newer);
+            operator.run("cluster finalize");
+        });
         int newest = newestUnderstood(newer);
         assertThat(newest).isGreaterThan(FIRST);
         await("the newest format on every tablet")
@@ -79,6 +100,13 @@ final class UpgradeTest {
         assertThat(cluster.awaitConverged()).isEmpty();
 
         assertTheFirstReleaseRefusesTheNewFormat(cluster.node(3));
+        try (SluiceClient client = cluster.client();
+                Cluster restored = operator.restore(backups.toString(), ClusterPlan.ofOne());
+                SluiceClient copy = restored.client()) {
+            assertThat(copy.queues().listQueues(""))
+                    .as("a backup of format 1")
+                    .hasSize(client.queues().listQueues("").size() - 1);
+        }
     }
 
     private void run(String queue, Runnable step) throws Exception {

@@ -3,6 +3,7 @@ package io.sluice.client.cli;
 import io.sluice.client.SluiceException;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.FileSystemException;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.ParseResult;
@@ -23,6 +24,11 @@ final class ExecutionErrors implements IExecutionExceptionHandler {
             err.println("sluice: " + trouble.getMessage());
             err.println("  see: " + commandLine.getCommandSpec().qualifiedName() + " --help");
             return ExitCode.USAGE;
+        }
+        if (trouble instanceof FileSystemException file && file.getReason() == null) {
+            err.println("sluice: cannot use " + file.getFile() + ": "
+                    + file.getClass().getSimpleName().replace("Exception", ""));
+            return ExitCode.ERROR;
         }
         if (trouble instanceof IOException) {
             err.println("sluice: " + trouble.getMessage());

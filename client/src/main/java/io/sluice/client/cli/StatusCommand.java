@@ -38,7 +38,7 @@ final class StatusCommand implements Callable<Integer> {
             out.print(
                     () -> object(nodes, tablets),
                     () -> "cluster " + nodes.clusterId() + aws(nodes) + "\n\n" + nodes(nodes, readiness) + "\n\n"
-                            + tablets(tablets) + advice(readiness));
+                            + tablets(tablets) + advice(readiness) + upgradeAdvice(nodes, tablets));
             return check && !readiness.ready() ? ExitCode.CONDITION : ExitCode.OK;
         });
     }
@@ -55,8 +55,16 @@ final class StatusCommand implements Callable<Integer> {
         return readiness.incomplete().isEmpty()
                 ? ""
                 : "\n\nreplicas are missing on " + String.join(" and ", readiness.incomplete())
-                        + ": this is normal while tablets are added; otherwise the node has lost data, and its /readyz"
+                        + ": this is normal while nodes or tablets are added; otherwise the node has lost data,"
+                        + " and its /readyz"
                         + " and log explain what to do";
+    }
+
+    private static String upgradeAdvice(ClusterInfo cluster, List<TabletInfo> tablets) {
+        int inForce = tablets.stream().mapToInt(TabletInfo::format).max().orElse(0);
+        return inForce > 0 && cluster.nodes().stream().allMatch(node -> node.format() > inForce)
+                ? "\n\nall nodes are upgraded; 'sluice cluster finalize' enables the new features and ends the way back"
+                : "";
     }
 
     private static String nodes(ClusterInfo cluster, Readiness readiness) {

@@ -10,6 +10,7 @@ import io.sluice.api.v1.ListNodesRequest;
 import io.sluice.api.v1.ListTabletsRequest;
 import io.sluice.api.v1.NodeStatus;
 import io.sluice.api.v1.TabletStatus;
+import io.sluice.client.AccessCredentials;
 import io.sluice.client.SluiceClient;
 import io.sluice.cluster.check.ReplicaCheck;
 import io.sluice.cluster.check.Violation;
@@ -22,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -34,13 +36,21 @@ public final class Cluster implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
 
     private final Path directory;
-    private final List<NodeProcess> nodes = new ArrayList<>();
-    private final List<Endpoint> endpoints = new ArrayList<>();
+    private final List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
+    private final List<Endpoint> endpoints = new CopyOnWriteArrayList<>();
+
+    /** Endpoints of former nodes and addresses, which running loads still call. */
+    private final List<Endpoint> formerEndpoints = new ArrayList<>();
+
+    private final ClusterPlan plan;
+    private final List<String> jvmOptions;
+    private String bearer;
     private final Thread killer = new Thread(this::kill, "cluster-killer");
 
-    private String scheme = "http://";
-
-    private Cluster(Path directory) {
+    private Cluster(ClusterPlan plan, Path directory, List<String> jvmOptions) throws IOException {
+        this.plan = plan;
+        this.jvmOptions = jvmOptions;
+        this.bearer = plan.bearer();
         this.directory = directory;
     }
 
@@ -50,10 +60,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     static Cluster start(ClusterPlan plan, Path directory, List<String> jvmOptions) throws IOException {
-        Directories.delete(directory);
-        Cluster cluster = new Cluster(Files.createDirectories(directory).toAbsolutePath());
-        cluster.prepare(plan, jvmOptions);
-        Runtime.getRuntime().addShutdownHook(cluster.killer); // no node outlives the tests
+        Cluster cluster = prepare(plan, directory, "n", jvmOptions);
         try {
             cluster.nodes.forEach(NodeProcess::start);
             cluster.awaitLed();
@@ -64,28 +71,62 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    private void prepare(ClusterPlan plan, List<String> jvmOptions) throws IOException {
-        Optional<Path> authorities = Optional.empty();
+    /** Writes the configurations of nodes whose ids begin with a prefix, and starts none. */
+    public static Cluster prepare(ClusterPlan plan, Path directory, String prefix) throws IOException {
+        return prepare(plan, directory, prefix, ClassArchive.options());
+    }
+
+    private static Cluster prepare(ClusterPlan plan, Path directory, String prefix, List<String> jvmOptions)
+            throws IOException {
+        Directories.delete(directory);
+        Cluster cluster = new Cluster(plan, Files.createDirectories(directory).toAbsolutePath(), jvmOptions);
         if (plan.tls()) {
-            Certificates certificates = Certificates.in(directory);
-            certificates.issue();
-            authorities = Optional.of(certificates.authorities());
+            Certificates.in(cluster.directory).issue();
         }
-        scheme = plan.tls() ? "https://" : "http://";
-        List<Integer> ports = Ports.free(4 * plan.nodes());
-        List<Member> members = new ArrayList<>();
-        for (int i = 0; i < plan.nodes(); i++) {
-            List<Integer> own = ports.subList(4 * i, 4 * i + 4);
-            members.add(new Member("n" + (i + 1), plan.host(i + 1), own.get(0), own.get(1), own.get(2), own.get(3)));
+        for (int number = 1; number <= plan.nodes(); number++) {
+            cluster.prepareNode(prefix + number, number);
         }
-        for (Member member : members) {
-            int number = nodes.size() + 1;
-            Path data = plan.dataDirectories().getOrDefault(number, directory.resolve(member.id() + "-data"));
-            NodeProcess node = new NodeProcess(member, number, directory, data.toAbsolutePath(), plan, jvmOptions);
-            node.writeConfiguration(members);
-            nodes.add(node);
-            endpoints.add(new Endpoint(member.id(), member.host(), member.grpcPort(), authorities, plan.bearer()));
+        cluster.rewriteConfigurations();
+        Runtime.getRuntime().addShutdownHook(cluster.killer); // no node outlives the tests
+        return cluster;
+    }
+
+    /**
+     * Prepares a node on a host, with new ports. It has the data of an earlier node of its id. Only its own
+     * configuration names it.
+     */
+    public NodeProcess prepareNode(String id, int host) throws IOException {
+        List<Integer> ports = Ports.free(4);
+        Member member = new Member(id, plan.host(host), ports.get(0), ports.get(1), ports.get(2), ports.get(3));
+        Path data = plan.dataDirectories().getOrDefault(host, directory.resolve(id + "-data"));
+        NodeProcess node = new NodeProcess(member, host, directory, data.toAbsolutePath(), plan, jvmOptions);
+        endpoints.add(new Endpoint(
+                id,
+                member.host(),
+                member.grpcPort(),
+                plan.tls() ? Optional.of(Certificates.in(directory).authorities()) : Optional.empty(),
+                bearer));
+        nodes.add(node);
+        node.writeConfiguration(nodes.stream().map(NodeProcess::member).toList());
+        return node;
+    }
+
+    /** Lists all present nodes in every configuration. */
+    public void rewriteConfigurations() throws IOException {
+        for (NodeProcess node : nodes) {
+            node.writeConfiguration(nodes.stream().map(NodeProcess::member).toList());
         }
+    }
+
+    /** Kills a node and no longer counts it. */
+    public void forget(NodeProcess node) {
+        node.kill();
+        formerEndpoints.add(endpoints.remove(nodes.indexOf(node)));
+        nodes.remove(node);
+    }
+
+    String bearer() {
+        return bearer;
     }
 
     /** The node with this number, counted from 1. */
@@ -95,9 +136,14 @@ public final class Cluster implements AutoCloseable {
 
     /** A client of all nodes whose calls outlast a restart of the cluster. */
     public SluiceClient client() {
-        return SluiceClient.builder(endpoints().stream().map(Endpoint::address).toArray(String[]::new))
-                .callTimeout(HEALTHY_WITHIN.multipliedBy(2))
-                .build();
+        SluiceClient.Builder builder = SluiceClient.builder(
+                        endpoints().stream().map(Endpoint::address).toArray(String[]::new))
+                .callTimeout(HEALTHY_WITHIN.multipliedBy(2));
+        if (!bearer.isEmpty()) {
+            String[] key = bearer.split(":", 2);
+            builder.credentials(new AccessCredentials(key[0], key[1]));
+        }
+        return builder.build();
     }
 
     /** The node with this id. */
@@ -125,11 +171,13 @@ public final class Cluster implements AutoCloseable {
 
     /** Address of a node's HTTP face. */
     public String httpAddress(NodeProcess node) {
-        return scheme + node.member().host() + ":" + node.member().httpPort();
+        return (plan.tls() ? "https://" : "http://") + node.member().host() + ":"
+                + node.member().httpPort();
     }
 
     /** Brings this access key, {@code ID:SECRET}, with all further calls of the harness. */
     void callAs(String bearer) {
+        this.bearer = bearer;
         for (int i = 0; i < nodes.size(); i++) {
             Member member = nodes.get(i).member();
             endpoints
@@ -340,6 +388,7 @@ public final class Cluster implements AutoCloseable {
     @Override
     public void close() {
         endpoints.forEach(Endpoint::close);
+        formerEndpoints.forEach(Endpoint::close);
         kill();
         try {
             Runtime.getRuntime().removeShutdownHook(killer);

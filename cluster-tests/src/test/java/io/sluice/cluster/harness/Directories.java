@@ -8,11 +8,11 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /** Where clusters live: what an earlier run left behind must not be found by a new one. */
-final class Directories {
+public final class Directories {
     private Directories() {}
 
     /** Deletes a directory, if it is there, with all that is in it. */
-    static void delete(Path directory) {
+    public static void delete(Path directory) {
         if (!Files.exists(directory)) {
             return;
         }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
  */
 public final class NetworkExtension
         implements BeforeAllCallback, AfterAllCallback, InvocationInterceptor, ParameterResolver {
-    static final int NODES = 3;
+    static final int NODES = 6;
 
     private static final String MISSING =
             "needs the right to make network namespaces, and the packages iproute2 and nftables: run as root";

@@ -30,7 +30,8 @@ final class NetworkTestRunner {
         constructor.setAccessible(true);
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         try (Cluster cluster = Cluster.start(plan, Path.of("target", "clusters", tests.getSimpleName()))) {
-            AccessCredentials key = AccessKeys.create(cluster, ACCOUNT, List.of("sqs:*", "sluice:*"))
+            AccessCredentials key = AccessKeys.create(
+                            cluster, ACCOUNT, List.of("sqs:*", "sns:*", "kinesis:*", "sluice:*"))
                     .credentials();
             cluster.callAs(key.keyId() + ":" + key.secret());
             Object instance = constructor.newInstance();

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One node as a process of its own, with its directory, its log and the signals it may get. */
@@ -54,7 +55,7 @@ public final class NodeProcess {
         if (plan.tls()) {
             all.putAll(Certificates.in(directory).settings(member.id()));
         }
-        this.settings = Map.copyOf(all);
+        this.settings = all;
         this.number = number;
         this.plan = plan;
         this.jvmOptions = List.copyOf(jvmOptions);
@@ -108,6 +109,31 @@ public final class NodeProcess {
     /** Where the log is replicated. */
     public int raftPort() {
         return member.raftPort();
+    }
+
+    /** Sets a variable of the environment from the next start on. */
+    public synchronized void set(String variable, String value) {
+        settings.put(variable, value);
+    }
+
+    public synchronized long pid() {
+        return Objects.requireNonNull(process).pid();
+    }
+
+    /** Runs the node's program with further arguments, and waits for its end. */
+    public Commands.Result run(String... arguments) {
+        return Commands.attempt(
+                Stream.concat(command().stream(), Stream.of(arguments)).toArray(String[]::new));
+    }
+
+    /** The arguments by which {@code sluice node} names this node and its address. */
+    public String place() {
+        return "%s --host %s --ports %d,%d,%d,%d"
+                .formatted(id(), member.host(), grpcPort(), httpPort(), peerPort(), raftPort());
+    }
+
+    int hostNumber() {
+        return number;
     }
 
     Member member() {

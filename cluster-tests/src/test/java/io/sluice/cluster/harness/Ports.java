@@ -5,6 +5,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
@@ -15,6 +17,9 @@ final class Ports {
     private static final int TRIES_MAX = 10_000;
     private static final int PORTS_OF_A_NODE = 4;
 
+    /** Ports that were given out; their nodes may not have started yet. */
+    private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
+
     private Ports() {}
 
     /** So many different ports that nobody listens on. They are free now, not reserved. */
@@ -22,7 +27,7 @@ final class Ports {
         List<Integer> ports = new ArrayList<>();
         for (int i = 0; i < TRIES_MAX && ports.size() < count; i++) {
             int port = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST);
-            if (!ports.contains(port) && isFree(port)) {
+            if (isFree(port) && GIVEN.add(port)) {
                 ports.add(port);
             }
         }

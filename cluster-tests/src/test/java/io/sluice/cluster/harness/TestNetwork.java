@@ -81,12 +81,8 @@ public final class TestNetwork implements AutoCloseable {
         return hosts.get(number - 1);
     }
 
-    /** Where this node runs. */
     public Host of(NodeProcess node) {
-        return hosts.stream()
-                .filter(host -> host.name().equals(prefix + node.id()))
-                .findFirst()
-                .orElseThrow();
+        return node(node.hostNumber());
     }
 
     /** Where clients run. */
@@ -99,7 +95,7 @@ public final class TestNetwork implements AutoCloseable {
     }
 
     /** The words before a command that runs it on a host. */
-    List<String> enter(Host host) {
+    public List<String> enter(Host host) {
         return List.of("ip", "netns", "exec", host.name());
     }
 
@@ -115,7 +111,7 @@ public final class TestNetwork implements AutoCloseable {
                 .forEach(other -> cut(node, other));
     }
 
-    private void cut(Host one, Host other) {
+    public void cut(Host one, Host other) {
         cutOneWay(one, other);
         cutOneWay(other, one);
     }
@@ -128,6 +124,12 @@ public final class TestNetwork implements AutoCloseable {
     /** Drops packets at random on every link, in each direction. */
     public void lose(int percent) {
         hosts.forEach(host -> addRule(host, "iifname eth0 numgen random mod 100 < " + percent + " drop"));
+    }
+
+    /** Answers some of the packets between all hosts with a TCP reset. */
+    public void reset(int perMille) {
+        hosts.forEach(host -> addRule(
+                host, "iifname eth0 meta l4proto tcp numgen random mod 1000 < " + perMille + " reject with tcp reset"));
     }
 
     private void addRule(Host host, String rule) {

@@ -1,16 +1,19 @@
 package io.sluice.node.app;
 
+import io.grpc.BindableService;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sluice.node.app.config.NodeConfig;
-import io.sluice.node.cluster.ClusterAdministration;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.AccessMode;
-import io.sluice.node.edge.AdminEndpoint;
 import io.sluice.node.edge.EdgeConfig;
 import io.sluice.node.edge.EdgeServer;
 import io.sluice.node.edge.EdgeTls;
 import io.sluice.node.edge.access.CertificateScopes;
+import io.sluice.node.edge.admin.AdminBinder;
+import io.sluice.node.edge.admin.AdminEndpoint;
+import io.sluice.node.edge.admin.BackupEndpoint;
+import io.sluice.node.edge.admin.ClusterEndpoint;
 import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallIds;
@@ -29,6 +32,7 @@ import io.sluice.node.edge.topic.TopicFanout;
 import io.sluice.node.edge.wire.Proxies;
 import io.sluice.node.edge.wire.WireEndpoint;
 import io.sluice.node.edge.wire.shape.Models;
+import io.sluice.node.raft.ProposeFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -38,12 +42,17 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Starts the public gRPC and AWS APIs and connects them to the replication services. */
 final class ApiServers {
     private static final Logger LOG = LoggerFactory.getLogger(ApiServers.class);
+
+    private static final int ADMIN_CALLS_MAX = 8;
 
     private ApiServers() {}
 
@@ -78,17 +87,7 @@ final class ApiServers {
         StreamEndpoint streams = new StreamEndpoint(parts, running.tablets()::queryStale, readers(shutdown));
         ApiMetrics metrics = new ApiMetrics(meters);
         EdgeServer server = new EdgeServer(
-                edge,
-                tls,
-                List.of(queues, topics, streams),
-                new AdminEndpoint(
-                        administration(running),
-                        ids,
-                        edge.times(),
-                        access.mode(),
-                        callers,
-                        new AccessKeyOperations(running.router(), ids, access.seal(), random)),
-                metrics);
+                edge, tls, List.of(queues, topics, streams), administration(parts, running, access, shutdown), metrics);
         try {
             server.start();
         } catch (IOException e) {
@@ -181,13 +180,30 @@ final class ApiServers {
         return timer;
     }
 
-    private static ClusterAdministration administration(ReplicationServices.Running running) {
-        return new ClusterAdministration(
-                running.members(),
-                running.router(),
-                running.status(),
-                running.transfers(),
-                running.comparison(),
-                running.timer());
+    private static List<BindableService> administration(
+            ServiceParts parts, ReplicationServices.Running running, AccessSetup access, ShutdownSequence shutdown) {
+        ExecutorService executor = new ThreadPoolExecutor(
+                0,
+                ADMIN_CALLS_MAX,
+                1,
+                TimeUnit.MINUTES,
+                new SynchronousQueue<>(),
+                new DefaultThreadFactory("admin", true),
+                (task, pool) -> {
+                    throw ProposeFailure.overloaded(ADMIN_CALLS_MAX + " administrative calls are running");
+                });
+        shutdown.add("admin", executor::shutdownNow);
+        AdminBinder binder = new AdminBinder(parts.callers(), parts.times());
+        AccessKeyOperations keys =
+                new AccessKeyOperations(running.router(), parts.ids(), access.seal(), new SecureRandom());
+        return List.of(
+                new AdminEndpoint(running.administration(), parts.ids(), binder, access.mode(), keys),
+                new ClusterEndpoint(running.memberAdministration(), binder, executor),
+                new BackupEndpoint(
+                        running.snapshots(),
+                        running.logEnds(),
+                        running.tablets().copies(),
+                        binder,
+                        executor));
     }
 }

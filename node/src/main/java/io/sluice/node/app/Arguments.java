@@ -11,10 +11,12 @@ import org.jspecify.annotations.Nullable;
  */
 record Arguments(Action action, Optional<Path> config) {
     static final String USAGE = """
-            usage: sluice-node [--config FILE] [--check-config | --version | --help]
+            usage: sluice-node [--config FILE] [--check-config | --recover-alone | --version | --help]
 
               --config FILE    read the configuration from FILE; without it, defaults and environment hold
               --check-config   read the configuration, say whether it is right, and end
+              --recover-alone  when most nodes are gone for good: say what a new cluster made of this
+                               stopped node may lose; with --accept-data-loss, prepare that cluster
               --version        print the version and end
               --help           print this and end
             """;
@@ -22,6 +24,8 @@ record Arguments(Action action, Optional<Path> config) {
     enum Action {
         RUN,
         CHECK_CONFIG,
+        PREVIEW_RECOVERY,
+        RECOVER,
         VERSION,
         HELP
     }
@@ -29,10 +33,13 @@ record Arguments(Action action, Optional<Path> config) {
     /** Throws IllegalArgumentException with a message for the user if the arguments are invalid. */
     static Arguments parse(String... words) {
         Action action = Action.RUN;
+        boolean accepted = false;
         @Nullable Path config = null;
         for (int at = 0; at < words.length; at++) {
             switch (words[at]) {
                 case "--check-config" -> action = Action.CHECK_CONFIG;
+                case "--recover-alone" -> action = Action.PREVIEW_RECOVERY;
+                case "--accept-data-loss" -> accepted = true;
                 case "--version" -> action = Action.VERSION;
                 case "--help", "-h" -> action = Action.HELP;
                 case "--config" -> {
@@ -45,6 +52,9 @@ record Arguments(Action action, Optional<Path> config) {
                 default -> throw new IllegalArgumentException("unknown argument " + words[at]);
             }
         }
-        return new Arguments(action, Optional.ofNullable(config));
+        if (accepted && action != Action.PREVIEW_RECOVERY) {
+            throw new IllegalArgumentException("--accept-data-loss needs --recover-alone");
+        }
+        return new Arguments(accepted ? Action.RECOVER : action, Optional.ofNullable(config));
     }
 }

@@ -3,7 +3,11 @@ package io.sluice.node.app;
 import io.sluice.node.app.config.ConfigException;
 import io.sluice.node.app.config.ConfigLoader;
 import io.sluice.node.app.config.NodeConfig;
+import io.sluice.node.app.recovery.LastCopy;
+import io.sluice.node.storage.StoreFailure;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -55,7 +59,28 @@ public final class Main {
             out.println("the configuration of node " + config.nodeId() + " is valid");
             return Optional.of(0);
         }
-        return start(config, err);
+        return arguments.action() == Arguments.Action.RUN
+                ? start(config, err)
+                : Optional.of(recoverAlone(config, arguments.action() == Arguments.Action.RECOVER, out, err));
+    }
+
+    private static int recoverAlone(NodeConfig config, boolean accepted, PrintStream out, PrintStream err) {
+        LogSetup.start(config.logging());
+        try (DataDir dataDir = DataDir.open(config.dataDir(), config.nodeId())) {
+            LastCopy copy = new LastCopy(dataDir.path(), NodeSettings.store(config.storage()));
+            out.println(copy.describe());
+            if (accepted) {
+                copy.stage();
+            }
+            out.println(
+                    accepted
+                            ? "Prepared. Start this node; then add others by 'sluice node add'."
+                            : "Nothing was changed. To go on, repeat with --accept-data-loss.");
+            return 0;
+        } catch (StartException | IOException | UncheckedIOException | StoreFailure e) {
+            err.println("sluice-node: cannot recover: " + e.getMessage());
+            return ExitCode.DATA_DIR.code();
+        }
     }
 
     private static Optional<Integer> start(NodeConfig config, PrintStream err) {
@@ -71,12 +96,14 @@ public final class Main {
                             LogSetup.stop();
                         },
                         "node-stop"));
+        String failure = "cannot start: ";
         try {
             node.start();
+            failure = "stopping: ";
             node.awaitStop();
             return Optional.empty();
         } catch (StartException refused) {
-            err.println("sluice-node: cannot start: " + refused.getMessage());
+            err.println("sluice-node: " + failure + refused.getMessage());
             return Optional.of(refused.exitCode().code());
         } catch (CancellationException | InterruptedException signalled) {
             // The shutdown hook is already stopping the node and ends the process.

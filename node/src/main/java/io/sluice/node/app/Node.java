@@ -7,10 +7,15 @@ import io.sluice.node.app.config.AccessSettings;
 import io.sluice.node.app.config.MemberSettings;
 import io.sluice.node.app.config.NodeConfig;
 import io.sluice.node.app.config.TlsSettings;
+import io.sluice.node.app.recovery.Recovery;
 import io.sluice.node.app.tls.NodeTls;
 import io.sluice.node.app.tls.TlsException;
+import io.sluice.node.cluster.Members;
 import io.sluice.node.edge.EdgeServer;
 import io.sluice.node.edge.EdgeTls;
+import io.sluice.node.model.LaterFormatException;
+import io.sluice.node.storage.StoreFailure;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -28,6 +33,7 @@ final class Node {
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
     private final NodeConfig config;
+    private final Members members;
     private final String version;
     private final Fatal fatal;
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -40,6 +46,7 @@ final class Node {
      */
     Node(NodeConfig config, String version, Fatal fatal) {
         this.config = config;
+        this.members = NodeSettings.members(config);
         this.version = version;
         this.fatal = fatal;
     }
@@ -62,8 +69,9 @@ final class Node {
         shutdown.add("certificate-watch", tls::close);
         // The HTTP port starts first and stops last, so that /readyz can report a long recovery or shutdown.
         HttpApiServer http = startHttp(bind, tls.edge());
-        ReplicationServices replication =
-                new ReplicationServices(config, tls.peers(), dataDir.path(), version, registry, fatal, shutdown);
+        recover(dataDir);
+        ReplicationServices replication = new ReplicationServices(
+                config, members, tls.peers(), dataDir.path(), version, registry, fatal, shutdown);
         readiness.startWaitsFor(replication::waitsFor);
         ReplicationServices.Running running = replication.start();
         readiness.require(running::obstacle);
@@ -84,9 +92,22 @@ final class Node {
         stopped.countDown();
     }
 
-    /** Blocks until the node has stopped. */
-    void awaitStop() throws InterruptedException {
-        stopped.await();
+    /** Blocks until the node has stopped; throws when it is no longer a member. */
+    void awaitStop() throws InterruptedException, StartException {
+        while (!stopped.await(1, TimeUnit.SECONDS)) {
+            if (members.isRemoved()) {
+                throw ReplicationServices.removed(members);
+            }
+        }
+    }
+
+    private void recover(DataDir dataDir) throws StartException {
+        readiness.startWaitsFor(() -> Optional.of("replaying a backup"));
+        try {
+            new Recovery(dataDir.path(), members, NodeSettings.store(config.storage())).runIfStaged();
+        } catch (IOException | StoreFailure | LaterFormatException e) {
+            throw new StartException(ExitCode.DATA_DIR, "cannot restore: " + e.getMessage(), e);
+        }
     }
 
     private InetAddress bindAddress() throws StartException {
@@ -121,11 +142,7 @@ final class Node {
                     .log("traffic between nodes is encrypted, client traffic is not: set tls.certificateFile");
         }
         try {
-            return NodeTls.load(
-                    settings,
-                    config.cluster().members().stream()
-                            .map(MemberSettings::host)
-                            .toList());
+            return NodeTls.load(settings, members::hosts);
         } catch (TlsException refused) {
             throw new StartException(ExitCode.CONFIG, "tls: " + refused.getMessage(), refused);
         }

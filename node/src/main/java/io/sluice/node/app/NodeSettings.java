@@ -7,20 +7,18 @@ import io.sluice.node.app.config.RaftSettings;
 import io.sluice.node.app.config.StorageSettings;
 import io.sluice.node.app.config.TlsSettings;
 import io.sluice.node.cluster.Members;
+import io.sluice.node.command.NodeAddress;
 import io.sluice.node.edge.AccessMode;
 import io.sluice.node.edge.EdgeConfig;
 import io.sluice.node.edge.access.CertificateScopes;
 import io.sluice.node.edge.access.Scope;
 import io.sluice.node.edge.queue.Pauses;
-import io.sluice.node.model.NodeId;
 import io.sluice.node.raft.PeerTls;
 import io.sluice.node.raft.RaftConfig;
 import io.sluice.node.raft.RaftLimits;
 import io.sluice.node.storage.StoreConfig;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Translates the configuration file's settings into the settings of each layer. */
 final class NodeSettings {
@@ -39,13 +37,12 @@ final class NodeSettings {
 
     static RaftConfig raft(
             NodeConfig config, String clusterId, Members members, Path directory, Optional<PeerTls> tls) {
-        SortedMap<NodeId, String> peers = new TreeMap<>();
-        members.all().forEach(node -> peers.put(node, members.address(node).raft()));
+
         RaftSettings settings = config.raft();
         return new RaftConfig(
                 config.nodeId(),
                 clusterId,
-                peers,
+                members::raftPeers,
                 config.bindAddress(),
                 directory,
                 settings.electionTimeoutMin(),
@@ -109,5 +106,19 @@ final class NodeSettings {
                 settings.connectionsMax(),
                 settings.callsPerConnectionMax(),
                 settings.stopTime());
+    }
+
+    static Members members(NodeConfig config) {
+        return new Members(
+                config.nodeId(),
+                config.cluster().members().stream()
+                        .map(member -> new NodeAddress(
+                                member.id(),
+                                member.host(),
+                                member.grpcPort(),
+                                member.httpPort(),
+                                member.peerPort(),
+                                member.raftPort()))
+                        .toList());
     }
 }

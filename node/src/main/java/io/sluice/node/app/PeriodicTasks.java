@@ -7,7 +7,7 @@ import org.slf4j.Logger;
 
 /** Runs tasks periodically, up to four at the same time. A failed run does not cancel the following ones. */
 final class PeriodicTasks implements AutoCloseable {
-    private static final int KINDS_MAX = 4;
+    private static final int KINDS_MAX = 8;
 
     private final Logger log;
     private final ScheduledThreadPoolExecutor executor;

@@ -4,15 +4,19 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.util.HashedWheelTimer;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.sluice.node.app.config.MemberSettings;
 import io.sluice.node.app.config.NodeConfig;
+import io.sluice.node.cluster.Administration;
+import io.sluice.node.cluster.BackupSnapshots;
 import io.sluice.node.cluster.CatalogCache;
 import io.sluice.node.cluster.ClockRounds;
+import io.sluice.node.cluster.ClusterAdministration;
 import io.sluice.node.cluster.ClusterClock;
 import io.sluice.node.cluster.Formation;
 import io.sluice.node.cluster.LeaderTransfers;
+import io.sluice.node.cluster.LogEnds;
+import io.sluice.node.cluster.MemberAdministration;
+import io.sluice.node.cluster.MemberDiscovery;
 import io.sluice.node.cluster.Members;
-import io.sluice.node.cluster.NodeAddress;
 import io.sluice.node.cluster.PeerCheckpoints;
 import io.sluice.node.cluster.PeerLinks;
 import io.sluice.node.cluster.PeerServer;
@@ -26,11 +30,13 @@ import io.sluice.node.cluster.StatusPoll;
 import io.sluice.node.cluster.TabletRouter;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogReply;
+import io.sluice.node.command.MemberState;
 import io.sluice.node.edge.queue.browse.PayloadFilters;
 import io.sluice.node.leader.CatalogDuties;
 import io.sluice.node.leader.FormatDuty;
 import io.sluice.node.leader.KindDuties;
 import io.sluice.node.leader.Leadership;
+import io.sluice.node.leader.MemberDuty;
 import io.sluice.node.leader.queue.QueueDuties;
 import io.sluice.node.leader.stream.StreamDuties;
 import io.sluice.node.leader.topic.DeliveryMeters;
@@ -48,9 +54,7 @@ import io.sluice.node.storage.StoreEngine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Clock;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -89,9 +93,11 @@ final class ReplicationServices {
      */
     private static final long METERS_MILLIS = 5_000;
 
-    private static final int SECRET_BYTES = 32;
+    /** How soon each step of a change of members follows the one before. */
+    private static final long MEMBERS_MILLIS = 250;
 
     private final NodeConfig config;
+    private final Members members;
     private final Optional<PeerTls> tls;
     private final Path dataDir;
     private final String version;
@@ -107,6 +113,7 @@ final class ReplicationServices {
 
     ReplicationServices(
             NodeConfig config,
+            Members members,
             Optional<PeerTls> tls,
             Path dataDir,
             String version,
@@ -114,6 +121,7 @@ final class ReplicationServices {
             Fatal fatal,
             ShutdownSequence shutdown) {
         this.config = config;
+        this.members = members;
         this.tls = tls;
         this.dataDir = dataDir;
         this.version = version;
@@ -125,18 +133,24 @@ final class ReplicationServices {
     /** What the API layer needs from the layers below. It completes {@code fanouts}, which deliveries wait for. */
     record Running(
             Members members,
-            Tablets tablets,
+            RaftHost tablets,
             CatalogCache catalog,
             Router router,
-            StatusPoll status,
-            LeaderTransfers transfers,
-            ReplicaComparison comparison,
+            Administration administration,
+            MemberAdministration memberAdministration,
+            BackupSnapshots snapshots,
+            LogEnds logEnds,
             DiskWatch disks,
-            HashedWheelTimer timer,
             ClusterClock clock,
             CompletableFuture<Fanout.Factory> fanouts) {
         /** Why this node is not ready for requests yet; empty if it is. */
         Optional<String> obstacle() {
+            if (!members.is(MemberState.ACTIVE)) {
+                return Optional.of(
+                        members.is(MemberState.JOINING)
+                                ? "this node is copying the tablets"
+                                : "this node is leaving the cluster");
+            }
             Optional<CatalogReply.Cluster> cluster = catalog.cluster();
             if (cluster.isEmpty()) {
                 return Optional.of("the catalog is not available yet");
@@ -177,7 +191,7 @@ final class ReplicationServices {
 
     private Running run() throws IOException, InterruptedException, StartException {
         HashedWheelTimer timer = timer();
-        Members members = members();
+
         PeerLinks links = new PeerLinks(members, tls);
         shutdown.add("peer-links", links::close);
         ClusterClock clock = clock(members);
@@ -190,6 +204,9 @@ final class ReplicationServices {
         shutdown.add("peer-server", peers::close);
         startRounds(new ClockRounds(members, links, clock, timer));
         String clusterId = formation.await();
+        if (members.isRemoved()) {
+            throw removed(members);
+        }
         StoreEngine engine = new StoreEngine(NodeSettings.store(config.storage()));
         shutdown.add("storage", engine::close);
         StoreMeters storeMeters = new StoreMeters(meters, engine);
@@ -208,31 +225,95 @@ final class ReplicationServices {
                         meters,
                         cause -> fatal.broken("replication failed", cause)));
         shutdown.add("raft", host::close);
-        reachability.start(links, timer, host::answers);
+
         CatalogCache catalog = new CatalogCache(host);
         catalogLater.complete(catalog);
         tabletsLater.complete(host);
         joinCatalog(formation, host, members);
         ReplicaDigests digests = new ReplicaDigests((tablet, wanted) -> digest(host, tablet, wanted));
         shutdown.add("replica-digests", digests::close);
-        peers.join(host, leadership, host::withCheckpoint, digests);
+        peers.join(host, leadership, host.copies()::withCheckpoint, digests);
         Router router = new TabletRouter(members, host, leadership, links, catalog, reachability, timer);
         routerLater.complete(router);
 
         shutdown.add("leadership", leadership::close);
-        StatusPoll status = new StatusPoll(members, links, peers);
-        LeaderTransfers transfers = new LeaderTransfers(members, host, links);
-        DiskWatch disks = new DiskWatch(status, host, meters);
-        startRounds(
-                disks,
-                new ReplicaKeeper(members, host, catalog, router),
-                new CatalogDuties(host, router, status, transfers, () -> form(clusterId, members)),
-                new FormatDuty(members, host, router, status),
-                new QueueMeters(leadership, host, meters),
-                new JournalMeters(host, meters));
-        ReplicaComparison comparison = new ReplicaComparison(members, links, digests, timer);
+        PeriodicTasks tasks = new PeriodicTasks(LOG);
+        shutdown.add("rounds", tasks::close);
+        tasks.every(METERS_MILLIS, "queue-meters", new QueueMeters(leadership, host, meters)::measure);
+        tasks.every(METERS_MILLIS, "journal-meters", new JournalMeters(host, meters)::measure);
+        Started started = new Started(formation, links, timer, host, catalog, router, tasks);
+        followMembers(started, reachability);
+        return startDuties(started, new StatusPoll(members, links, peers), digests, clock);
+    }
+
+    private record Started(
+            Formation formation,
+            PeerLinks links,
+            HashedWheelTimer timer,
+            RaftHost host,
+            CatalogCache catalog,
+            Router router,
+            PeriodicTasks tasks) {}
+
+    static StartException removed(Members members) {
+        return new StartException(
+                ExitCode.DATA_DIR,
+                members.self() + " was removed from its cluster or replaced; to use this machine again, empty its"
+                        + " data directory",
+                null);
+    }
+
+    private void followMembers(Started on, Reachability reachability) {
+        MemberDiscovery discovery = new MemberDiscovery(members, on.formation, on.links, reachability);
+        reachability.start(on.links, on.timer, (node, status) -> {
+            boolean member = discovery.heard(node, status);
+            if (member) {
+                on.host.answers(node);
+            }
+            return member;
+        });
+        on.tasks.every(MEMBERS_MILLIS, "member-discovery", () -> {
+            discovery.round();
+            on.host.peersChanged();
+        });
+        on.tasks.every(
+                KEEPER_MILLIS,
+                "replica-keeper",
+                new ReplicaKeeper(members, on.formation, on.host, on.catalog, on.router)::createMissingReplicas);
+    }
+
+    private Running startDuties(Started on, StatusPoll status, ReplicaDigests digests, ClusterClock clock)
+            throws IOException {
+        LeaderTransfers transfers = new LeaderTransfers(members, on.host, on.links);
+        DiskWatch disks = new DiskWatch(status, on.host, meters);
+        MemberAdministration changes = new MemberAdministration(members, on.formation, on.router, status);
+        BackupSnapshots snapshots = new BackupSnapshots(dataDir.resolve("snapshots"), on.host);
+        String clusterId = on.formation.clusterId();
+        on.tasks.every(DISKS_MILLIS, "disk-watch", disks::ask);
+        on.tasks.every(
+                DUTIES_MILLIS,
+                "catalog-duties",
+                new CatalogDuties(members, on.host, on.router, status, transfers, () -> form(clusterId, members))
+                        ::round);
+        on.tasks.every(
+                FORMAT_MILLIS,
+                "formats",
+                new FormatDuty(members, on.host, on.router, status, on.formation.foundingFormat())::round);
+        on.tasks.every(MEMBERS_MILLIS, "members", new MemberDuty(members, on.host, changes)::round);
+        on.tasks.every(METERS_MILLIS, "backup-snapshots", snapshots::expire);
+        ReplicaComparison comparison = new ReplicaComparison(members, on.links, digests, on.timer);
         return new Running(
-                members, host, catalog, router, status, transfers, comparison, disks, timer, clock, fanoutsLater);
+                members,
+                on.host,
+                on.catalog,
+                on.router,
+                new ClusterAdministration(members, on.router, status, transfers, comparison, on.timer),
+                changes,
+                snapshots,
+                new LogEnds(clusterId, members, changes, status, clock),
+                disks,
+                clock,
+                fanoutsLater);
     }
 
     private Leadership leadership(HashedWheelTimer timer) {
@@ -271,7 +352,7 @@ final class ReplicationServices {
     /** The cluster time that log entries are stamped with; no single node's clock can move it. */
     private ClusterClock clock(Members members) {
         ClusterClock clock =
-                new ClusterClock(members.self(), members.all().size(), Clock.systemUTC(), this::uptimeMillis);
+                new ClusterClock(members.self(), () -> members.voters().size(), Clock.systemUTC(), this::uptimeMillis);
         Gauge.builder("sluice.node.clock.difference", clock, each -> each.differenceMillis() / 1000.0)
                 .baseUnit("seconds")
                 .description("by how much the node's clock is ahead of the median of the members' clocks")
@@ -285,10 +366,11 @@ final class ReplicationServices {
 
     private static Optional<ReplicaDigest> digest(RaftHost host, TabletId tablet, BooleanSupplier wanted)
             throws IOException {
-        return host.readCopy(
-                tablet,
-                (position, rows) ->
-                        StateDigest.of(rows, Machines.TABLES, wanted).map(state -> new ReplicaDigest(position, state)));
+        return host.copies()
+                .readCopy(
+                        tablet,
+                        (position, rows) -> StateDigest.of(rows, Machines.TABLES, wanted)
+                                .map(state -> new ReplicaDigest(position, state)));
     }
 
     private Formation formation(Members members, PeerLinks links) throws StartException {
@@ -301,7 +383,8 @@ final class ReplicationServices {
 
     private void joinCatalog(Formation formation, RaftHost host, Members members) throws StartException {
         if (!formation.joined()) {
-            host.create(TabletId.CATALOG, members.all()).join();
+            host.create(TabletId.CATALOG, members.peer().incarnation().isEmpty() ? members.voters() : List.of())
+                    .join();
             formation.noteJoined();
         } else if (!host.held().contains(TabletId.CATALOG)) {
             throw new StartException(
@@ -309,43 +392,12 @@ final class ReplicationServices {
         }
     }
 
-    private void startRounds(
-            DiskWatch disks,
-            ReplicaKeeper keeper,
-            CatalogDuties duties,
-            FormatDuty formats,
-            QueueMeters queueMeters,
-            JournalMeters journalMeters) {
-        PeriodicTasks tasks = new PeriodicTasks(LOG);
-        shutdown.add("rounds", tasks::close);
-        tasks.every(DISKS_MILLIS, "disk-watch", disks::ask);
-        tasks.every(KEEPER_MILLIS, "replica-keeper", keeper::createMissingReplicas);
-        tasks.every(DUTIES_MILLIS, "catalog-duties", duties::round);
-        tasks.every(FORMAT_MILLIS, "formats", formats::round);
-        tasks.every(METERS_MILLIS, "queue-meters", queueMeters::measure);
-        tasks.every(METERS_MILLIS, "journal-meters", journalMeters::measure);
-    }
-
     private CatalogCommand.Form form(String clusterId, Members members) {
-        byte[] secret = new byte[SECRET_BYTES];
-        new SecureRandom().nextBytes(secret);
+
         return new CatalogCommand.Form(
                 clusterId,
-                HexFormat.of().formatHex(secret),
+                Formation.newSecret(),
                 members.all(),
                 config.cluster().dataTablets());
-    }
-
-    private Members members() {
-        return new Members(
-                config.nodeId(),
-                config.cluster().members().stream()
-                        .map(ReplicationServices::address)
-                        .toList());
-    }
-
-    private static NodeAddress address(MemberSettings member) {
-        return new NodeAddress(
-                member.id(), member.host(), member.grpcPort(), member.httpPort(), member.peerPort(), member.raftPort());
     }
 }

@@ -1,5 +1,6 @@
 package io.sluice.node.cluster;
 
+import io.sluice.node.command.MemberState;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
@@ -34,7 +35,7 @@ public interface Administration {
     CompletableFuture<Comparison> compare(TabletId tablet, long deadlineNanos);
 
     /** The cluster's id and its nodes. */
-    record ClusterStatus(String clusterId, List<NodeStatus> nodes) {
+    record ClusterStatus(String clusterId, long epoch, List<NodeStatus> nodes) {
         public ClusterStatus {
             nodes = List.copyOf(nodes);
         }
@@ -59,7 +60,10 @@ public interface Administration {
             long uptimeMillis,
             String version,
             int format,
-            long clockDifferenceMillis) {}
+            long clockDifferenceMillis,
+            String raftAddress,
+            MemberState state,
+            int tabletsVoting) {}
 
     /**
      * A tablet as reported by its replicas.

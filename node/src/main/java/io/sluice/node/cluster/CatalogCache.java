@@ -3,6 +3,7 @@ package io.sluice.node.cluster;
 import io.sluice.node.command.AccessKey;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
+import io.sluice.node.command.Membership;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.Tablets;
@@ -85,5 +86,11 @@ public final class CatalogCache {
                 .flatMap(reply -> reply instanceof CatalogReply.Keys found
                         ? found.keys().stream().findFirst()
                         : Optional.empty());
+    }
+
+    /** The members as this node's replica has them; empty if it has none. */
+    public Optional<Membership> membership() {
+        return tablets.queryStale(TabletId.CATALOG, new CatalogQuery.GetMembers())
+                .map(reply -> ((CatalogReply.Members) reply).membership());
     }
 }

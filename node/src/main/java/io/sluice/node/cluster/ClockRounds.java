@@ -2,9 +2,6 @@ package io.sluice.node.cluster;
 
 import io.netty.util.Timer;
 import io.sluice.node.model.NodeId;
-import io.sluice.peer.v1.StatusRequest;
-import io.sluice.peer.v1.StatusResponse;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Keeps a {@link ClusterClock} up to date by polling the clocks of all other members. */
@@ -36,21 +33,19 @@ public final class ClockRounds implements AutoCloseable {
             return;
         }
         clock.readOwn();
-        members.others().forEach(this::ask);
+        members.others().stream().filter(members.voters()::contains).forEach(this::ask);
         var unused = timer.newTimeout(
                 timeout -> start(), clock.agreed() ? ROUND_MILLIS : FIRST_ROUNDS_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void ask(NodeId node) {
         long askedMillis = clock.steadyMillis();
-        CompletableFuture<StatusResponse> answer = new CompletableFuture<>();
-        var unused = answer.thenAccept(status -> {
+        var unused = links.to(node).status(ROUND_MILLIS).thenAccept(status -> {
             // Releases that do not report their clock send 0.
             if (status.getClockMillis() != 0) {
                 clock.heard(node, status.getClockMillis(), askedMillis);
             }
         });
-        links.to(node).stub(ROUND_MILLIS).status(StatusRequest.getDefaultInstance(), UnaryReplies.into(answer));
     }
 
     @Override

@@ -5,8 +5,12 @@ import io.sluice.node.cluster.Administration.Refusal.Reason;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
+import io.sluice.node.command.ClusterMember;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.KnownTablet;
+import io.sluice.node.command.Membership;
+import io.sluice.node.command.NodeAddress;
+import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
@@ -110,6 +114,10 @@ public final class ClusterAdministration implements Administration {
                     if (reply instanceof CatalogReply.TabletsAdded added) {
                         return added.tablets();
                     }
+                    if (reply.equals(new Reply.Rejected(RejectionCode.RESOURCE_BUSY))) {
+                        throw new Refusal(
+                                Reason.CONFLICT, "a node is joining or leaving; add tablets when that is done");
+                    }
                     String why = reply instanceof Reply.Rejected rejected ? rejected.detail() : reply.toString();
                     throw new Refusal(Reason.CONFLICT, "no tablets were added; the bound is " + why);
                 });
@@ -176,7 +184,9 @@ public final class ClusterAdministration implements Administration {
 
     private ClusterStatus nodes(CatalogReply.Cluster cluster, SortedMap<NodeId, StatusResponse> statuses) {
         List<NodeStatus> nodes = new ArrayList<>();
-        for (NodeId node : members.all()) {
+        Membership membership = members.membership();
+        for (ClusterMember one : membership.members()) {
+            NodeId node = one.node();
             NodeAddress address = members.address(node);
             boolean draining =
                     cluster.members().stream().anyMatch(member -> member.node().equals(node) && member.draining());
@@ -194,9 +204,15 @@ public final class ClusterAdministration implements Administration {
                     known.getUptimeMillis(),
                     known.getVersion(),
                     status == null ? 0 : Math.max(Format.FIRST, status.getFormat()),
-                    known.getClockDifferenceMillis()));
+                    known.getClockDifferenceMillis(),
+                    address.raft(),
+                    one.state(),
+                    (int) Statuses.leaders(statuses).values().stream()
+                            .filter(leader ->
+                                    leader.getVotersList().contains(one.peer().toString()))
+                            .count()));
         }
-        return new ClusterStatus(cluster.clusterId(), nodes);
+        return new ClusterStatus(cluster.clusterId(), membership.epoch(), nodes);
     }
 
     private TabletStatus tablet(KnownTablet tablet, SortedMap<NodeId, StatusResponse> statuses) {

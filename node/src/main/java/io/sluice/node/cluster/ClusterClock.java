@@ -4,6 +4,7 @@ import io.sluice.node.model.NodeId;
 import java.time.Clock;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -16,7 +17,7 @@ public final class ClusterClock {
     static final long FRESH_MILLIS = 5_000;
 
     private final NodeId self;
-    private final int members;
+    private final IntSupplier members;
     private final Clock own;
     private final LongSupplier steadyMillis;
     private final Map<NodeId, Reading> readings = new TreeMap<>();
@@ -32,7 +33,7 @@ public final class ClusterClock {
      * @param members number of nodes in the cluster, including this one
      * @param steadyMillis monotonic clock in milliseconds with an arbitrary origin
      */
-    public ClusterClock(NodeId self, int members, Clock own, LongSupplier steadyMillis) {
+    public ClusterClock(NodeId self, IntSupplier members, Clock own, LongSupplier steadyMillis) {
         this.self = self;
         this.members = members;
         this.own = own;
@@ -90,7 +91,7 @@ public final class ClusterClock {
     }
 
     private void settle() {
-        boolean majority = readings.size() > members / 2;
+        boolean majority = readings.size() > members.getAsInt() / 2;
         if (agreed && !majority) {
             return;
         }

@@ -2,13 +2,19 @@ package io.sluice.node.cluster;
 
 import io.grpc.StatusRuntimeException;
 import io.sluice.node.cluster.Identity.Phase;
+import io.sluice.node.command.MemberState;
+import io.sluice.node.command.Membership;
+import io.sluice.node.command.codec.MembershipCodec;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.raft.LostData;
 import io.sluice.peer.v1.FormRequest;
 import io.sluice.peer.v1.StatusRequest;
 import io.sluice.peer.v1.StatusResponse;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -17,11 +23,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Founds the cluster once. The member with the smallest id founds it when every member answers and none belongs to a
- * cluster; the others wait for it. A node with an empty directory whose peers already run a cluster has lost its disk.
- * It must not create empty replicas and vote with them, so it waits and reports the problem.
+ * cluster; the others wait for it. A node with an empty directory whose peers already run a cluster is new or has lost
+ * its disk. It must not create empty replicas and vote with them, so it waits until an operator adds or replaces it.
  */
 public final class Formation {
     private static final Logger LOG = LoggerFactory.getLogger(Formation.class);
+    private static final int SECRET_BYTES = 32;
     private static final long ASK_MILLIS = 2_000;
     private static final long PAUSE_MILLIS = 200;
     private static final int PAUSES_PER_LINE = 25;
@@ -29,7 +36,7 @@ public final class Formation {
     private final Members members;
     private final PeerLinks links;
     private final Path directory;
-    private Optional<Identity> identity;
+    private volatile Optional<Identity> identity;
     private volatile Optional<String> obstacle = Optional.empty();
 
     /**
@@ -39,17 +46,22 @@ public final class Formation {
         this.members = members;
         this.links = links;
         this.directory = directory;
-        this.identity = Identity.read(directory);
-        identity.ifPresent(known -> {
+        Optional<Identity> stored = Identity.read(directory);
+        this.identity = stored.filter(known -> known.phase() != Phase.WAITING);
+        stored.ifPresent(known -> {
             if (!known.nodeId().equals(members.self().value())) {
                 throw new IllegalStateException("the data directory " + directory + " belongs to node " + known.nodeId()
                         + ", but this node is configured as " + members.self());
+            }
+            members.incarnate(known.incarnation());
+            if (known.phase() != Phase.WAITING) {
+                MembersFile.read(directory).ifPresent(members::adopt);
             }
         });
     }
 
     /** The cluster's id; empty while this node belongs to none. */
-    public synchronized String clusterId() {
+    public String clusterId() {
         return identity.map(Identity::clusterId).orElse("");
     }
 
@@ -76,7 +88,7 @@ public final class Formation {
             throw new IllegalStateException("the node that creates the cluster has the members " + nodes
                     + ", this node has " + members.all() + ": configure the same cluster.members on every node");
         }
-        become(new Identity(clusterId, members.self().value(), Phase.FORMED));
+        become(Identity.founding(clusterId, members.self(), Phase.FORMED));
         notifyAll();
     }
 
@@ -113,6 +125,7 @@ public final class Formation {
     /** Founds the cluster if this node may; returns what prevents it, or an empty string. */
     private String ask() {
         boolean founder = members.all().get(0).equals(members.self());
+        String running = "";
         List<String> silent = new ArrayList<>();
         for (NodeId node : members.others()) {
             Optional<StatusResponse> status = status(node);
@@ -120,9 +133,16 @@ public final class Formation {
                 silent.add(node.value());
             } else if (status.get().getReplicasCount() > 0 || (status.get().getFormed() && founder)) {
                 // A node creates replicas only after every member has recorded the cluster in its directory.
-                return "the cluster " + status.get().getClusterId() + " runs on " + node + ", but this node's data"
-                        + " directory " + directory + " is empty: " + LostData.REMEDY;
+                if (isAdmitted(status.get())) {
+                    return "";
+                }
+                running = "the cluster " + status.get().getClusterId() + " runs on " + node + ", but this node's data"
+                        + " directory " + directory + " is empty. If the node is new, run 'sluice node add'; "
+                        + LostData.REMEDY;
             }
+        }
+        if (!running.isEmpty()) {
+            return running;
         }
         if (!founder) {
             return "waiting for " + members.all().get(0) + " to create the cluster"
@@ -133,11 +153,63 @@ public final class Formation {
         }
         synchronized (this) {
             if (identity.isEmpty()) {
-                become(new Identity(UUID.randomUUID().toString(), members.self().value(), Phase.FOUNDING));
+                become(Identity.founding(UUID.randomUUID().toString(), members.self(), Phase.FOUNDING));
                 LOG.info("creating cluster {} with members {}", clusterId(), members.all());
             }
         }
         return "";
+    }
+
+    /** Joins a running cluster if its members include this data directory, which first gets an incarnation. */
+    private synchronized boolean isAdmitted(StatusResponse running) {
+        if (identity.isPresent()) {
+            return true;
+        }
+        String self = members.self().value();
+        if (members.peer().incarnation().isEmpty()) {
+            String incarnation = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
+            new Identity("", self, Phase.WAITING, incarnation, Format.FIRST).write(directory);
+            members.incarnate(incarnation);
+        }
+        Membership membership = MembershipCodec.fromRecord(running.getMembership());
+        if (!membership.in(MemberState.JOINING).contains(members.peer())) {
+            return false;
+        }
+        adopt(membership);
+        become(new Identity(
+                running.getClusterId(), self, Phase.FORMED, members.peer().incarnation(), Format.FIRST));
+        LOG.info("joining cluster {} as {}", running.getClusterId(), members.peer());
+        return true;
+    }
+
+    /** Stores and uses committed members, unless this node knows newer ones. Blocks. */
+    public synchronized void adopt(Membership membership) {
+        if (membership.epoch() > members.membership().epoch()) {
+            MembersFile.write(directory, membership);
+            members.adopt(membership);
+            LOG.info(
+                    "members changed epoch={} members={}",
+                    membership.epoch(),
+                    membership.members().stream()
+                            .map(member -> member.peer() + " " + member.state())
+                            .toList());
+        }
+    }
+
+    /** The format that tablets get without an operator's decision. */
+    public int foundingFormat() {
+        return current().map(Identity::format).orElse(Format.FIRST);
+    }
+
+    /** The cluster that a data directory belongs to. */
+    public static Optional<String> clusterOf(Path directory) {
+        return Identity.read(directory).map(Identity::clusterId).filter(id -> !id.isEmpty());
+    }
+
+    /** Makes a data directory with recovered replicas the first member of a new cluster. */
+    public static void refound(Path directory, String clusterId, NodeId node, Membership membership) {
+        MembersFile.write(directory, membership);
+        Identity.founding(clusterId, node, Phase.JOINED).write(directory);
     }
 
     private String tellAll(Identity founding) {
@@ -170,6 +242,14 @@ public final class Formation {
 
     private synchronized void become(Identity next) {
         next.write(directory);
+        members.incarnate(next.incarnation());
         identity = Optional.of(next);
+    }
+
+    /** A secret for a new cluster, in hex. */
+    public static String newSecret() {
+        byte[] secret = new byte[SECRET_BYTES];
+        new SecureRandom().nextBytes(secret);
+        return HexFormat.of().formatHex(secret);
     }
 }

@@ -1,5 +1,7 @@
 package io.sluice.node.cluster;
 
+import io.sluice.node.model.Format;
+import io.sluice.node.model.NodeId;
 import io.sluice.node.storage.SmallFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,12 +19,16 @@ import java.util.Properties;
  * @param clusterId the cluster's id
  * @param nodeId the node that owns the directory
  * @param phase progress of the founding
+ * @param incarnation identifies this directory among all that the node has had; empty for a founding member
+ * @param format newest format of the release that founded the cluster; tablets get it without being finalized
  */
-record Identity(String clusterId, String nodeId, Phase phase) {
+record Identity(String clusterId, String nodeId, Phase phase, String incarnation, int format) {
     private static final String FILE = "identity.properties";
 
     /** Progress of the cluster's founding on this node. */
     enum Phase {
+        /** The directory is new, and this node waits for a running cluster to admit it. */
+        WAITING,
         /** This node is founding the cluster and has not informed all other members yet. */
         FOUNDING,
         /** All founding members know the cluster. */
@@ -43,19 +49,26 @@ record Identity(String clusterId, String nodeId, Phase phase) {
             throw new UncheckedIOException("cannot read " + file, e);
         }
         String phase = properties.getProperty("phase", "");
-        boolean whole = properties.containsKey("cluster")
+        String format = properties.getProperty("format", String.valueOf(Format.FIRST));
+        boolean whole = format.matches("[0-9]{1,9}")
+                && properties.containsKey("cluster")
                 && properties.containsKey("node")
                 && Arrays.stream(Phase.values()).anyMatch(known -> known.name().equals(phase));
         if (!whole) {
             throw new IllegalStateException(file + " is damaged: it must hold the lines cluster=ID, node=NODE and"
                     + " phase=JOINED, where ID is as in the same file of every other node, and NODE is this node's id");
         }
-        return Optional.of(
-                new Identity(properties.getProperty("cluster"), properties.getProperty("node"), Phase.valueOf(phase)));
+        return Optional.of(new Identity(
+                properties.getProperty("cluster"),
+                properties.getProperty("node"),
+                Phase.valueOf(phase),
+                properties.getProperty("incarnation", ""),
+                Integer.parseInt(format)));
     }
 
     void write(Path directory) {
-        String text = "cluster=" + clusterId + "\nnode=" + nodeId + "\nphase=" + phase + "\n";
+        String text = "cluster=" + clusterId + "\nnode=" + nodeId + "\nphase=" + phase + "\nincarnation=" + incarnation
+                + "\nformat=" + format + "\n";
         Path file = directory.resolve(FILE);
         try {
             Files.createDirectories(directory);
@@ -66,6 +79,10 @@ record Identity(String clusterId, String nodeId, Phase phase) {
     }
 
     Identity with(Phase next) {
-        return new Identity(clusterId, nodeId, next);
+        return new Identity(clusterId, nodeId, next, incarnation, format);
+    }
+
+    static Identity founding(String clusterId, NodeId node, Phase phase) {
+        return new Identity(clusterId, node.value(), phase, "", Format.NEWEST);
     }
 }

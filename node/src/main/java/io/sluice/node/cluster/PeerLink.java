@@ -6,12 +6,15 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
 import io.netty.handler.ssl.SslContext;
+import io.sluice.node.command.NodeAddress;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.QueryCodec;
 import io.sluice.node.model.TabletId;
 import io.sluice.peer.v1.ForwardRequest;
 import io.sluice.peer.v1.PeerServiceGrpc;
+import io.sluice.peer.v1.StatusRequest;
+import io.sluice.peer.v1.StatusResponse;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -49,12 +52,14 @@ final class PeerLink implements AutoCloseable {
      */
     private static final int CONNECT_MILLIS = 1_000;
 
+    private final NodeAddress address;
     private final ManagedChannel channel;
     private final AtomicLong correlations = new AtomicLong();
     private final Object opening = new Object();
     private volatile @Nullable PeerStream connection;
 
     PeerLink(NodeAddress address, Optional<SslContext> tls) {
+        this.address = address;
         NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address.host(), address.peerPort());
         tls.ifPresentOrElse(builder::sslContext, builder::usePlaintext);
         this.channel = builder.directExecutor()
@@ -114,6 +119,16 @@ final class PeerLink implements AutoCloseable {
                 .setTablet(tablet.value())
                 .setQuery(QueryCodec.encode(query))
                 .setTimeoutMillis(millisLeft(deadlineNanos)));
+    }
+
+    NodeAddress address() {
+        return address;
+    }
+
+    CompletableFuture<StatusResponse> status(long timeoutMillis) {
+        CompletableFuture<StatusResponse> answer = new CompletableFuture<>();
+        stub(timeoutMillis).status(StatusRequest.getDefaultInstance(), UnaryReplies.into(answer));
+        return answer;
     }
 
     private CompletableFuture<Reply> forward(ForwardRequest.Builder request) {

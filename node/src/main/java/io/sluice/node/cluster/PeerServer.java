@@ -4,7 +4,10 @@ import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.sluice.node.command.Membership;
+import io.sluice.node.command.codec.MembershipCodec;
 import io.sluice.node.model.Format;
+import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.PeerTls;
 import io.sluice.node.raft.Tablets;
@@ -112,6 +115,12 @@ public final class PeerServer implements AutoCloseable {
                 .setFormat(Format.NEWEST)
                 .setClockMillis(clock.ownMillis())
                 .setClockDifferenceMillis(clock.differenceMillis());
+        status.setIncarnation(members.peer().incarnation())
+                .setAddress(MembershipCodec.toRecord(members.address(members.self())));
+        Membership membership = members.membership();
+        if (membership.epoch() > 0) {
+            status.setMembership(MembershipCodec.toRecord(membership));
+        }
         reachability.reached().forEach(node -> status.addReached(node.value()));
         Tablets tablets = replicas;
         if (tablets != null) {
@@ -128,7 +137,10 @@ public final class PeerServer implements AutoCloseable {
                                 .setCommitIndex(replica.commitIndex())
                                 .setAppliedIndex(replica.appliedIndex())
                                 .setSnapshotIndex(replica.snapshotIndex())
-                                .setFormat(replica.format()));
+                                .setFormat(replica.format())
+                                .addAllVoters(replica.voters().stream()
+                                        .map(PeerId::toString)
+                                        .toList()));
                     }));
         }
         return status.build();

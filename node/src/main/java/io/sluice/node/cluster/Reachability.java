@@ -3,15 +3,14 @@ package io.sluice.node.cluster;
 import io.netty.util.Timeout;
 import io.netty.util.Timer;
 import io.sluice.node.model.NodeId;
-import io.sluice.peer.v1.StatusRequest;
 import io.sluice.peer.v1.StatusResponse;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 
 /** Which other nodes this node can currently reach, determined by continuous status requests. */
@@ -24,6 +23,7 @@ public final class Reachability implements AutoCloseable {
     private final Members members;
     private final LongSupplier nanoClock;
     private final Map<NodeId, Long> heardNanos = new ConcurrentHashMap<>();
+    private final Set<NodeId> asking = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
     /** Initially considers every node reachable. */
@@ -36,29 +36,23 @@ public final class Reachability implements AutoCloseable {
     /**
      * Starts polling.
      *
-     * @param listener called for each answer, on a thread that must not block
+     * @param listener called for each answer, on a thread that must not block; false if another node has answered
      */
-    public void start(PeerLinks links, Timer timer, Consumer<NodeId> listener) {
-        members.others().forEach(node -> ask(node, links, timer, listener));
-    }
-
-    private void ask(NodeId node, PeerLinks links, Timer timer, Consumer<NodeId> listener) {
+    public void start(PeerLinks links, Timer timer, BiPredicate<NodeId, StatusResponse> listener) {
         if (closed) {
             return;
         }
-        CompletableFuture<StatusResponse> answer = new CompletableFuture<>();
-        links.to(node).stub(SILENT_MILLIS).status(StatusRequest.getDefaultInstance(), UnaryReplies.into(answer));
-        CompletableFuture<Void> unused = answer.handle((status, failure) -> {
-            if (failure == null) {
+        heardNanos.keySet().retainAll(members.others());
+        members.others().stream().filter(asking::add).forEach(node -> ask(node, links, listener));
+        Timeout unused = timer.newTimeout(timeout -> start(links, timer, listener), ASK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private void ask(NodeId node, PeerLinks links, BiPredicate<NodeId, StatusResponse> listener) {
+        var unused = links.to(node).status(SILENT_MILLIS).whenComplete((status, failure) -> {
+            asking.remove(node);
+            if (failure == null && listener.test(node, status)) {
                 answered(node);
-                listener.accept(node);
             }
-            if (!closed) {
-                Timeout next = timer.newTimeout(
-                        timeout -> ask(node, links, timer, listener), ASK_MILLIS, TimeUnit.MILLISECONDS);
-                assert !next.isCancelled();
-            }
-            return null;
         });
     }
 
@@ -81,7 +75,8 @@ public final class Reachability implements AutoCloseable {
 
     /** True if this node cannot reach a majority. It can then serve nothing, but other nodes may. */
     public boolean cutOff() {
-        return 2 * reached().size() <= members.all().size();
+        List<NodeId> voters = members.voters();
+        return 2 * reached().stream().filter(voters::contains).count() <= voters.size();
     }
 
     @Override

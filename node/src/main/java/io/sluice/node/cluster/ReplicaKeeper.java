@@ -3,6 +3,7 @@ package io.sluice.node.cluster;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.KnownTablet;
+import io.sluice.node.command.MemberState;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
@@ -26,13 +27,15 @@ public final class ReplicaKeeper {
     private static final long CONFIRM_SECONDS = 10;
 
     private final Members members;
+    private final Formation formation;
     private final Tablets tablets;
     private final CatalogCache catalog;
     private final Router router;
     private boolean lossTold;
 
-    public ReplicaKeeper(Members members, Tablets tablets, CatalogCache catalog, Router router) {
+    public ReplicaKeeper(Members members, Formation formation, Tablets tablets, CatalogCache catalog, Router router) {
         this.members = members;
+        this.formation = formation;
         this.tablets = tablets;
         this.catalog = catalog;
         this.router = router;
@@ -44,8 +47,22 @@ public final class ReplicaKeeper {
         if (cluster.isEmpty()) {
             return;
         }
-        List<NodeId> nodes =
-                cluster.get().members().stream().map(CatalogReply.Member::node).toList();
+        // After reading the tablets, so that no tablet is created with older voters than the other nodes gave it.
+        catalog.membership().ifPresent(formation::adopt);
+        if (members.is(MemberState.JOINING)) {
+            cluster.get().tablets().stream()
+                    .map(KnownTablet::tablet)
+                    .filter(tablet -> !tablets.held().contains(tablet))
+                    .forEach(tablet -> tablets.create(tablet, List.of()).join());
+        }
+        if (!members.is(MemberState.ACTIVE)) {
+            return;
+        }
+        List<NodeId> nodes = members.membership().epoch() > 0
+                ? members.voters()
+                : cluster.get().members().stream()
+                        .map(CatalogReply.Member::node)
+                        .toList();
         List<TabletId> lost = lost(cluster.get(), members.self(), tablets.held());
         if (!lost.isEmpty() && !lossTold) {
             lossTold = true;

@@ -1,7 +1,6 @@
 package io.sluice.node.cluster;
 
 import io.sluice.node.model.NodeId;
-import io.sluice.peer.v1.StatusRequest;
 import io.sluice.peer.v1.StatusResponse;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,17 +27,16 @@ public final class StatusPoll {
     public CompletableFuture<SortedMap<NodeId, StatusResponse>> take() {
         Map<NodeId, CompletableFuture<StatusResponse>> asked = new TreeMap<>();
         for (NodeId node : members.others()) {
-            CompletableFuture<StatusResponse> answer = new CompletableFuture<>();
-            links.to(node).stub(ASK_MILLIS).status(StatusRequest.getDefaultInstance(), UnaryReplies.into(answer));
-            asked.put(node, answer);
+            asked.put(node, links.to(node).status(ASK_MILLIS));
         }
         List<CompletableFuture<?>> all = new ArrayList<>();
         asked.values().forEach(answer -> all.add(answer.handle((status, failure) -> null)));
         return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)).thenApply(done -> {
             SortedMap<NodeId, StatusResponse> found = new TreeMap<>();
-            found.put(members.self(), own.status());
+            StatusResponse mine = own.status();
+            found.put(members.self(), mine);
             asked.forEach((node, answer) -> {
-                if (!answer.isCompletedExceptionally()) {
+                if (!answer.isCompletedExceptionally() && Statuses.isFrom(node, mine.getClusterId(), answer.join())) {
                     found.put(node, answer.join());
                 }
             });

@@ -129,7 +129,9 @@ public final class TabletRouter implements Router {
 
     @Override
     public Optional<NodeId> leaderOf(TabletId tablet) {
-        return tablets.leads(tablet) ? Optional.of(members.self()) : tablets.leaderOf(tablet);
+        return tablets.leads(tablet)
+                ? Optional.of(members.self())
+                : tablets.leaderOf(tablet).filter(members::hasAddress);
     }
 
     /** Fails without sending the call: a leader with an earlier release would end the stream and all calls on it. */

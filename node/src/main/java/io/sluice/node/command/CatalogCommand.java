@@ -43,6 +43,8 @@ public sealed interface CatalogCommand extends Command {
         R dropKey(DropKey command, T context);
 
         R noteKeyUses(NoteKeyUses command, T context);
+
+        R setMembers(SetMembers command, T context);
     }
 
     /**
@@ -200,6 +202,20 @@ public sealed interface CatalogCommand extends Command {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.noteKeyUses(this, context);
+        }
+    }
+
+    /** Replaces the members. Rejected unless the epoch follows the stored one. */
+    record SetMembers(Membership membership) implements CatalogCommand {
+
+        @Override
+        public int formatMin() {
+            return Format.THIRD;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.setMembers(this, context);
         }
     }
 }

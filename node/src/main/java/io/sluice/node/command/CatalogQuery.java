@@ -1,5 +1,6 @@
 package io.sluice.node.command;
 
+import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
@@ -28,6 +29,8 @@ public sealed interface CatalogQuery extends Query {
         R listSources(ListSources query, T read);
 
         R findReplacement(FindReplacement query, T read);
+
+        R getMembers(GetMembers query, T context);
     }
 
     /** Reads an access key from the catalog. Replies with {@link CatalogReply.Keys} that has one key or none. */
@@ -110,6 +113,20 @@ public sealed interface CatalogQuery extends Query {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T read) {
             return rules.findReplacement(this, read);
+        }
+    }
+
+    /** Reads the members. */
+    record GetMembers() implements CatalogQuery {
+
+        @Override
+        public int formatMin() {
+            return Format.THIRD;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.getMembers(this, context);
         }
     }
 }

@@ -26,6 +26,8 @@ public sealed interface CatalogReply extends Reply {
         R cluster(Cluster reply);
 
         R tabletsAdded(TabletsAdded reply);
+
+        R members(Members reply);
     }
 
     /** Number, tablet and state of a resource. */
@@ -100,6 +102,15 @@ public sealed interface CatalogReply extends Reply {
 
         public TabletsAdded {
             tablets = List.copyOf(tablets);
+        }
+    }
+
+    /** The members. Epoch 0 and none if they have never changed. */
+    record Members(Membership membership) implements CatalogReply {
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.members(this);
         }
     }
 }

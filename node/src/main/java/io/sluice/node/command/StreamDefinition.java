@@ -35,4 +35,9 @@ public record StreamDefinition(
     public StreamDefinition asConfirmed() {
         return new StreamDefinition(name, createdMillis, onDemand, shardCount, retentionHours, revision, true, tags);
     }
+
+    /** An unconfirmed copy whose revision follows this one. */
+    public StreamDefinition revisedAfter(long last) {
+        return new StreamDefinition(name, createdMillis, onDemand, shardCount, retentionHours, last + 1, false, tags);
+    }
 }

@@ -32,7 +32,7 @@ public final class EdgeServer implements AutoCloseable {
     private final EdgeConfig config;
     private final Optional<EdgeTls> tls;
     private final List<ServiceEndpoint> endpoints;
-    private final BindableService administration;
+    private final List<BindableService> administration;
     private final ApiMetrics metrics;
     private final HealthStatusManager health = new HealthStatusManager();
     private final Server server;
@@ -42,7 +42,7 @@ public final class EdgeServer implements AutoCloseable {
             EdgeConfig config,
             Optional<EdgeTls> tls,
             List<ServiceEndpoint> endpoints,
-            BindableService administration,
+            List<BindableService> administration,
             ApiMetrics metrics) {
         this.config = config;
         this.tls = tls;
@@ -65,9 +65,9 @@ public final class EdgeServer implements AutoCloseable {
                 .permitKeepAliveWithoutCalls(true)
                 .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(PING_ANSWER_SECONDS, TimeUnit.SECONDS)
-                .addService(administration)
                 .addService(health.getHealthService())
                 .addService(ProtoReflectionServiceV1.newInstance());
+        administration.forEach(builder::addService);
         endpoints.forEach(builder::addService);
         tls.map(EdgeTls::grpc).ifPresent(builder::sslContext);
         // gRPC calls interceptors in reverse order of their registration.

@@ -1,15 +1,18 @@
 package io.sluice.node.leader;
 
 import io.sluice.node.cluster.LeaderTransfers;
+import io.sluice.node.cluster.Members;
 import io.sluice.node.cluster.Router;
 import io.sluice.node.cluster.StatusPoll;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
+import io.sluice.node.command.MemberState;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.model.NodeId;
+import io.sluice.node.model.PeerId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
@@ -28,6 +31,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +47,7 @@ public final class CatalogDuties {
     /** A replica that is further than this behind its leader is not given leadership. */
     private static final long LAG_ENTRIES_MAX = 1_000;
 
+    private final Members members;
     private final Tablets tablets;
     private final Router router;
     private final StatusPoll statusPoll;
@@ -54,11 +59,13 @@ public final class CatalogDuties {
 
     /** Creates the duties; {@code form} supplies the command that records the cluster's identity. */
     public CatalogDuties(
+            Members members,
             Tablets tablets,
             Router router,
             StatusPoll statusPoll,
             LeaderTransfers transfers,
             Supplier<CatalogCommand.Form> form) {
+        this.members = members;
         this.tablets = tablets;
         this.router = router;
         this.statusPoll = statusPoll;
@@ -86,6 +93,7 @@ public final class CatalogDuties {
             execute(TabletId.CATALOG, new CatalogCommand.Unblock());
         }
         SortedMap<NodeId, StatusResponse> statuses = statusPoll.take().join();
+        statuses.values().removeIf(status -> !status.getFormed());
         balance(cluster, statuses);
         for (TabletId tablet : lagging.check(statuses)) {
             LOG.info("writing an empty log entry to wake up a stalled replica tablet={}", tablet);
@@ -120,6 +128,10 @@ public final class CatalogDuties {
 
     private void balance(CatalogReply.Cluster cluster, SortedMap<NodeId, StatusResponse> statuses) {
         Set<NodeId> unfit = unfit(cluster.members(), statuses);
+        Set<NodeId> active = members.membership().in(MemberState.ACTIVE).stream()
+                .map(PeerId::node)
+                .collect(Collectors.toSet());
+        statuses.keySet().stream().filter(node -> !active.contains(node)).forEach(unfit::add);
         SortedMap<TabletId, NodeId> leaders = new TreeMap<>();
         statuses.forEach((node, status) -> status.getReplicasList().forEach(replica -> {
             if (replica.getRole().equals("LEADER")) {

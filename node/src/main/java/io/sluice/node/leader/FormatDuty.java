@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Raises every tablet to the newest format that all members support. Runs on the leader of the catalog. Once every
- * tablet has the newest format of this release, a round contacts no node and writes nothing.
+ * Raises every tablet to the format of the catalog, which an operator raises by finalizing an upgrade. A new cluster
+ * gets the format of the release that founded it. Runs on the leader of the catalog.
  */
 public final class FormatDuty {
     private static final Logger LOG = LoggerFactory.getLogger(FormatDuty.class);
@@ -30,8 +30,10 @@ public final class FormatDuty {
     private final Tablets tablets;
     private final Router router;
     private final StatusPoll statusPoll;
+    private final int foundingFormat;
 
-    public FormatDuty(Members members, Tablets tablets, Router router, StatusPoll statusPoll) {
+    public FormatDuty(Members members, Tablets tablets, Router router, StatusPoll statusPoll, int foundingFormat) {
+        this.foundingFormat = foundingFormat;
         this.members = members;
         this.tablets = tablets;
         this.router = router;
@@ -43,11 +45,19 @@ public final class FormatDuty {
         if (!tablets.leads(TabletId.CATALOG)) {
             return;
         }
-        List<TabletId> behind = below(Format.NEWEST);
+        int decided = tablets.format(TabletId.CATALOG);
+        int wanted = Math.max(decided, foundingFormat);
+        List<TabletId> behind = below(wanted);
         if (behind.isEmpty()) {
             return;
         }
-        int understood = understoodByAll(members.all(), statusPoll.take().join());
+        int understood = wanted == decided
+                ? decided
+                : Math.max(
+                        decided,
+                        Math.min(
+                                wanted,
+                                understoodByAll(members.all(), statusPoll.take().join())));
         for (TabletId tablet : below(understood)) {
             // A tablet that is being created has no leader yet; the next round raises it.
             if (router.leaderOf(tablet).isPresent()) {

@@ -1,6 +1,7 @@
 package io.sluice.node.raft;
 
 import io.sluice.node.model.NodeId;
+import io.sluice.node.model.PeerId;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -64,6 +65,7 @@ final class Failures {
     }
 
     private static Optional<NodeId> leader(@Nullable RaftPeer peer) {
-        return Optional.ofNullable(peer).map(known -> new NodeId(known.getId().toString()));
+        return Optional.ofNullable(peer)
+                .map(known -> PeerId.parse(known.getId().toString()).node());
     }
 }

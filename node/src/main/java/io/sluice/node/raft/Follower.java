@@ -1,6 +1,7 @@
 package io.sluice.node.raft;
 
 import io.sluice.node.model.NodeId;
+import io.sluice.node.model.PeerId;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
@@ -22,7 +23,8 @@ record Follower(NodeId node, long silentMillis, long match) {
         }
         return IntStream.range(0, matches.length)
                 .mapToObj(i -> new Follower(
-                        new NodeId(heard.get(i).getId().getId().toStringUtf8()),
+                        PeerId.parse(heard.get(i).getId().getId().toStringUtf8())
+                                .node(),
                         heard.get(i).getLastRpcElapsedTimeMs(),
                         matches[i]))
                 .toList();

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,16 +22,16 @@ final class FreeSpace {
     private final Path directory;
     private final long freeBytesMin;
     private final NodeId self;
-    private final int members;
+    private final IntSupplier voters;
     private volatile boolean low;
     private volatile Set<NodeId> lowPeers = Set.of();
 
     /** Watches the disk of {@code directory}; {@code members} is the number of nodes in the cluster. */
-    FreeSpace(Path directory, long freeBytesMin, NodeId self, int members) {
+    FreeSpace(Path directory, long freeBytesMin, NodeId self, IntSupplier voters) {
         this.directory = directory;
         this.freeBytesMin = freeBytesMin;
         this.self = self;
-        this.members = members;
+        this.voters = voters;
     }
 
     boolean isLow() {
@@ -57,6 +58,7 @@ final class FreeSpace {
         if (low) {
             full.add(self);
         }
+        int members = voters.getAsInt();
         return members - full.size() > members / 2 ? Optional.empty() : Optional.of(full);
     }
 

@@ -1,6 +1,6 @@
 package io.sluice.node.raft;
 
-import io.sluice.node.model.NodeId;
+import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -49,19 +49,40 @@ final class GroupIds {
         return new TabletId((int) number);
     }
 
-    RaftGroup group(TabletId tablet, List<NodeId> members, RaftConfig config) {
-        List<RaftPeer> peers = members.stream()
-                .sorted()
-                .map(member -> RaftPeer.newBuilder()
-                        .setId(peerId(member))
-                        .setAddress(config.address(member))
-                        .build())
-                .toList();
-        return RaftGroup.valueOf(of(tablet), peers);
+    /** The group with these voters. */
+    RaftGroup group(TabletId tablet, List<PeerId> voters, RaftPeers known) {
+        return RaftGroup.valueOf(
+                of(tablet), voters.stream().map(voter -> peer(voter, known)).toList());
     }
 
-    static RaftPeerId peerId(NodeId node) {
-        return RaftPeerId.valueOf(node.value());
+    /**
+     * A voter as it is written to the log. Founding members have their real address there, which the first release
+     * needs; {@link PeerResolver} overrides it.
+     */
+    RaftPeer peer(PeerId peer, RaftPeers known) {
+        return known.address(peer)
+                .filter(address -> peer.incarnation().isEmpty())
+                .map(address -> RaftPeer.newBuilder()
+                        .setId(peerId(peer))
+                        .setAddress(address)
+                        .build())
+                .orElseGet(() -> resolved(peer));
+    }
+
+    /** A peer whose address {@link PeerResolver} looks up. */
+    RaftPeer resolved(PeerId peer) {
+        return RaftPeer.newBuilder()
+                .setId(peerId(peer))
+                .setAddress(scheme() + ":///" + peer)
+                .build();
+    }
+
+    String scheme() {
+        return "sluice-" + Long.toHexString(high);
+    }
+
+    static RaftPeerId peerId(PeerId peer) {
+        return RaftPeerId.valueOf(peer.toString());
     }
 
     private static byte[] sha256(String text) {

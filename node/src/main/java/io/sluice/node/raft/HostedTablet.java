@@ -7,6 +7,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.model.NodeId;
+import io.sluice.node.model.PeerId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
 import java.io.IOException;
@@ -47,6 +48,7 @@ final class HostedTablet implements Proposer.ProposalTarget, TabletStateMachine.
     private final TabletStateMachine stateMachine;
     private final TabletMeters meters;
     private final Proposer proposer;
+    private final Voters voters;
 
     HostedTablet(
             TabletId tablet,
@@ -75,6 +77,7 @@ final class HostedTablet implements Proposer.ProposalTarget, TabletStateMachine.
                 tablet, machine, store, clock, installer, retention, notifier, parts.fatal(), this);
         this.meters = new TabletMeters(parts.meters(), config.node(), tablet);
         this.proposer = new Proposer(this, config.limits(), clock, callbacks, meters);
+        this.voters = new Voters(stateMachine, config, submit);
         measure();
     }
 
@@ -100,6 +103,10 @@ final class HostedTablet implements Proposer.ProposalTarget, TabletStateMachine.
 
     Standstill standstill() {
         return standstill;
+    }
+
+    Voters voters() {
+        return voters;
     }
 
     RaftGroupId group() {
@@ -242,7 +249,8 @@ final class HostedTablet implements Proposer.ProposalTarget, TabletStateMachine.
             return OptionalLong.empty();
         }
         return division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
-                .filter(info -> info.getId().getId().toStringUtf8().equals(follower.value()))
+                .filter(info ->
+                        PeerId.parse(info.getId().getId().toStringUtf8()).node().equals(follower))
                 .mapToLong(ServerRpcProto::getLastRpcElapsedTimeMs)
                 .findFirst();
     }
@@ -263,7 +271,8 @@ final class HostedTablet implements Proposer.ProposalTarget, TabletStateMachine.
                 running ? division.getRaftLog().getLastCommittedIndex() : LogPosition.START.index(),
                 stateMachine.applied().index(),
                 stateMachine.durable().index(),
-                format()));
+                format(),
+                voters.committed()));
     }
 
     /** Serves a checkpoint to a follower and keeps the log after it, which the follower will need next. */
@@ -272,7 +281,7 @@ final class HostedTablet implements Proposer.ProposalTarget, TabletStateMachine.
         return withCheckpoint(use);
     }
 
-    private <R> R withCheckpoint(CheckpointSource.Use<R> use) throws IOException {
+    <R> R withCheckpoint(CheckpointSource.Use<R> use) throws IOException {
         return installer.withCheckpoint(store, stateMachine::applied, use);
     }
 
@@ -346,6 +355,8 @@ final class HostedTablet implements Proposer.ProposalTarget, TabletStateMachine.
     }
 
     private static Optional<NodeId> node(@Nullable RaftPeerId peer) {
-        return peer == null || peer.toString().isEmpty() ? Optional.empty() : Optional.of(new NodeId(peer.toString()));
+        return peer == null || peer.toString().isEmpty()
+                ? Optional.empty()
+                : Optional.of(PeerId.parse(peer.toString()).node());
     }
 }

@@ -3,7 +3,9 @@ package io.sluice.node.raft;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.model.LaterFormatException;
 import io.sluice.node.model.NodeId;
+import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.storage.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -47,7 +49,7 @@ final class Installer {
 
     /** Fetches a checkpoint from the leader; completes when it is ready for {@link #promote}. */
     CompletableFuture<TermIndex> fetch(RaftPeerProto leader, Supplier<LogPosition> applied) {
-        NodeId from = new NodeId(leader.getId().toStringUtf8());
+        NodeId from = PeerId.parse(leader.getId().toStringUtf8()).node();
         installing = true;
         return CompletableFuture.supplyAsync(() -> fetchNow(from, applied.get()).termIndex(), fetching)
                 .exceptionallyCompose(thrown -> failedLater(from, thrown));
@@ -126,7 +128,7 @@ final class Installer {
             replicaStore.checkpoint(directory);
             return use.use(directory, atLeast);
         } finally {
-            StateDirectory.delete(directory);
+            StoreFiles.delete(directory);
         }
     }
 

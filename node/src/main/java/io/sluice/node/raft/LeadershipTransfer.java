@@ -4,6 +4,7 @@ import io.sluice.node.command.Command;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.model.NodeId;
+import io.sluice.node.model.PeerId;
 import io.sluice.node.model.RequestId;
 import java.io.IOException;
 import java.util.Comparator;
@@ -15,6 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServer.Division;
@@ -58,7 +61,8 @@ final class LeadershipTransfer {
     static CompletableFuture<Void> toNearest(HostedTablet led, RaftServer server, LogSubmit submit, Set<NodeId> unfit) {
         return of(led, server, submit)
                 .flatMap(transfer -> transfer.followers().stream()
-                        .filter(follower -> !unfit.contains(follower.node()))
+                        .filter(follower -> !unfit.contains(follower.node())
+                                && transfer.voter(follower.node()).isPresent())
                         .min(Comparator.comparingLong(Follower::silentMillis))
                         .map(nearest -> transfer.passTo(nearest.node())))
                 .orElseGet(() -> CompletableFuture.failedFuture(notLed(led)));
@@ -112,13 +116,12 @@ final class LeadershipTransfer {
     }
 
     private CompletableFuture<Void> transfer(NodeId node) {
+        Optional<RaftPeerId> peer = voter(node);
+        if (peer.isEmpty()) {
+            return CompletableFuture.failedFuture(failure(node, "it does not vote"));
+        }
         TransferLeadershipRequest request = new TransferLeadershipRequest(
-                submit.clientId(),
-                server.getId(),
-                led.group(),
-                submit.nextCallId(),
-                GroupIds.peerId(node),
-                TRANSFER_MILLIS);
+                submit.clientId(), server.getId(), led.group(), submit.nextCallId(), peer.get(), TRANSFER_MILLIS);
         CompletableFuture<RaftClientReply> answer;
         try {
             answer = server.transferLeadershipAsync(request);
@@ -129,6 +132,13 @@ final class LeadershipTransfer {
                 .thenCompose(cause -> cause == null
                         ? CompletableFuture.allOf()
                         : CompletableFuture.failedFuture(failure(node, Failures.text(cause))));
+    }
+
+    private Optional<RaftPeerId> voter(NodeId node) {
+        return division.getRaftConf().getCurrentPeers().stream()
+                .map(RaftPeer::getId)
+                .filter(id -> PeerId.parse(id.toString()).node().equals(node))
+                .findFirst();
     }
 
     private ProposeFailure failure(NodeId node, String reason) {

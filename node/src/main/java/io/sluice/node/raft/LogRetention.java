@@ -35,6 +35,8 @@ final class LogRetention {
     private final TreeSet<Long> checkpoints = new TreeSet<>();
     private volatile boolean keepsMore;
 
+    private final LogReaders readers = new LogReaders(System::nanoTime);
+
     LogRetention(RaftLimits limits, BooleanSupplier diskLow) {
         this.limits = limits;
         this.diskLow = diskLow;
@@ -93,7 +95,7 @@ final class LogRetention {
         }
         long lacked = diskLow.getAsBoolean()
                 ? Long.MAX_VALUE
-                : firstLacked(closed.get(0).first(), followers);
+                : Math.min(firstLacked(closed.get(0).first(), followers), readers.firstNeeded());
         long bytes = 0;
         boolean more = false;
         for (int i = closed.size() - 1; i >= 0; i--) {
@@ -153,5 +155,9 @@ final class LogRetention {
                 }
             }
         }
+    }
+
+    LogReaders readers() {
+        return readers;
     }
 }

@@ -1,9 +1,13 @@
 package io.sluice.node.raft;
 
 import io.sluice.node.model.NodeId;
+import io.sluice.node.model.PeerId;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -67,6 +71,7 @@ final class PeerConnections implements AutoCloseable {
     });
 
     private volatile @Nullable RaftServerRpc rpc;
+    private Map<PeerId, String> addresses = Map.of();
 
     /** Makes Ratis pass its connections to this object. */
     void register(RaftProperties settings, Parameters parameters) {
@@ -75,10 +80,31 @@ final class PeerConnections implements AutoCloseable {
     }
 
     /** Records that a node answered on its peer port, and replaces Ratis's connections to it if they are stuck. */
-    void answered(NodeId node, OptionalLong silentMillis) {
-        if (areStuck(node, silentMillis, System.nanoTime())) {
-            renewing.execute(() -> renew(node));
+    void answered(PeerId peer, OptionalLong silentMillis) {
+        if (areStuck(peer.node(), silentMillis, System.nanoTime())) {
+            LOG.info("no answer on the Raft connections to a node, reconnecting node={}", peer.node());
+            renewing.execute(() -> renew(peer));
         }
+    }
+
+    /**
+     * Reconnects to peers whose address is new. The first call must precede the start of the server, because Ratis
+     * keeps the first address that it learns for a peer.
+     */
+    synchronized void follow(RaftPeers peers, GroupIds groups) {
+        Objects.requireNonNull(rpc)
+                .addRaftPeers(peers.addresses().keySet().stream()
+                        .map(groups::resolved)
+                        .toList());
+        Set<PeerId> all = new TreeSet<>(addresses.keySet());
+        all.addAll(peers.addresses().keySet());
+        for (PeerId peer : all) {
+            if (!addresses.isEmpty()
+                    && !Objects.equals(addresses.get(peer), peers.addresses().get(peer))) {
+                renewing.execute(() -> renew(peer));
+            }
+        }
+        addresses = peers.addresses();
     }
 
     /**
@@ -99,16 +125,16 @@ final class PeerConnections implements AutoCloseable {
         return stuck;
     }
 
-    private void renew(NodeId node) {
+    private void renew(PeerId peer) {
         RaftServerRpc current = rpc;
         if (current == null) {
             return;
         }
-        LOG.info("no answer on the Raft connections to a node, reconnecting node={}", node);
+
         // Ratis waits 3 s for the old connections to close unless its thread is interrupted.
         Thread.currentThread().interrupt();
         try {
-            current.handleException(GroupIds.peerId(node), new IOException("no answer"), true);
+            current.handleException(GroupIds.peerId(peer), new IOException("no answer"), true);
         } finally {
             Thread.interrupted();
         }

@@ -66,7 +66,7 @@ public final class ProposeFailure extends RuntimeException {
     /** Creates the failure of a command or query that needs a later format than its tablet has. */
     public static ProposeFailure laterFormat(TabletId tablet, int formatMin, int format) {
         return notUnderstood("not yet understood by every node: it needs format " + formatMin + ", and " + tablet
-                + " has format " + format + "; upgrade the nodes that run an earlier release");
+                + " has format " + format + "; upgrade all nodes, then run 'sluice cluster finalize'");
     }
 
     public static ProposeFailure cutOff(String detail) {

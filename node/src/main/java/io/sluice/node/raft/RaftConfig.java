@@ -4,17 +4,16 @@ import io.sluice.node.model.Invariant;
 import io.sluice.node.model.NodeId;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Raft configuration of one node.
  *
  * @param node this node
  * @param clusterId identity of the cluster, from which the group ids of its tablets are derived
- * @param peers Raft host and port of every node, including this one
+ * @param peers the current members, which change while the node runs
  * @param bindHost interface on which this node listens; the port is that of its entry in {@code peers}
  * @param directory location of logs and rows, with one folder per tablet
  * @param electionMin minimum election timeout
@@ -24,7 +23,7 @@ import java.util.TreeMap;
 public record RaftConfig(
         NodeId node,
         String clusterId,
-        SortedMap<NodeId, String> peers,
+        Supplier<RaftPeers> peers,
         String bindHost,
         Path directory,
         Duration electionMin,
@@ -32,18 +31,18 @@ public record RaftConfig(
         RaftLimits limits,
         Optional<PeerTls> tls) {
     public RaftConfig {
-        peers = Collections.unmodifiableSortedMap(new TreeMap<>(peers));
-        Invariant.check(peers.containsKey(node), "the peers include this node");
+
         Invariant.check(electionMin.compareTo(electionMax) < 0, "the minimum election timeout is below the maximum");
     }
 
     /** Creates a configuration with defaults that binds to this node's host in {@code peers}. */
     public static RaftConfig of(NodeId node, String clusterId, SortedMap<NodeId, String> peers, Path directory) {
         String own = peers.getOrDefault(node, "");
+        RaftPeers fixed = RaftPeers.founding(node, peers);
         return new RaftConfig(
                 node,
                 clusterId,
-                peers,
+                () -> fixed,
                 own.substring(0, Math.max(0, own.lastIndexOf(':'))),
                 directory,
                 Duration.ofMillis(600),
@@ -58,16 +57,7 @@ public record RaftConfig(
     }
 
     int port() {
-        String own = address(node);
+        String own = peers.get().address(peers.get().self()).orElseThrow();
         return Integer.parseInt(own.substring(own.lastIndexOf(':') + 1));
-    }
-
-    /** Host and port of a node. */
-    String address(NodeId of) {
-        String address = peers.get(of);
-        if (address == null) {
-            throw new IllegalArgumentException("node " + of + " is not among the peers " + peers.keySet());
-        }
-        return address;
     }
 }

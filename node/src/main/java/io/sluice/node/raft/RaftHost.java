@@ -6,6 +6,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
+import io.sluice.node.model.PeerId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
 import java.io.IOException;
@@ -22,7 +23,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -37,6 +37,7 @@ import org.apache.ratis.protocol.exceptions.AlreadyExistsException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
+import org.apache.ratis.thirdparty.io.grpc.NameResolverRegistry;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,9 +48,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class RaftHost implements Tablets, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RaftHost.class);
-
-    /** Checkpoints served at the same time; each keeps old files on disk. */
-    private static final int CHECKPOINTS_MAX = 2;
 
     /** Consecutive checks without progress, one per second, after which a replica is reported as stalled. */
     private static final int STALLED_CHECKS = 10;
@@ -72,12 +70,13 @@ public final class RaftHost implements Tablets, AutoCloseable {
     private final ExecutorService flushing = Executors.newSingleThreadExecutor(task -> daemon("raft-flush", task));
 
     private final ConcurrentSkipListMap<TabletId, HostedTablet> hosted = new ConcurrentSkipListMap<>();
-    private final Semaphore checkpoints = new Semaphore(CHECKPOINTS_MAX);
-    private final Semaphore reads = new Semaphore(1);
+
+    private final ReplicaCopies copies;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final ScanExecutor scans;
     private final FreeSpace space;
     private final PeerConnections connections = new PeerConnections();
+    private final PeerResolver resolver;
     private final RaftServer server;
     private final ReplicaWatchdog watchdog;
 
@@ -85,6 +84,8 @@ public final class RaftHost implements Tablets, AutoCloseable {
         this.config = config;
         this.parts = parts;
         this.groups = new GroupIds(config.clusterId());
+        this.resolver = new PeerResolver(groups.scheme(), config.peers());
+        this.copies = new ReplicaCopies(this::hosted);
         this.callbackses = IntStream.range(0, config.limits().replyThreads())
                 .mapToObj(number -> new CallbackThread("raft-lane-" + number, parts.fatal()))
                 .toList();
@@ -93,12 +94,13 @@ public final class RaftHost implements Tablets, AutoCloseable {
                 config.directory(),
                 config.limits().freeBytesMin(),
                 config.node(),
-                config.peers().size());
+                () -> config.peers().get().voters().size());
         RaftProperties settings = RaftSettings.of(config);
-        Parameters parameters = RaftSettings.parameters(config, new AppendLimit(this::takesNoAppends));
+        Parameters parameters = RaftSettings.parameters(
+                config, new RaftRequestFilter(config.peers().get().self(), this::takesNoAppends));
         connections.register(settings, parameters);
         this.server = RaftServer.newBuilder()
-                .setServerId(GroupIds.peerId(config.node()))
+                .setServerId(GroupIds.peerId(config.peers().get().self()))
                 .setProperties(settings)
                 .setParameters(parameters)
                 .setOption(RaftStorage.StartupOption.RECOVER)
@@ -106,7 +108,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
                 .build();
         this.watchdog = new ReplicaWatchdog(
                 server,
-                hosted::values,
+                this::watched,
                 this::newDuty,
                 space,
                 config.limits().standstillMax(),
@@ -126,6 +128,8 @@ public final class RaftHost implements Tablets, AutoCloseable {
         RaftHost host = new RaftHost(config, parts);
         RatisMeters.inUse().attach(parts.meters());
         try {
+            NameResolverRegistry.getDefaultRegistry().register(host.resolver);
+            host.peersChanged();
             host.server.start();
             host.space.check();
             host.watchdog.start();
@@ -224,13 +228,19 @@ public final class RaftHost implements Tablets, AutoCloseable {
 
     @Override
     public CompletableFuture<Void> create(TabletId tablet, List<NodeId> members) {
+        RaftPeers peers = config.peers().get();
         try {
             // Without formatting, which fails if an interrupted attempt has left its folder.
             GroupManagementRequest request = GroupManagementRequest.newAdd(
                     submit.clientId(),
                     server.getId(),
                     submit.nextCallId(),
-                    groups.group(tablet, members, config),
+                    groups.group(
+                            tablet,
+                            members.stream()
+                                    .map(node -> peers.find(node).orElseThrow())
+                                    .toList(),
+                            peers),
                     false);
             return server.groupManagementAsync(request).handle((reply, thrown) -> {
                 Throwable cause = Failures.cause(reply, thrown);
@@ -263,7 +273,22 @@ public final class RaftHost implements Tablets, AutoCloseable {
 
     /** Records that a node answered on its peer port; Raft's connections to it are replaced if they are stuck. */
     public void answers(NodeId node) {
-        connections.answered(node, silentMillis(node));
+        config.peers().get().find(node).ifPresent(peer -> connections.answered(peer, silentMillis(node)));
+    }
+
+    /** Makes Raft's connections follow the current addresses of the members. */
+    public void peersChanged() {
+        connections.follow(config.peers().get(), groups);
+    }
+
+    /** Changes the voters of a tablet that this node leads, unless they differ from {@code before}. */
+    public CompletableFuture<Void> changeVoters(TabletId tablet, List<PeerId> before, List<PeerId> after) {
+        return hosted(tablet).map(found -> found.voters().change(before, after)).orElseGet(() -> notHeld(tablet));
+    }
+
+    /** Ratis closes the replicas of a node that loses its votes, which is no failure. */
+    private Iterable<HostedTablet> watched() {
+        return config.peers().get().leaving() ? List.of() : hosted.values();
     }
 
     /** Shortest time since any tablet led by this node heard from a follower; empty if this node leads none. */
@@ -273,48 +298,8 @@ public final class RaftHost implements Tablets, AutoCloseable {
                 .min();
     }
 
-    /**
-     * Creates a checkpoint of a replica's rows, which exists until {@code use} returns.
-     *
-     * @throws IOException if there is no replica, or too many checkpoints are in use
-     */
-    public <R> R withCheckpoint(TabletId tablet, CheckpointSource.Use<R> use) throws IOException {
-        HostedTablet found = hosted.get(tablet);
-        if (found == null) {
-            throw new IOException("this node holds no replica of " + tablet);
-        }
-        if (!checkpoints.tryAcquire()) {
-            throw new IOException("this node already serves " + CHECKPOINTS_MAX + " snapshots");
-        }
-        try {
-            return found.giveCheckpoint(use);
-        } finally {
-            checkpoints.release();
-        }
-    }
-
-    /**
-     * Reads a copy of the rows of this node's replica, so that a long read does not delay applying. One read at a time;
-     * blocks.
-     *
-     * @throws IOException if this node holds no replica, another read is running, or the copy cannot be made
-     */
-    public <R> R readCopy(TabletId tablet, CopyReader<R> read) throws IOException {
-        HostedTablet found = hosted.get(tablet);
-        if (found == null) {
-            throw new IOException("this node holds no replica of " + tablet);
-        }
-        if (space.isLow()) { // copying first flushes the write buffer
-            throw new IOException("the disk is nearly full");
-        }
-        if (!reads.tryAcquire()) {
-            throw new IOException("this node is already reading a copy of the rows");
-        }
-        try {
-            return found.readCopy(read);
-        } finally {
-            reads.release();
-        }
+    public ReplicaCopies copies() {
+        return copies;
     }
 
     /** Transfers all leaderships as far as other nodes accept them in time, then stops. Can be repeated. */
@@ -332,6 +317,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
             LOG.warn("the Raft server did not close cleanly", e);
         }
         connections.close();
+        NameResolverRegistry.getDefaultRegistry().deregister(resolver);
         hosted.values().forEach(HostedTablet::close);
         callbackses.forEach(CallbackThread::close);
         fetching.shutdownNow();

@@ -33,7 +33,7 @@ final class RaftSettings {
      * Settings that Ratis takes as objects: the append limit and TLS. The property {@code raft.grpc.tls.enabled} has no
      * effect in 3.3.0.
      */
-    static Parameters parameters(RaftConfig config, AppendLimit limit) {
+    static Parameters parameters(RaftConfig config, RaftRequestFilter limit) {
         Parameters parameters = new Parameters();
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, (server, types) -> server.intercept(limit));
         config.tls()

@@ -1,6 +1,5 @@
 package io.sluice.node.raft;
 
-import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.storage.SmallFile;
 import java.io.IOException;
@@ -18,14 +17,14 @@ import org.apache.ratis.protocol.RaftGroupId;
  */
 final class ReplicaFolders {
     private static final Pattern GROUP = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
-    private static final String LOG = "current";
+    static final String LOG = "current";
 
     private ReplicaFolders() {}
 
     /** Repairs all replicas of a node. Must be called before the RaftServer starts. */
     static void repairAll(RaftConfig config) throws IOException {
         GroupIds groups = new GroupIds(config.clusterId());
-        List<NodeId> members = List.copyOf(config.peers().keySet());
+        RaftPeers peers = config.peers().get();
         List<Path> folders;
         try (Stream<Path> entries = Files.list(config.directory())) {
             folders = entries.filter(entry ->
@@ -37,7 +36,10 @@ final class ReplicaFolders {
             TabletId tablet = groups.tabletOf(RaftGroupId.valueOf(group));
             Path log = Files.createDirectories(folder.resolve(LOG));
             VoteRecord.repair(log);
-            MembershipRecord.repair(log, groups.group(tablet, members, config));
+            // A joining replica learns its voters from the leader, and must not count itself among them before.
+            if (peers.voters().contains(peers.self())) {
+                VotersRecord.repair(log, groups.group(tablet, peers.voters(), peers));
+            }
         }
     }
 

@@ -1,15 +1,11 @@
 package io.sluice.node.raft;
 
+import io.sluice.node.storage.SmallFile;
+import io.sluice.node.storage.StoreFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,9 +20,6 @@ final class StateDirectory {
     private static final String INSTALLED = "installed";
     private static final String INCOMING = "incoming";
     private static final String OUTGOING = "outgoing-";
-
-    /** Attempts to list a folder whose files are being deleted concurrently; the second one nearly always succeeds. */
-    private static final int ITERATORS_MAX = 1_000;
 
     private final Path root;
 
@@ -62,7 +55,7 @@ final class StateDirectory {
 
     /** Creates an empty directory for a checkpoint to be fetched. */
     Path newIncoming() throws IOException {
-        delete(root.resolve(INCOMING));
+        StoreFiles.delete(root.resolve(INCOMING));
         return Files.createDirectories(root.resolve(INCOMING).resolve(ROWS));
     }
 
@@ -70,70 +63,37 @@ final class StateDirectory {
     void sealIncoming(LogPosition position) throws IOException {
         Path incoming = root.resolve(INCOMING);
         Files.writeString(incoming.resolve(INSTALLED), position + "\n");
-        for (Path each : iterator(incoming)) {
-            try {
-                sync(each);
-            } catch (NoSuchFileException vanished) {
-                // Deleted concurrently, see walk; not needed.
-            }
-        }
+        StoreFiles.sync(incoming);
     }
 
     /** Makes the fetched checkpoint the current state. No store may be open in this folder. */
     void promote() throws IOException {
         Path next = generation(newest() + 1);
         Files.move(root.resolve(INCOMING), next, StandardCopyOption.ATOMIC_MOVE);
-        sync(root);
+        SmallFile.sync(root);
         tidy();
     }
 
     /** Path for an outgoing checkpoint, on the same file system as the rows so that files can be hard-linked. */
     Path newOutgoing(long number) throws IOException {
         Path path = root.resolve(OUTGOING + number);
-        delete(path);
+        StoreFiles.delete(path);
         return path;
-    }
-
-    static void delete(Path path) throws IOException {
-        if (!Files.exists(path)) {
-            return;
-        }
-        List<Path> all = new ArrayList<>(iterator(path));
-        all.sort(Comparator.reverseOrder());
-        for (Path each : all) {
-            Files.deleteIfExists(each);
-        }
-    }
-
-    /**
-     * Lists a folder recursively. RocksDB deletes files at a limited rate, so some disappear after their store was
-     * closed.
-     */
-    private static List<Path> iterator(Path path) throws IOException {
-        for (int tries = 1; ; tries++) {
-            try (Stream<Path> all = Files.walk(path)) {
-                return all.toList();
-            } catch (UncheckedIOException e) {
-                if (tries == ITERATORS_MAX || !(e.getCause() instanceof NoSuchFileException)) {
-                    throw e.getCause();
-                }
-            }
-        }
     }
 
     private void tidy() throws IOException {
         long newest = newest();
-        delete(root.resolve(INCOMING));
+        StoreFiles.delete(root.resolve(INCOMING));
         for (long number : generations()) {
             if (number < newest) {
-                delete(generation(number));
+                StoreFiles.delete(generation(number));
             }
         }
         try (Stream<Path> entries = Files.list(root)) {
             for (Path each : entries.filter(
                             path -> path.getFileName().toString().startsWith(OUTGOING))
                     .toList()) {
-                delete(each);
+                StoreFiles.delete(each);
             }
         }
     }
@@ -155,9 +115,8 @@ final class StateDirectory {
         }
     }
 
-    private static void sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+    /** Marks the current rows as a snapshot at this position, which needs no log before it. */
+    void markInstalled(LogPosition position) throws IOException {
+        SmallFile.write(generation(newest()).resolve(INSTALLED), position + "\n");
     }
 }

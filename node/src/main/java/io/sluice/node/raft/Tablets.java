@@ -6,6 +6,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
+import io.sluice.node.model.PeerId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
 import java.util.List;
@@ -69,7 +70,10 @@ public interface Tablets {
      */
     boolean answered(TabletId tablet, RequestId requestId);
 
-    /** Creates an empty replica; succeeds if it already exists. {@code members} are all nodes of the tablet. */
+    /**
+     * Creates an empty replica; succeeds if it already exists. {@code members} are its voters; without any, the replica
+     * waits for a leader to fill it.
+     */
     CompletableFuture<Void> create(TabletId tablet, List<NodeId> members);
 
     /** Transfers the leadership of a tablet that this node leads to another node. */
@@ -80,6 +84,7 @@ public interface Tablets {
      *
      * @param role {@code LEADER}, {@code FOLLOWER}, {@code CANDIDATE} or {@code STARTING}
      * @param format the format in force in its log and rows
+     * @param voters empty unless the replica leads and no change of voters is running
      */
     record Replica(
             TabletId tablet,
@@ -90,5 +95,6 @@ public interface Tablets {
             long commitIndex,
             long appliedIndex,
             long snapshotIndex,
-            int format) {}
+            int format,
+            List<PeerId> voters) {}
 }

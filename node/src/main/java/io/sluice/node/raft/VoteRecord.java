@@ -26,7 +26,7 @@ final class VoteRecord {
     static final long TERMS_SKIPPED = 1_000_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(VoteRecord.class);
-    private static final String FILE = "raft-meta";
+    static final String FILE = "raft-meta";
     private static final String TERM = "term";
 
     private VoteRecord() {}
@@ -82,7 +82,7 @@ final class VoteRecord {
         return highest[0];
     }
 
-    private static void write(Path record, long term) throws IOException {
+    static void write(Path record, long term) throws IOException {
         SmallFile.write(record, TERM + "=" + term + "\nvotedFor=\n");
     }
 }

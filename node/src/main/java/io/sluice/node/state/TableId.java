@@ -20,6 +20,7 @@ public enum TableId {
     NAMES(20, false),
     /** Deleted resources whose rows may still exist, by number. */
     RETIRED(21, false),
+    MEMBERS(22, false),
     /** Queue settings by queue. */
     QUEUE_SETTINGS(32, false),
     /** Queue counters and cursors, by queue. */

@@ -12,7 +12,6 @@ import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.DBOptions;
 import org.rocksdb.RateLimiter;
-import org.rocksdb.RocksDB;
 import org.rocksdb.SstFileManager;
 import org.rocksdb.Statistics;
 import org.rocksdb.TablePropertiesCollectorFactory;
@@ -42,7 +41,7 @@ public final class StoreEngine implements AutoCloseable {
 
     public StoreEngine(StoreConfig config) {
         this.config = config;
-        RocksDB.loadLibrary();
+        NativeLibrary.load();
         cache = RocksSettings.cache(config);
         buffers = RocksSettings.buffers(config, cache);
         limiter = RocksSettings.limiter(config);

@@ -62,7 +62,7 @@ class HttpApiServerTlsTest {
                 "",
                 "",
                 Duration.ofSeconds(10));
-        tls = NodeTls.load(settings, List.of("127.0.0.1"));
+        tls = NodeTls.load(settings, () -> List.of("127.0.0.1"));
         face = TestHttpServer.started(tls.edge());
         face.serve(WIRE.endpoint());
         trusting = trusting(authority.file("ca.pem"));

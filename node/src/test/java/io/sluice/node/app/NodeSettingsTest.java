@@ -6,7 +6,7 @@ import io.sluice.node.app.config.ConfigLoader;
 import io.sluice.node.app.config.MemberSettings;
 import io.sluice.node.app.config.NodeConfig;
 import io.sluice.node.cluster.Members;
-import io.sluice.node.cluster.NodeAddress;
+import io.sluice.node.command.NodeAddress;
 import io.sluice.node.edge.AccessMode;
 import io.sluice.node.edge.EdgeConfig;
 import io.sluice.node.edge.queue.Pauses;

@@ -47,7 +47,7 @@ class ClusterClockTest {
     }
 
     private ClusterClock start(int members) {
-        return new ClusterClock(N1, members, own, () -> nowMillis);
+        return new ClusterClock(N1, () -> members, own, () -> nowMillis);
     }
 
     /** A round: this node reads its own clock, and another answers with what its clock says. */

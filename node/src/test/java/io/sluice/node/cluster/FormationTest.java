@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
+import io.sluice.node.command.NodeAddress;
 import io.sluice.node.model.NodeId;
 import io.sluice.peer.v1.PeerServiceGrpc;
 import io.sluice.peer.v1.ReplicaReport;
@@ -56,7 +57,7 @@ final class FormationTest {
 
             assertThat(formation.obstacle().orElseThrow())
                     .contains("mount it and start the node again")
-                    .contains("This release cannot replace a node");
+                    .contains("sluice node replace");
             assertThat(formation.clusterId()).isEmpty();
             starting.interrupt();
             starting.join();

@@ -8,6 +8,7 @@ import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.sluice.node.command.NodeAddress;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.Reply;

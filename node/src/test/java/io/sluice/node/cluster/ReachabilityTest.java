@@ -2,6 +2,7 @@ package io.sluice.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.node.command.NodeAddress;
 import io.sluice.node.model.NodeId;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;

@@ -14,6 +14,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
+import io.sluice.node.command.NodeAddress;
 import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;

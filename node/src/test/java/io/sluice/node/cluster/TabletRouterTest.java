@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.util.HashedWheelTimer;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.Command;
+import io.sluice.node.command.NodeAddress;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.Effect;

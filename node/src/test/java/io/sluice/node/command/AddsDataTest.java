@@ -62,6 +62,7 @@ class AddsDataTest {
             "Retire",
             "SetDelivery",
             "SetDraining",
+            "SetMembers",
             "Settle",
             "Sweep",
             "Tag",

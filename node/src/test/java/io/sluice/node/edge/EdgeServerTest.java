@@ -29,7 +29,10 @@ import io.sluice.api.v1.TransferLeaderRequest;
 import io.sluice.node.cluster.Administration;
 import io.sluice.node.cluster.Comparison;
 import io.sluice.node.cluster.ReplicaDigest;
+import io.sluice.node.command.MemberState;
 import io.sluice.node.edge.access.Caller;
+import io.sluice.node.edge.admin.AdminBinder;
+import io.sluice.node.edge.admin.AdminEndpoint;
 import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallIds;
@@ -83,9 +86,9 @@ final class EdgeServerTest {
                 () -> 0));
         AccessKeyOperations keys =
                 new AccessKeyOperations(TestRouters.empty(), ids, SecretSeal.none(), new SecureRandom());
-        AdminEndpoint admin =
-                new AdminEndpoint(new OneNode(), ids, config.times(), AccessMode.DEVELOPMENT, callers, keys);
-        return new EdgeServer(config, Optional.empty(), List.of(queues), admin, new ApiMetrics(meters));
+        AdminEndpoint admin = new AdminEndpoint(
+                new OneNode(), ids, new AdminBinder(callers, config.times()), AccessMode.DEVELOPMENT, keys);
+        return new EdgeServer(config, Optional.empty(), List.of(queues), List.of(admin), new ApiMetrics(meters));
     }
 
     @BeforeEach
@@ -219,7 +222,10 @@ final class EdgeServerTest {
         @Override
         public CompletableFuture<ClusterStatus> nodes(long deadlineNanos) {
             return CompletableFuture.completedFuture(new ClusterStatus(
-                    "c1", List.of(new NodeStatus(NODE, "g", "h", "p", true, false, 1, 2, 5, "0.1.0", 2, 0))));
+                    "c1",
+                    0,
+                    List.of(new NodeStatus(
+                            NODE, "g", "h", "p", true, false, 1, 2, 5, "0.1.0", 2, 0, "r", MemberState.ACTIVE, 2))));
         }
 
         @Override

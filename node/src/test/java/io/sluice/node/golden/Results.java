@@ -104,6 +104,11 @@ final class Results
     }
 
     @Override
+    public String members(CatalogReply.Members reply) {
+        return reply.membership().toString();
+    }
+
+    @Override
     public String sentOne(QueueReply.SentOne reply) {
         return ScriptLine.sequence(reply.sequence()) + (reply.replayed() ? " again" : "");
     }

@@ -72,7 +72,7 @@ class FullDisksTest {
 
     @Test
     void sendsAreRefusedWhileNoMajorityHasSpace() {
-        FreeSpace space = new FreeSpace(folder, 100, new NodeId("n1"), 3);
+        FreeSpace space = new FreeSpace(folder, 100, new NodeId("n1"), () -> 3);
         DiskGuard guard = new DiskGuard(space, query -> Optional.empty(), id -> false);
         Command send = TestCluster.command(10);
 
@@ -92,7 +92,7 @@ class FullDisksTest {
 
     @Test
     void whatExistsOrWasDoneIsNoAddition() {
-        FreeSpace space = new FreeSpace(folder, 100, new NodeId("n1"), 1);
+        FreeSpace space = new FreeSpace(folder, 100, new NodeId("n1"), () -> 1);
         RequestId done = new RequestId(1, 2);
         DiskGuard guard =
                 new DiskGuard(space, query -> Optional.of(new QueueReply.Readiness(true, false, 0, 0)), done::equals);

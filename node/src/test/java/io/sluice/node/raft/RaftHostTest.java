@@ -134,20 +134,20 @@ class RaftHostTest {
             RaftHost host = cluster.host(leader);
             cluster.proposeMany(leader, 100, 10);
 
-            LogPosition looked = host.readCopy(TABLET, (position, rows) -> {
+            LogPosition looked = host.copies().readCopy(TABLET, (position, rows) -> {
                 long then = commands(rows);
                 cluster.proposeMany(leader, 50, 10);
                 assertThat(commands(rows)).isEqualTo(then).isEqualTo(100);
-                assertThatThrownBy(() -> host.readCopy(TABLET, (again, more) -> true))
+                assertThatThrownBy(() -> host.copies().readCopy(TABLET, (again, more) -> true))
                         .isInstanceOf(IOException.class)
                         .hasMessageContaining("already");
                 return position;
             });
 
             assertThat(looked.index()).isLessThan(cluster.appliedIndex(leader));
-            assertThat(host.<Long>readCopy(TABLET, (position, rows) -> commands(rows)))
+            assertThat(host.copies().<Long>readCopy(TABLET, (position, rows) -> commands(rows)))
                     .isEqualTo(150);
-            assertThatThrownBy(() -> host.readCopy(new TabletId(9), (position, rows) -> true))
+            assertThatThrownBy(() -> host.copies().readCopy(new TabletId(9), (position, rows) -> true))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("holds no replica");
         }

@@ -3,6 +3,7 @@ package io.sluice.node.raft;
 import com.sun.management.OperatingSystemMXBean;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.NodeId;
+import io.sluice.node.storage.StoreFiles;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ final class RaftRates {
             run(System.out, cluster, leader, 256, 200, WARM_UP_SECONDS, threads);
             run(System.out, cluster, leader, outstanding, payloadBytes, seconds, threads);
         } finally {
-            StateDirectory.delete(folder);
+            StoreFiles.delete(folder);
         }
         System.exit(0);
     }

@@ -2,6 +2,7 @@ package io.sluice.node.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.node.storage.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +72,7 @@ class StateDirectoryTest {
         CompletableFuture<Void> late = CompletableFuture.runAsync(
                 () -> files.forEach(file -> file.toFile().delete()));
 
-        StateDirectory.delete(folder);
+        StoreFiles.delete(folder);
 
         late.join();
         assertThat(folder).doesNotExist();

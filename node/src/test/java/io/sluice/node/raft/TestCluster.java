@@ -227,7 +227,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     private LogPosition fetch(NodeId from, TabletId tablet, Path into) throws IOException {
-        return host(from).withCheckpoint(tablet, (directory, position) -> {
+        return host(from).copies().withCheckpoint(tablet, (directory, position) -> {
             try (Stream<Path> files = Files.walk(directory)) {
                 files.filter(Files::isRegularFile)
                         .forEach(file -> copy(file, into.resolve(directory.relativize(file))));

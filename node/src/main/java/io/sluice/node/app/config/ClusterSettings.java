@@ -1,5 +1,6 @@
 package io.sluice.node.app.config;
 
+import io.sluice.node.command.Membership;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
 import java.util.HashSet;
@@ -10,15 +11,14 @@ import java.util.Set;
 /**
  * The nodes of the cluster, and its initial number of data tablets.
  *
- * @param members every node, the same list in the same order on each; 1 to 9
+ * @param members the founding nodes, the same on each; later this node and those that it first contacts; 1 to 9
  * @param dataTablets tablets besides the catalog when the cluster is founded; more can be added at run time
  */
 public record ClusterSettings(List<MemberSettings> members, int dataTablets) implements Section {
-    private static final int MEMBERS_MAX = 9;
 
     public ClusterSettings {
         members = List.copyOf(members);
-        RangeCheck.range("members", members.size(), 1, MEMBERS_MAX);
+        RangeCheck.range("members", members.size(), 1, Membership.MEMBERS_MAX);
         Set<NodeId> ids = new HashSet<>();
         Set<String> addresses = new HashSet<>();
         for (MemberSettings member : members) {

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Tells a node's certificate from a client's certificate of the same authority: a node's names a member's host as a
@@ -17,17 +19,19 @@ final class MemberNames implements RotatingTrust.ExtraCheck {
     private static final int DNS = 2;
     private static final int ADDRESS = 7;
 
-    private final Set<String> hosts = new TreeSet<>();
+    private final Supplier<Collection<String>> memberHosts;
 
     /**
      * @param hosts names or addresses of all members, as configured
      */
-    MemberNames(Collection<String> hosts) {
-        hosts.forEach(host -> this.hosts.add(plain(host)));
+    MemberNames(Supplier<Collection<String>> memberHosts) {
+        this.memberHosts = memberHosts;
     }
 
     @Override
     public void check(X509Certificate certificate) throws CertificateException {
+        Set<String> hosts =
+                memberHosts.get().stream().map(MemberNames::plain).collect(Collectors.toCollection(TreeSet::new));
         for (String name : names(certificate)) {
             if (hosts.contains(plain(name))) {
                 return;

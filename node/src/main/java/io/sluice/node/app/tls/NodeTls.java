@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,7 +49,7 @@ public final class NodeTls implements AutoCloseable {
      * @param memberHosts names or addresses of all nodes; a peer's certificate must name one of them
      * @throws TlsException if a file cannot be used; the message names the file and the problem
      */
-    public static NodeTls load(TlsSettings settings, Collection<String> memberHosts) throws TlsException {
+    public static NodeTls load(TlsSettings settings, Supplier<Collection<String>> memberHosts) throws TlsException {
         Optional<TlsMaterial> clients = Optional.empty();
         Optional<EdgeTls> edge = Optional.empty();
         Optional<TlsMaterial> peers = Optional.empty();

@@ -7,6 +7,7 @@ import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.record.v1.AddTabletsRecord;
+import io.sluice.record.v1.CatalogSetMembersCommand;
 import io.sluice.record.v1.CommandRecord;
 import io.sluice.record.v1.ConfirmReplicaRecord;
 import io.sluice.record.v1.DropKeyRecord;
@@ -51,6 +52,7 @@ final class CatalogCommandCodec {
             case RESERVE_MOVE -> new CatalogCommand.ReserveMove(ResourceIdCodec.fromRecord(record.getReserveMove()));
             case UNBLOCK -> new CatalogCommand.Unblock();
             case PUT_KEY, DROP_KEY, NOTE_KEY_USES -> AccessKeyCodec.fromRecord(record);
+            case SET_MEMBERS -> setMembers(record.getSetMembers());
             default -> throw new IllegalArgumentException("unexpected command " + record.getCommandCase());
         };
     }
@@ -61,6 +63,10 @@ final class CatalogCommandCodec {
                 record.getSecret(),
                 record.getNodesList().stream().map(NodeId::new).toList(),
                 record.getDataTablets());
+    }
+
+    private static CatalogCommand setMembers(CatalogSetMembersCommand record) {
+        return new CatalogCommand.SetMembers(MembershipCodec.fromRecord(record.getMembership()));
     }
 
     private enum ToRecord implements CatalogCommand.Rules<CommandRecord.Builder, CommandRecord> {
@@ -152,6 +158,13 @@ final class CatalogCommandCodec {
         @Override
         public CommandRecord noteKeyUses(CatalogCommand.NoteKeyUses command, CommandRecord.Builder record) {
             return record.setNoteKeyUses(NoteKeyUsesRecord.newBuilder().addAllIds(command.ids()))
+                    .build();
+        }
+
+        @Override
+        public CommandRecord setMembers(CatalogCommand.SetMembers command, CommandRecord.Builder record) {
+            return record.setSetMembers(CatalogSetMembersCommand.newBuilder()
+                            .setMembership(MembershipCodec.toRecord(command.membership())))
                     .build();
         }
     }

@@ -5,6 +5,7 @@ import io.sluice.node.command.Query;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
+import io.sluice.record.v1.CatalogGetMembersQuery;
 import io.sluice.record.v1.DescribeClusterQuery;
 import io.sluice.record.v1.FindHeirQuery;
 import io.sluice.record.v1.FindKeyQuery;
@@ -44,6 +45,7 @@ final class CatalogQueryCodec {
                         record.getListSources().getNamesMax());
             case FIND_HEIR -> findReplacement(record.getFindHeir());
             case FIND_KEY, LIST_KEYS -> AccessKeyCodec.fromRecord(record);
+            case GET_MEMBERS -> new CatalogQuery.GetMembers();
             default -> throw new IllegalArgumentException("unexpected query " + record.getQueryCase());
         };
     }
@@ -108,6 +110,12 @@ final class CatalogQueryCodec {
             return record.setFindHeir(FindHeirQuery.newBuilder()
                             .setNeighbour(query.neighbour().value())
                             .setName(query.name()))
+                    .build();
+        }
+
+        @Override
+        public QueryRecord getMembers(CatalogQuery.GetMembers query, QueryRecord.Builder record) {
+            return record.setGetMembers(CatalogGetMembersQuery.getDefaultInstance())
                     .build();
         }
     }

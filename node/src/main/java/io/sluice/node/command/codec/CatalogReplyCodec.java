@@ -8,6 +8,7 @@ import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.record.v1.CatalogMembersReply;
 import io.sluice.record.v1.ClusterReplyRecord;
 import io.sluice.record.v1.NamesRecord;
 import io.sluice.record.v1.PlacedRecord;
@@ -40,6 +41,7 @@ final class CatalogReplyCodec {
                         .map(TabletId::new)
                         .toList());
             case KEYS -> AccessKeyCodec.fromRecord(record.getKeys());
+            case MEMBERS -> members(record.getMembers());
             default -> throw new IllegalArgumentException("unexpected reply " + record.getReplyCase());
         };
     }
@@ -74,6 +76,10 @@ final class CatalogReplyCodec {
                                 new ResourceId(retired.getResource()), new TabletId(retired.getTablet())))
                         .toList(),
                 record.getUnblockable());
+    }
+
+    private static CatalogReply members(CatalogMembersReply record) {
+        return new CatalogReply.Members(MembershipCodec.fromRecord(record.getMembership()));
     }
 
     private enum ToRecord implements CatalogReply.Visitor<ReplyRecord> {
@@ -138,6 +144,14 @@ final class CatalogReplyCodec {
             TabletsAddedRecord.Builder record = TabletsAddedRecord.newBuilder();
             reply.tablets().forEach(tablet -> record.addTablets(tablet.value()));
             return ReplyRecord.newBuilder().setTabletsAdded(record).build();
+        }
+
+        @Override
+        public ReplyRecord members(CatalogReply.Members reply) {
+            return ReplyRecord.newBuilder()
+                    .setMembers(CatalogMembersReply.newBuilder()
+                            .setMembership(MembershipCodec.toRecord(reply.membership())))
+                    .build();
         }
     }
 }

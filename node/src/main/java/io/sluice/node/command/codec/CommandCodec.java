@@ -64,6 +64,7 @@ final class CommandCodec {
                     ADD_TABLETS,
                     CONFIRM_REPLICA,
                     SET_DRAINING,
+                    SET_MEMBERS,
                     RESERVE_MOVE,
                     UNBLOCK,
                     PUT_KEY,

@@ -23,7 +23,7 @@ public final class QueryCodec {
         try {
             QueryRecord record = QueryRecord.parseFrom(bytes);
             return switch (record.getQueryCase()) {
-                case LOCATE, LIST_NAMES, DESCRIBE_CLUSTER, LIST_SOURCES, FIND_HEIR, FIND_KEY, LIST_KEYS ->
+                case LOCATE, LIST_NAMES, DESCRIBE_CLUSTER, GET_MEMBERS, LIST_SOURCES, FIND_HEIR, FIND_KEY, LIST_KEYS ->
                     CatalogQueryCodec.fromRecord(record);
                 case UNFINISHED, OUTBOX -> TabletQueryCodec.fromRecord(record);
                 case DESCRIBE_QUEUE,

@@ -150,6 +150,9 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
         if (cluster.isEmpty()) {
             return new Reply.Rejected(RejectionCode.NOT_READY, "the cluster is not formed");
         }
+        if (!MemberRules.get(tx).isStable()) {
+            return new Reply.Rejected(RejectionCode.RESOURCE_BUSY);
+        }
         int next = cluster.get().nextTablet();
         if (!fit(next, command.count())) {
             return TOO_MANY_TABLETS;
@@ -203,6 +206,11 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
         context.tx().put(CatalogTables.NODES, key, new NodeRow(command.draining()));
         context.catalogChanged();
         return Reply.Done.DONE;
+    }
+
+    @Override
+    public Reply setMembers(CatalogCommand.SetMembers command, ApplyContext context) {
+        return MemberRules.set(command.membership(), context);
     }
 
     @Override

@@ -121,6 +121,11 @@ final class CatalogQueries implements CatalogQuery.Rules<ReadContext, Reply> {
     }
 
     @Override
+    public Reply getMembers(CatalogQuery.GetMembers query, ReadContext context) {
+        return new CatalogReply.Members(MemberRules.get(context.view()));
+    }
+
+    @Override
     public Reply describeCluster(CatalogQuery.DescribeCluster query, ReadContext context) {
         View view = context.view();
         Optional<ClusterRow> cluster = view.get(CatalogTables.CLUSTER, new Keys.Only());

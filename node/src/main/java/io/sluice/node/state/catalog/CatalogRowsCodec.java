@@ -1,7 +1,9 @@
 package io.sluice.node.state.catalog;
 
 import io.sluice.node.command.AccessKey;
+import io.sluice.node.command.Membership;
 import io.sluice.node.command.codec.AccessKeyCodec;
+import io.sluice.node.command.codec.MembershipCodec;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
@@ -13,6 +15,7 @@ import io.sluice.record.v1.AccessKeyRecord;
 import io.sluice.record.v1.ActiveMoveRecord;
 import io.sluice.record.v1.BlockRecord;
 import io.sluice.record.v1.ClusterRecord;
+import io.sluice.record.v1.MembershipRecord;
 import io.sluice.record.v1.NameRecord;
 import io.sluice.record.v1.NodeRecord;
 import io.sluice.record.v1.SourceLinkRecord;
@@ -108,6 +111,9 @@ final class CatalogRowsCodec {
 
     static final RowCodec<AccessKey> ACCESS_KEY = ProtobufRowCodec.of(
             AccessKeyCodec::toRecord, bytes -> AccessKeyCodec.fromRecord(AccessKeyRecord.parseFrom(bytes)));
+
+    static final RowCodec<Membership> MEMBERS = ProtobufRowCodec.of(
+            MembershipCodec::toRecord, bytes -> MembershipCodec.fromRecord(MembershipRecord.parseFrom(bytes)));
 
     private CatalogRowsCodec() {}
 }

@@ -1,6 +1,7 @@
 package io.sluice.node.state.catalog;
 
 import io.sluice.node.command.AccessKey;
+import io.sluice.node.command.Membership;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.state.EmptyRow;
@@ -48,6 +49,10 @@ public final class CatalogTables {
     public static final Table<Keys.Text, AccessKey> ACCESS_KEYS =
             new Table<>(TableId.ACCESS_KEYS, Keys.TEXT, CatalogRowsCodec.ACCESS_KEY);
 
+    /** Absent until the first change of members. */
+    public static final Table<Keys.Only, Membership> MEMBERS =
+            new Table<>(TableId.MEMBERS, Keys.ONLY, CatalogRowsCodec.MEMBERS);
+
     public static final List<Table<?, ?>> ALL = List.of(
             CLUSTER,
             NODES,
@@ -59,7 +64,8 @@ public final class CatalogTables {
             SOURCES,
             BLOCKS,
             ACTIVE_MOVES,
-            ACCESS_KEYS);
+            ACCESS_KEYS,
+            MEMBERS);
 
     private CatalogTables() {}
 

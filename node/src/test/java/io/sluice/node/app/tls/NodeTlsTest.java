@@ -44,7 +44,7 @@ class NodeTlsTest {
     @Test
     void takesUpANewPairAndKeepsTheOldOneWhileTheFilesAreNoPair() throws Exception {
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
-        try (NodeTls tls = NodeTls.load(settings("n1"), MEMBERS)) {
+        try (NodeTls tls = NodeTls.load(settings("n1"), () -> MEMBERS)) {
             tls.watch(meters);
             PeerTls peers = tls.peers().orElseThrow();
             BigInteger old = shown(peers, peers);
@@ -71,7 +71,7 @@ class NodeTlsTest {
         authority.client("client");
         authority.node("elsewhere", "dns:other.example");
         X509Certificate[] node = chain(authority, "n1");
-        try (NodeTls tls = NodeTls.load(settings("n1"), List.of("127.0.0.1"))) {
+        try (NodeTls tls = NodeTls.load(settings("n1"), () -> List.of("127.0.0.1"))) {
             PeerTls peers = tls.peers().orElseThrow();
 
             peers.trust().checkClientTrusted(node, "UNKNOWN");
@@ -92,7 +92,7 @@ class NodeTlsTest {
             Files.write(authority.file(name), ("\uFEFF" + text).getBytes(StandardCharsets.UTF_16LE));
         }
 
-        try (NodeTls tls = NodeTls.load(settings("n1"), MEMBERS)) {
+        try (NodeTls tls = NodeTls.load(settings("n1"), () -> MEMBERS)) {
             assertThat(tls.peers()).isPresent();
         }
     }
@@ -108,14 +108,14 @@ class NodeTlsTest {
         Files.writeString(authority.file("garbage.pem"), "nothing of use");
         Files.copy(authority.file("n1.key"), authority.file("garbage.key"));
 
-        assertThatThrownBy(() -> NodeTls.load(settings("absent"), MEMBERS))
+        assertThatThrownBy(() -> NodeTls.load(settings("absent"), () -> MEMBERS))
                 .isInstanceOf(TlsException.class)
                 .hasMessageContaining("absent.pem");
-        assertThatThrownBy(() -> NodeTls.load(settings("mixed"), MEMBERS))
+        assertThatThrownBy(() -> NodeTls.load(settings("mixed"), () -> MEMBERS))
                 .hasMessageContaining("mixed.key is not the key of the certificate in");
-        assertThatThrownBy(() -> NodeTls.load(settings("garbage"), MEMBERS))
+        assertThatThrownBy(() -> NodeTls.load(settings("garbage"), () -> MEMBERS))
                 .hasMessageEndingWith("garbage.pem has no certificate in PEM");
-        assertThatThrownBy(() -> NodeTls.load(settings("foreign"), MEMBERS))
+        assertThatThrownBy(() -> NodeTls.load(settings("foreign"), () -> MEMBERS))
                 .hasMessageContaining("peers would not accept");
     }
 

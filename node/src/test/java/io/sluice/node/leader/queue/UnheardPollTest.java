@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.node.cluster.CatalogCache;
 import io.sluice.node.cluster.Members;
-import io.sluice.node.cluster.NodeAddress;
 import io.sluice.node.cluster.PeerLinks;
 import io.sluice.node.cluster.Reachability;
 import io.sluice.node.cluster.Router;
 import io.sluice.node.cluster.TabletRouter;
 import io.sluice.node.command.Bytes;
+import io.sluice.node.command.NodeAddress;
 import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueQuery;

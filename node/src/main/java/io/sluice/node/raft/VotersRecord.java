@@ -18,17 +18,17 @@ import org.slf4j.LoggerFactory;
  * is applied, and replaces it by an empty file when the disk is full. A replica that has neither this file nor such an
  * entry in its log knows no members and never elects a leader, not even itself.
  */
-final class MembershipRecord {
+final class VotersRecord {
     /**
      * Index for a record written here: lower than that of any log entry with members, so that such an entry wins. Ratis
      * rejects -1.
      */
     private static final long BEFORE_ALL_ENTRIES = -2;
 
-    private static final Logger LOG = LoggerFactory.getLogger(MembershipRecord.class);
+    private static final Logger LOG = LoggerFactory.getLogger(VotersRecord.class);
     private static final String FILE = "raft-meta.conf";
 
-    private MembershipRecord() {}
+    private VotersRecord() {}
 
     /**
      * Rewrites the record if it cannot be read.

@@ -1,7 +1,6 @@
-package io.sluice.node.edge;
+package io.sluice.node.edge.admin;
 
 import io.grpc.BindableService;
-import io.grpc.MethodDescriptor;
 import io.grpc.ServerServiceDefinition;
 import io.sluice.api.v1.AddTabletsRequest;
 import io.sluice.api.v1.AddTabletsResponse;
@@ -22,27 +21,16 @@ import io.sluice.api.v1.TabletStatus;
 import io.sluice.api.v1.TransferLeaderRequest;
 import io.sluice.api.v1.TransferLeaderResponse;
 import io.sluice.node.cluster.Administration;
-import io.sluice.node.cluster.Administration.Refusal;
 import io.sluice.node.cluster.Comparison;
-import io.sluice.node.edge.access.Action;
-import io.sluice.node.edge.call.Access;
+import io.sluice.node.edge.AccessMode;
 import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
-import io.sluice.node.edge.call.Authenticator;
-import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.CallIds;
-import io.sluice.node.edge.call.ErrorShape;
-import io.sluice.node.edge.call.Failures;
-import io.sluice.node.edge.call.UnaryCalls;
-import io.sluice.node.edge.call.UnaryCalls.Operation;
-import io.sluice.node.edge.call.Validated;
 import io.sluice.node.edge.keys.AccessKeyOperations;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Implements {@code AdminService}: cluster status, leadership, tablets and access keys. Does not block. */
@@ -52,9 +40,9 @@ public final class AdminEndpoint implements BindableService {
 
     private final Administration administration;
     private final CallIds ids;
-    private final CallDeadlines times;
+    private final AdminBinder binder;
     private final AccessMode access;
-    private final Authenticator callers;
+
     private final AccessKeyOperations keys;
 
     /**
@@ -63,15 +51,14 @@ public final class AdminEndpoint implements BindableService {
     public AdminEndpoint(
             Administration administration,
             CallIds ids,
-            CallDeadlines times,
+            AdminBinder binder,
             AccessMode access,
-            Authenticator callers,
             AccessKeyOperations keys) {
         this.administration = administration;
         this.ids = ids;
-        this.times = times;
+        this.binder = binder;
         this.access = access;
-        this.callers = callers;
+
         this.keys = keys;
     }
 
@@ -79,34 +66,24 @@ public final class AdminEndpoint implements BindableService {
     public ServerServiceDefinition bindService() {
         ServerServiceDefinition.Builder service =
                 ServerServiceDefinition.builder(AdminServiceGrpc.getServiceDescriptor());
-        unary(service, AdminServiceGrpc.getListNodesMethod(), this::listNodes);
-        unary(service, AdminServiceGrpc.getListTabletsMethod(), this::listTablets);
-        unary(service, AdminServiceGrpc.getTransferLeaderMethod(), this::transferLeader);
-        unary(service, AdminServiceGrpc.getDrainNodeMethod(), this::drainNode);
-        unary(service, AdminServiceGrpc.getAddTabletsMethod(), this::addTablets);
-        unary(service, AdminServiceGrpc.getCompareReplicasMethod(), this::compareReplicas);
-        unary(service, AdminServiceGrpc.getCreateAccessKeyMethod(), keys::create);
-        unary(service, AdminServiceGrpc.getListAccessKeysMethod(), keys::list);
-        unary(service, AdminServiceGrpc.getDeleteAccessKeyMethod(), keys::delete);
+        binder.unary(service, AdminServiceGrpc.getListNodesMethod(), this::listNodes);
+        binder.unary(service, AdminServiceGrpc.getListTabletsMethod(), this::listTablets);
+        binder.unary(service, AdminServiceGrpc.getTransferLeaderMethod(), this::transferLeader);
+        binder.unary(service, AdminServiceGrpc.getDrainNodeMethod(), this::drainNode);
+        binder.unary(service, AdminServiceGrpc.getAddTabletsMethod(), this::addTablets);
+        binder.unary(service, AdminServiceGrpc.getCompareReplicasMethod(), this::compareReplicas);
+        binder.unary(service, AdminServiceGrpc.getCreateAccessKeyMethod(), keys::create);
+        binder.unary(service, AdminServiceGrpc.getListAccessKeysMethod(), keys::list);
+        binder.unary(service, AdminServiceGrpc.getDeleteAccessKeyMethod(), keys::delete);
         return service.build();
-    }
-
-    private <Q, R> void unary(
-            ServerServiceDefinition.Builder service, MethodDescriptor<Q, R> method, Operation<Q, R> operation) {
-        Action action = Action.ofAdministration(String.valueOf(method.getBareMethodName()));
-        Operation<Q, R> refusing =
-                (call, request) -> Access.ofCluster(call).compose(allowed -> told(operation.run(call, request)));
-        service.addMethod(
-                method,
-                new UnaryCalls<>(
-                        callers, action, request -> times.deadlineNanos(), tablet -> Optional.empty(), refusing));
     }
 
     private CompletableFuture<ListNodesResponse> listNodes(ApiCall call, ListNodesRequest request) {
         return call.await(administration.nodes(call.deadlineNanos())).thenApply(cluster -> {
             ListNodesResponse.Builder response = ListNodesResponse.newBuilder()
                     .setClusterId(cluster.clusterId())
-                    .setAwsAccess(access.name());
+                    .setAwsAccess(access.name())
+                    .setEpoch(cluster.epoch());
             for (Administration.NodeStatus node : cluster.nodes()) {
                 response.addNodes(NodeStatus.newBuilder()
                         .setNodeId(node.node().value())
@@ -120,6 +97,9 @@ public final class AdminEndpoint implements BindableService {
                         .setUptimeMillis(node.uptimeMillis())
                         .setVersion(node.version())
                         .setFormat(node.format())
+                        .setRaftAddress(node.raftAddress())
+                        .setMemberState(node.state().name())
+                        .setTabletsVoting(node.tabletsVoting())
                         .setClockDifferenceMillis(node.clockDifferenceMillis()));
             }
             return response.build();
@@ -157,14 +137,14 @@ public final class AdminEndpoint implements BindableService {
     }
 
     private CompletableFuture<TransferLeaderResponse> transferLeader(ApiCall call, TransferLeaderRequest request) {
-        return tablet(request.getTabletId())
-                .compose(tablet -> node(request.getNodeId())
+        return AdminBinder.tablet(request.getTabletId())
+                .compose(tablet -> AdminBinder.node(request.getNodeId())
                         .compose(node -> call.await(administration.transfer(tablet, node, call.deadlineNanos()))))
                 .thenApply(done -> TransferLeaderResponse.getDefaultInstance());
     }
 
     private CompletableFuture<DrainNodeResponse> drainNode(ApiCall call, DrainNodeRequest request) {
-        return node(request.getNodeId())
+        return AdminBinder.node(request.getNodeId())
                 .compose(node -> call.await(administration.drain(node, request.getUndrain(), call.deadlineNanos())))
                 .thenApply(transferred -> DrainNodeResponse.newBuilder()
                         .setTransferred(transferred)
@@ -174,8 +154,8 @@ public final class AdminEndpoint implements BindableService {
     private CompletableFuture<AddTabletsResponse> addTablets(ApiCall call, AddTabletsRequest request) {
         int count = request.getCount();
         if (count < 1 || count > ADDED_MAX) {
-            return ApiFailure.future(
-                    invalid("Value " + count + " for parameter count is invalid. Reason: Must be between 1 and 16."));
+            return ApiFailure.future(AdminBinder.invalid(
+                    "Value " + count + " for parameter count is invalid. Reason: Must be between 1 and 16."));
         }
         return ids.of(request.getRequestId(), ApiOperation.ADD_TABLETS)
                 .compose(id -> call.await(administration.addTablets(count, id.only(), call.deadlineNanos())))
@@ -191,7 +171,7 @@ public final class AdminEndpoint implements BindableService {
     }
 
     private CompletableFuture<CompareReplicasResponse> compareReplicas(ApiCall call, CompareReplicasRequest request) {
-        return tablet(request.getTabletId())
+        return AdminBinder.tablet(request.getTabletId())
                 .compose(tablet -> call.await(administration.compare(tablet, call.deadlineNanos())))
                 .thenApply(AdminEndpoint::compared);
     }
@@ -215,40 +195,5 @@ public final class AdminEndpoint implements BindableService {
                             .setSha256(digest.state().sha256()));
         }
         return response.build();
-    }
-
-    private static Validated<TabletId> tablet(int given) {
-        return given < 0
-                ? Validated.bad(invalid("Value for parameter tablet_id is invalid. Reason: Must be >= 0."))
-                : Validated.good(new TabletId(given));
-    }
-
-    private static Validated<NodeId> node(String given) {
-        try {
-            return Validated.good(new NodeId(given));
-        } catch (IllegalArgumentException e) {
-            // The exception's message describes the valid format.
-            return Validated.bad(invalid("Value for parameter node_id is invalid. Reason: " + e.getMessage()));
-        }
-    }
-
-    private static ApiError invalid(String text) {
-        return new ApiError(ErrorShape.INVALID_PARAMETER_VALUE, text);
-    }
-
-    /** Converts a {@link Refusal} to an error of the gRPC API. */
-    private static <R> CompletableFuture<R> told(CompletableFuture<R> reply) {
-        return reply.exceptionallyCompose(thrown -> Failures.cause(thrown) instanceof Refusal refusal
-                ? ApiFailure.future(error(refusal))
-                : CompletableFuture.failedFuture(thrown));
-    }
-
-    private static ApiError error(Refusal refusal) {
-        String text = refusal.getMessage() == null ? "" : refusal.getMessage();
-        return switch (refusal.reason()) {
-            case MISSING -> new ApiError(ErrorShape.RESOURCE_NOT_FOUND, text);
-            case INVALID -> new ApiError(ErrorShape.INVALID_PARAMETER_VALUE, text);
-            case CONFLICT -> new ApiError(ErrorShape.OVER_LIMIT, text);
-        };
     }
 }

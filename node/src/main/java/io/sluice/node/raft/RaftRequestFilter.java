@@ -1,30 +1,40 @@
 package io.sluice.node.raft;
 
+import io.sluice.node.model.PeerId;
 import java.util.function.Predicate;
 import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses appends to a replica that already holds its maximum of unapplied entries. The leader's append stream ends
  * with an error; after a pause of at most half a second the leader opens a new one, starting at the first entry that
  * the replica lacks. Heartbeats always pass, so no election starts and the leader does not step down.
+ *
+ * <p>Also refuses requests that are addressed to another peer.
  */
-final class AppendLimit implements ServerInterceptor {
+final class RaftRequestFilter implements ServerInterceptor {
+    private final ByteString self;
     private final Predicate<RaftGroupId> full;
 
     /**
      * Creates the limit. {@code full} is called on the threads of Ratis's gRPC server, once per request that contains
      * entries.
      */
-    AppendLimit(Predicate<RaftGroupId> full) {
+    RaftRequestFilter(PeerId self, Predicate<RaftGroupId> full) {
+        this.self = GroupIds.peerId(self).toByteString();
         this.full = full;
     }
 
@@ -48,17 +58,34 @@ final class AppendLimit implements ServerInterceptor {
             if (refused) {
                 return;
             }
-            if (message instanceof AppendEntriesRequestProto append && isTooMuch(append)) {
-                refused = true;
-                super.onCancel(); // Ratis sends nothing more on this call
-                StatusRuntimeException error = GrpcUtil.wrapException(
-                        new ResourceUnavailableException("the replica has too many entries to apply"),
-                        append.getServerRequest().getCallId());
-                Metadata trailers = error.getTrailers();
-                call.close(error.getStatus(), trailers == null ? new Metadata() : trailers);
-                return;
+            RaftRpcRequestProto header = header(message);
+            if (header != null && !header.getReplyId().equals(self)) {
+                // Ratis does not check this. A node at another's former address would acknowledge entries in its name.
+                refuse(header, "this is " + self.toStringUtf8());
+            } else if (message instanceof AppendEntriesRequestProto append && isTooMuch(append)) {
+                refuse(append.getServerRequest(), "the replica has too many entries to apply");
+            } else {
+                super.onMessage(message);
             }
-            super.onMessage(message);
+        }
+
+        private @Nullable RaftRpcRequestProto header(Q message) {
+            if (message instanceof AppendEntriesRequestProto append) {
+                return append.getServerRequest();
+            }
+            if (message instanceof InstallSnapshotRequestProto install) {
+                return install.getServerRequest();
+            }
+            return message instanceof RequestVoteRequestProto vote ? vote.getServerRequest() : null;
+        }
+
+        private void refuse(RaftRpcRequestProto header, String reason) {
+            refused = true;
+            super.onCancel(); // Ratis sends nothing more on this call
+            StatusRuntimeException error =
+                    GrpcUtil.wrapException(new ResourceUnavailableException(reason), header.getCallId());
+            Metadata trailers = error.getTrailers();
+            call.close(error.getStatus(), trailers == null ? new Metadata() : trailers);
         }
 
         private boolean isTooMuch(AppendEntriesRequestProto append) {

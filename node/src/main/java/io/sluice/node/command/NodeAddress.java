@@ -1,9 +1,11 @@
-package io.sluice.node.cluster;
+package io.sluice.node.command;
 
 import io.sluice.node.model.NodeId;
+import java.util.List;
 
 /** A node's host, and the port of each of its servers. */
 public record NodeAddress(NodeId node, String host, int grpcPort, int httpPort, int peerPort, int raftPort) {
+
     /** {@code host:port} of the public gRPC API. */
     public String grpc() {
         return host + ":" + grpcPort;
@@ -22,5 +24,10 @@ public record NodeAddress(NodeId node, String host, int grpcPort, int httpPort, 
     /** {@code host:port} of Raft. */
     public String raft() {
         return host + ":" + raftPort;
+    }
+
+    /** {@code host:port} of all four servers. */
+    public List<String> all() {
+        return List.of(grpc(), http(), peer(), raft());
     }
 }

@@ -1,0 +1,32 @@
+package io.sluice.client;
+
+import io.sluice.client.transport.Address;
+import io.sluice.client.transport.TlsFiles;
+import io.sluice.client.transport.Transport;
+import io.sluice.client.transport.TransportConfig;
+import java.util.List;
+
+/** Opens the connections that a configuration describes. For the command line; not part of the stable API. */
+public final class Transports {
+    private Transports() {}
+
+    public static Transport open(ClientConfig config, List<String> nodes) {
+        return Transport.open(transportConfig(config, nodes));
+    }
+
+    private static TransportConfig transportConfig(ClientConfig config, List<String> nodes) {
+        List<Address> addresses = nodes.stream().map(Address::parse).toList();
+        TransportConfig defaults = TransportConfig.of(addresses);
+        return new TransportConfig(
+                addresses,
+                config.attemptTimeout(),
+                config.backoffMin(),
+                config.backoffMax(),
+                config.badFor(),
+                config.inboundBytesMax(),
+                defaults.keepAlive(),
+                defaults.keepAliveTimeout(),
+                config.tls().map(tls -> new TlsFiles(tls.authorities(), tls.certificate(), tls.key())),
+                config.credentials().map(AccessCredentials::written).orElse(""));
+    }
+}

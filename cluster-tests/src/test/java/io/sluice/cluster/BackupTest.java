@@ -1,0 +1,109 @@
+package io.sluice.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.sluice.client.OutgoingMessage;
+import io.sluice.client.OutgoingRecord;
+import io.sluice.client.ReceiveOptions;
+import io.sluice.client.SluiceClient;
+import io.sluice.client.SluiceException;
+import io.sluice.cluster.harness.Cluster;
+import io.sluice.cluster.harness.ClusterExtension;
+import io.sluice.cluster.harness.ClusterPlan;
+import io.sluice.cluster.harness.NodeProcess;
+import io.sluice.cluster.harness.NumberedWrites;
+import io.sluice.cluster.harness.Operator;
+import io.sluice.cluster.harness.S3Server;
+import io.sluice.cluster.harness.Topics;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Random;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Backups of a cluster under load, restored into clusters of other names and sizes. */
+@Tag("cluster")
+final class BackupTest {
+    @RegisterExtension
+    static final ClusterExtension CLUSTER = ClusterExtension.ofThree();
+
+    private final Cluster cluster = CLUSTER.get();
+
+    @Test
+    @Timeout(600)
+    void aQueueThatWasDeletedComesBackAsItWasJustBefore() throws Exception {
+        Operator operator = new Operator(cluster);
+        Path backups = cluster.directory().resolve("backups");
+        try (SluiceClient client = cluster.client();
+                NumberedWrites writes = new NumberedWrites(cluster, "timed")) {
+            operator.run("backup create " + backups);
+            client.admin().addTablets(1);
+            client.queues().createQueue("precious");
+            client.queues().send("precious", OutgoingMessage.of("order"));
+            String receipt = client.queues()
+                    .receive(
+                            "precious",
+                            ReceiveOptions.upTo(1)
+                                    .withWait(Duration.ofSeconds(10))
+                                    .withVisibility(Duration.ofSeconds(1)))
+                    .get(0)
+                    .receipt();
+            int before = writes.awaitMore();
+            writes.awaitMore();
+            Instant time = Instant.now();
+            int after = writes.awaitMore();
+            client.queues().deleteQueue("precious");
+            cluster.node(1).kill();
+            operator.run("backup create " + backups);
+            writes.finish();
+            cluster.nodes().forEach(NodeProcess::kill);
+            try (Cluster restored = operator.restore(backups + " --time " + time, ClusterPlan.ofThree());
+                    SluiceClient copy = restored.client()) {
+                writes.check(restored, before, after);
+                assertThatThrownBy(() -> copy.queues().delete("precious", receipt))
+                        .isInstanceOfSatisfying(
+                                SluiceException.Rejected.class,
+                                refused -> assertThat(refused.code()).isEqualTo("ReceiptHandleIsInvalid"));
+                assertThat(Topics.bodies(copy, "timed", "precious")).containsExactly("order");
+                assertThat(restored.awaitConverged()).isEmpty();
+            }
+        }
+    }
+
+    @Test
+    @Timeout(600)
+    void backupsInS3AreIncremental() throws Exception {
+        Assumptions.assumeTrue(S3Server.isInstalled(), "needs weed, the program of SeaweedFS");
+        try (S3Server s3 = new S3Server(cluster.directory().resolve("s3"));
+                SluiceClient client = cluster.client();
+                NumberedWrites writes = new NumberedWrites(cluster, "latest")) {
+            client.streams().createStream("bulk", 1);
+            Random random = new Random(1);
+            for (int i = 0; i < 40; i++) {
+                byte[] data = new byte[512 << 10];
+                random.nextBytes(data);
+                client.streams().put("bulk", OutgoingRecord.of("key", data));
+            }
+            Operator operator = new Operator(cluster, s3.awaitBucket());
+            long first = storedBytes(operator.run("backup create s3://backups/sluice -o json"));
+            int before = writes.awaitMore();
+            String second = operator.run("backup create s3://backups/sluice --keep 1 -o json");
+            int after = writes.finish();
+            assertThat(second).contains("deleted backup");
+            assertThat(storedBytes(second)).isLessThan(first / 4);
+            assertThat(operator.run("backup verify s3://backups/sluice")).contains("is whole");
+            try (Cluster restored = operator.restore("s3://backups/sluice", ClusterPlan.ofOne())) {
+                writes.check(restored, before, after);
+            }
+        }
+    }
+
+    private static long storedBytes(String output) {
+        return Long.parseLong(output.replaceFirst("(?s).*\"stored_bytes\": ?(\\d+).*", "$1"));
+    }
+}

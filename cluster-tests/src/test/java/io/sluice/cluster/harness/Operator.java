@@ -1,0 +1,101 @@
+package io.sluice.cluster.harness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.api.v1.ListNodesRequest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.awaitility.Awaitility;
+
+/** Runs the command line against a cluster, and restarts nodes that end, as a supervisor does. */
+public record Operator(Cluster cluster, Map<String, String> environment) {
+    private static final Duration CHANGED_WITHIN = Duration.ofMinutes(3);
+
+    public Operator(Cluster cluster) {
+        this(cluster, Map.of());
+    }
+
+    /** Runs words that are separated by blanks, and returns the output of a command that succeeded. */
+    public String run(String words) {
+        Commands.Result result = attempt(words);
+        assertThat(result.exitCode()).as("%s: %s", words, result.output()).isZero();
+        return result.output();
+    }
+
+    public Commands.Result attempt(String words) {
+        return Commands.attempt(command(words));
+    }
+
+    /** Starts a command that the caller must end. */
+    public Process start(String words) throws IOException {
+        return command(words)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        cluster.directory().resolve("operator.log").toFile()))
+                .start();
+    }
+
+    /** Waits until every node knows that exactly the cluster's nodes are active, and they vote on every tablet. */
+    public void awaitSettled() {
+        Awaitility.await("settled members, see " + cluster.directory())
+                .atMost(CHANGED_WITHIN)
+                .pollInterval(Duration.ofMillis(300))
+                .ignoreExceptions()
+                .untilAsserted(() -> {
+                    cluster.nodes().forEach(NodeProcess::start);
+                    int tablets = cluster.tablets().size();
+                    for (Endpoint endpoint : cluster.endpoints()) {
+                        assertThat(endpoint.admin()
+                                        .listNodes(ListNodesRequest.getDefaultInstance())
+                                        .getNodesList())
+                                .map(node -> node.getGrpcAddress()
+                                        + node.getMemberState()
+                                        + node.getTabletsVoting()
+                                        + node.getReachable())
+                                .containsExactlyInAnyOrderElementsOf(cluster.endpoints().stream()
+                                        .map(each -> each.address() + "ACTIVE" + tablets + true)
+                                        .toList());
+                    }
+                });
+    }
+
+    /** Restores a backup into a new cluster, whose nodes are named r1, r2 and so on. */
+    public Cluster restore(String locationAndOptions, ClusterPlan plan) throws IOException {
+        Cluster restored = Cluster.prepare(plan, cluster.directory().resolve("restored"), "r");
+        try {
+            run("backup restore " + locationAndOptions + " " + restored.node(1).dataDirectory());
+            new Operator(restored).awaitSettled();
+            return restored;
+        } catch (RuntimeException | AssertionError e) {
+            restored.close();
+            throw e;
+        }
+    }
+
+    private ProcessBuilder command(String words) {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-jar",
+                Objects.requireNonNull(System.getProperty("sluice.cli.jar"))));
+        command.addAll(List.of(words.split(" ")));
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().keySet().removeIf(name -> name.startsWith("SLUICE_") || name.startsWith("AWS_"));
+        builder.environment().putAll(environment);
+        builder.environment()
+                .put(
+                        "SLUICE_ENDPOINTS",
+                        cluster.endpoints().stream().map(Endpoint::address).collect(Collectors.joining(",")));
+        if (!cluster.bearer().isEmpty()) {
+            builder.environment().put("SLUICE_CREDENTIALS", cluster.bearer());
+        }
+        return builder;
+    }
+}

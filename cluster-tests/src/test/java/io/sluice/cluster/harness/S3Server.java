@@ -1,0 +1,81 @@
+package io.sluice.cluster.harness;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.awaitility.Awaitility;
+
+/** SeaweedFS on loopback, with a bucket named {@code backups} that only signed requests may use. */
+public final class S3Server implements AutoCloseable {
+    private static final String KEY = "backup-key";
+    private static final String SECRET = "backup-secret";
+
+    private final Process process;
+    private final String url;
+
+    public S3Server(Path directory) throws IOException {
+        Files.createDirectories(directory);
+        Path identities = Files.writeString(directory.resolve("s3.json"), """
+        {"identities": [{"name": "backup", "actions": ["Admin", "Read", "Write", "List"],
+          "credentials": [{"accessKey": "%s", "secretKey": "%s"}]}]}
+        """.formatted(KEY, SECRET));
+        List<String> command = new ArrayList<>(List.of(
+                "weed",
+                "server",
+                "-dir=" + directory,
+                "-ip=127.0.0.1",
+                "-ip.bind=127.0.0.1",
+                "-master.peers=none",
+                "-master.telemetry=false",
+                "-master.volumeSizeLimitMB=64",
+                "-volume.max=100",
+                "-s3",
+                "-s3.port.iceberg=0",
+                "-s3.config=" + identities));
+        int port = 0;
+        for (String server : List.of("master", "volume", "filer", "s3")) {
+            List<Integer> ports = Ports.free(2);
+            port = ports.get(0);
+            command.addAll(List.of("-" + server + ".port=" + port, "-" + server + ".port.grpc=" + ports.get(1)));
+        }
+        this.url = "http://127.0.0.1:" + port;
+        this.process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("server.log").toFile())
+                .start();
+    }
+
+    public static boolean isInstalled() {
+        return Commands.attempt("weed", "version").exitCode() == 0;
+    }
+
+    /** Waits for the server, creates the bucket, and returns the environment of a client. */
+    public Map<String, String> awaitBucket() {
+        Map<String, String> environment = Map.of(
+                "AWS_ACCESS_KEY_ID",
+                KEY,
+                "AWS_SECRET_ACCESS_KEY",
+                SECRET,
+                "AWS_ENDPOINT_URL_S3",
+                url,
+                "AWS_DEFAULT_REGION",
+                "us-east-1",
+                "AWS_EC2_METADATA_DISABLED",
+                "true");
+        ProcessBuilder create = new ProcessBuilder("aws", "--endpoint-url", url, "s3", "mb", "s3://backups");
+        create.environment().putAll(environment);
+        Awaitility.await("a bucket")
+                .atMost(Duration.ofMinutes(2))
+                .until(() -> Commands.attempt(create), result -> result.exitCode() == 0);
+        return environment;
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+    }
+}

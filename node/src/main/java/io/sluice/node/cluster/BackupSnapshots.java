@@ -1,0 +1,94 @@
+package io.sluice.node.cluster;
+
+import io.sluice.node.cluster.Administration.Refusal;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.RaftHost;
+import io.sluice.node.storage.StoreFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The snapshots that backups are reading from this node. Each keeps files on disk that the replicas have dropped since.
+ * All methods block.
+ */
+public final class BackupSnapshots {
+    private static final int OPEN_MAX = 2;
+    private static final long UNREAD_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
+
+    private final Path root;
+    private final RaftHost host;
+    private final Map<String, Snapshot> open = new HashMap<>();
+
+    private record Snapshot(SortedMap<TabletId, Long> indexes, long readNanos) {}
+
+    /** Deletes what an earlier process has left in {@code root}. */
+    public BackupSnapshots(Path root, RaftHost host) throws IOException {
+        this.root = root;
+        this.host = host;
+        StoreFiles.delete(root);
+    }
+
+    /**
+     * Takes a snapshot unless the reader has one, and returns an index that each tablet has reached in it. At the limit
+     * the snapshot that was read longest ago goes, so killed backups block no others.
+     */
+    public synchronized SortedMap<TabletId, Long> open(String reader) throws IOException {
+        Snapshot known = open.get(reader);
+        if (known != null) {
+            return known.indexes;
+        }
+        if (open.size() == OPEN_MAX) {
+            close(Collections.min(open.entrySet(), Comparator.comparingLong(entry -> entry.getValue().readNanos))
+                    .getKey());
+        }
+        SortedMap<TabletId, Long> indexes = new TreeMap<>();
+        try {
+            for (TabletId tablet : host.held()) {
+                indexes.put(tablet, host.copies().checkpoint(tablet, path(reader, tablet), reader));
+            }
+        } catch (IOException | RuntimeException e) {
+            close(reader);
+            throw e;
+        }
+        open.put(reader, new Snapshot(indexes, System.nanoTime()));
+        return indexes;
+    }
+
+    /** Where the files of a tablet are. Counts as a read. */
+    public synchronized Path directory(String reader, TabletId tablet) {
+        if (open.computeIfPresent(reader, (key, known) -> new Snapshot(known.indexes, System.nanoTime())) == null) {
+            throw new Refusal(Refusal.Reason.MISSING, "the snapshot has expired, or its node was restarted");
+        }
+        return path(reader, tablet);
+    }
+
+    public synchronized void close(String reader) throws IOException {
+        StoreFiles.delete(root.resolve(reader));
+        open.remove(reader);
+    }
+
+    /** Deletes unread snapshots, and all if the disk is nearly full. */
+    public synchronized void expire() {
+        Map.copyOf(open).forEach((reader, snapshot) -> {
+            if (host.diskLow() || System.nanoTime() - snapshot.readNanos > UNREAD_NANOS_MAX) {
+                try {
+                    close(reader);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
+        });
+    }
+
+    private Path path(String reader, TabletId tablet) {
+        return root.resolve(reader).resolve(Integer.toString(tablet.value()));
+    }
+}

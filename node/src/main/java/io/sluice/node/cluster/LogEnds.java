@@ -1,0 +1,45 @@
+package io.sluice.node.cluster;
+
+import io.sluice.node.model.NodeId;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.ProposeFailure;
+import io.sluice.peer.v1.ReplicaReport;
+import io.sluice.peer.v1.StatusResponse;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Finds how far the logs are committed, without writing to them. */
+public record LogEnds(
+        String clusterId,
+        Members members,
+        MemberAdministration administration,
+        StatusPoll statusPoll,
+        ClusterClock clock) {
+    /**
+     * For each tablet, an index that covers all that was acknowledged before this call. That holds for a leader's
+     * commit index if a majority is still in its term. Blocks.
+     */
+    public List<Long> indexes(long deadlineNanos) {
+        List<TabletId> tablets = administration.tablets(deadlineNanos);
+        Map<NodeId, StatusResponse> statuses = statusPoll.take().join();
+        Map<TabletId, ReplicaReport> leaders = Statuses.leaders(statuses);
+        List<Long> indexes = new ArrayList<>();
+        for (TabletId tablet : tablets) {
+            ReplicaReport leader = leaders.get(tablet);
+            Map<NodeId, StatusResponse> following = new HashMap<>(statuses);
+            following
+                    .values()
+                    .removeIf(status -> status.getReplicasList().stream()
+                            .noneMatch(replica -> leader != null
+                                    && replica.getTablet() == tablet.value()
+                                    && replica.getTerm() == leader.getTerm()));
+            if (leader == null || !Statuses.hasMajority(members.membership().voters(), following)) {
+                throw ProposeFailure.unknown("no majority confirms a leader of " + tablet);
+            }
+            indexes.add(leader.getCommitIndex());
+        }
+        return indexes;
+    }
+}

@@ -1,0 +1,149 @@
+package io.sluice.node.cluster;
+
+import io.sluice.node.cluster.Administration.Refusal;
+import io.sluice.node.cluster.Administration.Refusal.Reason;
+import io.sluice.node.command.ClusterMember;
+import io.sluice.node.command.MemberState;
+import io.sluice.node.command.Membership;
+import io.sluice.node.command.NodeAddress;
+import io.sluice.node.model.NodeId;
+import io.sluice.node.model.PeerId;
+import io.sluice.peer.v1.ReplicaReport;
+import io.sluice.peer.v1.StatusResponse;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides the next members. Each method returns the given members if there is nothing to do, so requests can be
+ * repeated, and throws {@link Refusal} if the change is invalid or would stop the cluster.
+ *
+ * @param statuses the answers of the nodes, taken after {@code current} was read
+ */
+public record MemberChanges(Membership current, Map<NodeId, StatusResponse> statuses) {
+    public Membership add(NodeAddress address) {
+        Optional<ClusterMember> existing = current.find(address.node());
+        if (existing.isPresent()) {
+            if (existing.get().address().equals(address)
+                    && !existing.get().state().isOutgoing()) {
+                return current;
+            }
+            throw new Refusal(Reason.CONFLICT, address.node() + " is already a member; move, replace or remove it");
+        }
+        if (current.members().size() >= Membership.MEMBERS_MAX) {
+            throw new Refusal(Reason.CONFLICT, "a cluster has at most " + Membership.MEMBERS_MAX + " nodes");
+        }
+        return with(ClusterMember.expected(address));
+    }
+
+    public Membership remove(NodeId node) {
+        ClusterMember member = member(node);
+        return member.state() == MemberState.EXPECTED
+                ? current.without(node)
+                : withMajority(member.withState(MemberState.LEAVING));
+    }
+
+    public Membership replace(NodeAddress address) {
+        ClusterMember member = member(address.node());
+        boolean running = Statuses.isRunning(member.peer(), statuses);
+        if (member.state() == MemberState.EXPECTED || (running && member.state() == MemberState.JOINING)) {
+            return move(address);
+        }
+        if (running && member.state() == MemberState.ACTIVE) {
+            throw new Refusal(
+                    Reason.CONFLICT, member.node() + " is running with its data; to replace it, stop it first");
+        }
+        return withMajority(member.withAddress(address).withState(MemberState.REPLACING));
+    }
+
+    public Membership move(NodeAddress address) {
+        return with(member(address.node()).withAddress(address));
+    }
+
+    /**
+     * Completes a change that every tablet has made, or else admits one expected node.
+     *
+     * @param tablets number of tablets
+     * @param format the format in force, which a new node must understand
+     */
+    public Membership advance(int tablets, int format) {
+        Map<NodeId, StatusResponse> informed = new HashMap<>(statuses);
+        informed.values().removeIf(status -> status.getMembership().getEpoch() != current.epoch());
+        List<ReplicaReport> leaders = Statuses.leaders(informed).values().stream()
+                .filter(leader -> leader.getVotersCount() > 0)
+                .toList();
+        if (leaders.size() < tablets) {
+            return current;
+        }
+        for (ClusterMember member : current.members()) {
+            long votes = leaders.stream()
+                    .filter(leader ->
+                            leader.getVotersList().contains(member.peer().toString()))
+                    .count();
+            if (member.state() == MemberState.JOINING && votes == tablets) {
+                return current.with(member.withState(MemberState.ACTIVE));
+            }
+            if (member.state().isOutgoing() && votes == 0) {
+                return member.state() == MemberState.LEAVING
+                        ? current.without(member.node())
+                        : current.with(ClusterMember.expected(member.address()));
+            }
+        }
+        return current.isStable() ? admit(format) : current;
+    }
+
+    private Membership admit(int format) {
+        for (ClusterMember member : current.members()) {
+            StatusResponse status = statuses.get(member.node());
+            if (member.state() == MemberState.EXPECTED
+                    && status != null
+                    && !status.getFormed()
+                    && !status.getIncarnation().isEmpty()
+                    && status.getFormat() >= format) {
+                return current.with(new ClusterMember(member.address(), status.getIncarnation(), MemberState.JOINING));
+            }
+        }
+        return current;
+    }
+
+    public ClusterMember member(NodeId node) {
+        return current.find(node).orElseThrow(() -> new Refusal(Reason.MISSING, "there is no node " + node));
+    }
+
+    private Membership withMajority(ClusterMember outgoing) {
+        Membership next = with(outgoing);
+        List<PeerId> remaining = next.in(MemberState.ACTIVE);
+        if (remaining.isEmpty()) {
+            throw new Refusal(Reason.CONFLICT, outgoing.node() + " is the last node");
+        }
+        if (!Statuses.hasMajority(remaining, statuses)) {
+            throw new Refusal(
+                    Reason.CONFLICT,
+                    "without " + outgoing.node() + " no majority would be running; first start, replace or remove "
+                            + remaining.stream()
+                                    .filter(peer -> !Statuses.isRunning(peer, statuses))
+                                    .map(PeerId::node)
+                                    .toList());
+        }
+        return next;
+    }
+
+    private Membership with(ClusterMember changed) {
+        if (current.members().contains(changed)) {
+            return current;
+        }
+        Membership next = current.with(changed);
+        Set<String> used = new HashSet<>();
+        for (ClusterMember member : next.members()) {
+            for (String address : member.address().all()) {
+                if (!used.add(address)) {
+                    throw new Refusal(Reason.INVALID, address + " would be used twice");
+                }
+            }
+        }
+        return next;
+    }
+}

@@ -1,0 +1,234 @@
+package io.sluice.node.machine.assembly;
+
+import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.Command;
+import io.sluice.node.command.Membership;
+import io.sluice.node.command.StreamDefinition;
+import io.sluice.node.command.TabletCommand;
+import io.sluice.node.machine.catalog.MemberRules;
+import io.sluice.node.model.Format;
+import io.sluice.node.model.Limits;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.Table;
+import io.sluice.node.state.Tx;
+import io.sluice.node.state.View;
+import io.sluice.node.state.catalog.CatalogTables;
+import io.sluice.node.state.catalog.ClusterRow;
+import io.sluice.node.state.catalog.ResourceRow;
+import io.sluice.node.state.journal.CursorRow;
+import io.sluice.node.state.journal.JournalRow;
+import io.sluice.node.state.journal.JournalTables;
+import io.sluice.node.state.queue.QueueTables;
+import io.sluice.node.state.stream.HostedShardsRow;
+import io.sluice.node.state.stream.StreamTables;
+import io.sluice.node.state.tablet.InboxRow;
+import io.sluice.node.state.tablet.OutboxChannelRow;
+import io.sluice.node.state.tablet.TabletTables;
+import io.sluice.node.state.topic.TopicStateRow;
+import io.sluice.node.state.topic.TopicTables;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Makes tablets fit together whose logs were cut at slightly different moments, for a new cluster. A message between
+ * two tablets may end up in both, but not in neither.
+ */
+public final class TabletCuts {
+    private static final Keys.Only ONLY = new Keys.Only();
+
+    /** Resource ids that are skipped, because the old cluster may have given them out after the cut. */
+    private static final long IDS_SKIPPED = 1L << 24;
+
+    private final List<? extends Tablet> tablets;
+
+    /** The rows of a tablet that nobody else uses. */
+    public interface Tablet {
+        <R> R read(Function<View, R> read);
+
+        void write(Consumer<Tx> write);
+
+        /** Applies a command as one more entry. */
+        void apply(Command command);
+    }
+
+    /** @param tablets by number, as many as the catalog knows */
+    public TabletCuts(List<? extends Tablet> tablets) {
+        this.tablets = List.copyOf(tablets);
+    }
+
+    /** Number of tablets, including the catalog; 0 if the cluster was never formed. */
+    public static int tabletCount(View catalog) {
+        return catalog.get(CatalogTables.CLUSTER, ONLY)
+                .map(ClusterRow::nextTablet)
+                .orElse(0);
+    }
+
+    /**
+     * Takes a command from after the cut of a tablet, and applies it if it brings messages that their sender no longer
+     * has.
+     */
+    public void completeDelivery(TabletId to, Command command) {
+        boolean owed = false;
+        if (command instanceof TabletCommand.Accept accept) {
+            owed = accept.first() < channel(accept.from().value(), to.value()).first();
+        } else if (command instanceof TabletCommand.Deliver deliver) {
+            ResourceId source = deliver.batch().source();
+            long first = journal(source)
+                    .map(JournalRow::first)
+                    .orElse(source.value() < cluster().nextResource() ? Long.MAX_VALUE : 0);
+            owed = deliver.batch().items().stream().anyMatch(item -> item.number() < first);
+        }
+        if (owed) {
+            tablets.get(to.value()).apply(command);
+        }
+    }
+
+    /** Removes what only one side knows of, and gives the tablets to a new cluster. */
+    public void refound(String clusterId, String secret, Membership membership) {
+        tablets.forEach(tablet -> tablet.apply(new TabletCommand.RaiseFormat(Format.NEWEST)));
+        for (int tablet = 0; tablet < tablets.size(); tablet++) {
+            dropUnnamed(tablets.get(tablet));
+            rewindReceivers(tablet);
+        }
+        resources(catalog(), CatalogTables.RESOURCES).forEach(this::checkRows);
+        ClusterRow old = cluster();
+        catalog().write(tx -> {
+            tx.put(
+                    CatalogTables.CLUSTER,
+                    ONLY,
+                    new ClusterRow(
+                            clusterId,
+                            secret,
+                            old.nextResource() + IDS_SKIPPED,
+                            old.nextTablet(),
+                            old.resources(),
+                            old.nextBlock(),
+                            old.blockFloor()));
+            // No node of the old cluster stays, even if its name does.
+            MemberRules.store(tx, new Membership(0, List.of()));
+            MemberRules.store(tx, membership);
+        });
+    }
+
+    private void dropUnnamed(Tablet tablet) {
+        Stream.of(QueueTables.SETTINGS, TopicTables.STATES, StreamTables.HOSTED)
+                .flatMap(table -> resources(tablet, table).stream())
+                .filter(key -> get(catalog(), CatalogTables.RESOURCES, key).isEmpty())
+                .forEach(key -> tablet.apply(new TabletCommand.DropResource(key.resource())));
+    }
+
+    /** A receiver that is ahead of its sender would take the sender's next messages for repeated ones. */
+    private void rewindReceivers(int number) {
+        Tablet tablet = tablets.get(number);
+        for (int from = 0; from < Limits.TABLETS_MAX; from++) {
+            Keys.OfNumber key = new Keys.OfNumber(from);
+            long next = channel(from, number).next();
+            get(tablet, TabletTables.INBOX, key)
+                    .filter(inbox -> inbox.next() > next)
+                    .ifPresent(inbox -> tablet.write(tx -> tx.put(
+                            TabletTables.INBOX,
+                            key,
+                            new InboxRow(
+                                    next,
+                                    inbox.refused().stream()
+                                            .filter(sequence -> sequence < next)
+                                            .toList()))));
+        }
+        for (Keys.InLine key : keys(
+                tablet,
+                JournalTables.CURSORS,
+                new Keys.InLine(Keys.OfResource.FIRST.resource(), 0, 0),
+                new Keys.InLine(Keys.OfResource.END.resource(), 0, 0))) {
+            long next =
+                    journal(new ResourceId(key.line())).map(JournalRow::next).orElse(0L);
+            if (get(tablet, JournalTables.CURSORS, key).orElseThrow().next() > next) {
+                tablet.write(tx -> tx.put(JournalTables.CURSORS, key, new CursorRow(next)));
+            }
+        }
+    }
+
+    /** Frees a name whose rows are gone, and has a stream's shards set up again if they differ from its definition. */
+    private void checkRows(Keys.OfResource key) {
+        ResourceRow row = get(catalog(), CatalogTables.RESOURCES, key).orElseThrow();
+        if (row.state() != ResourceRow.State.ACTIVE) {
+            return;
+        }
+        Tablet home = tablets.get(row.tablet().value());
+        Optional<StreamDefinition> stream = get(catalog(), StreamTables.DEFINITIONS, key);
+        if (stream.isPresent()) {
+            reopenShards(key, stream.get());
+        } else if (get(home, QueueTables.SETTINGS, key).isEmpty()
+                && get(home, TopicTables.STATES, key)
+                        .map(TopicStateRow::deleted)
+                        .orElse(true)) {
+            catalog().apply(new CatalogCommand.Retire(key.resource()));
+        }
+    }
+
+    private void reopenShards(Keys.OfResource key, StreamDefinition stream) {
+        LongSummaryStatistics revisions = keys(
+                        catalog(),
+                        StreamTables.SHARDS,
+                        new Keys.InResource(key.resource(), 0),
+                        new Keys.InResource(key.resource(), -1L))
+                .stream()
+                .map(shard ->
+                        get(catalog(), StreamTables.SHARDS, shard).orElseThrow().tablet())
+                .mapToLong(tablet -> get(tablets.get(tablet.value()), StreamTables.HOSTED, key)
+                        .map(HostedShardsRow::revision)
+                        .orElse(0L))
+                .summaryStatistics();
+        if (revisions.getMin() != stream.revision() || revisions.getMax() != stream.revision()) {
+            StreamDefinition revised = stream.revisedAfter(Math.max(stream.revision(), revisions.getMax()));
+            catalog().write(tx -> tx.put(StreamTables.DEFINITIONS, key, revised));
+        }
+    }
+
+    private OutboxChannelRow channel(int from, int to) {
+        return from >= tablets.size()
+                ? OutboxChannelRow.EMPTY
+                : get(tablets.get(from), TabletTables.OUTBOX_CHANNELS, new Keys.OfNumber(to))
+                        .orElse(OutboxChannelRow.EMPTY);
+    }
+
+    /** The journal of a topic; empty if the topic does not exist. */
+    private Optional<JournalRow> journal(ResourceId topic) {
+        return tablets.stream()
+                .filter(tablet -> get(tablet, TopicTables.STATES, new Keys.OfResource(topic))
+                        .isPresent())
+                .findFirst()
+                .map(tablet -> get(tablet, JournalTables.JOURNALS, new Keys.InResource(topic, 0))
+                        .orElse(new JournalRow(1, 1, 0, Long.MAX_VALUE)));
+    }
+
+    private ClusterRow cluster() {
+        return get(catalog(), CatalogTables.CLUSTER, ONLY).orElseThrow();
+    }
+
+    private Tablet catalog() {
+        return tablets.get(0);
+    }
+
+    private static <K extends Comparable<K>, V> Optional<V> get(Tablet tablet, Table<K, V> table, K key) {
+        return tablet.read(view -> view.get(table, key));
+    }
+
+    private static List<Keys.OfResource> resources(Tablet tablet, Table<Keys.OfResource, ?> table) {
+        return keys(tablet, table, Keys.OfResource.FIRST, Keys.OfResource.END);
+    }
+
+    private static <K extends Comparable<K>, V> List<K> keys(Tablet tablet, Table<K, V> table, K from, K to) {
+        return tablet.read(view -> {
+            List<K> keys = new ArrayList<>();
+            view.scan(table, from, to, (key, row) -> keys.add(key));
+            return keys;
+        });
+    }
+}

@@ -1,0 +1,113 @@
+package io.sluice.node.raft;
+
+import io.sluice.node.model.TabletId;
+import io.sluice.node.storage.StoreFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftServer;
+
+/**
+ * Copies the rows and logs of running replicas for followers, comparisons and backups. All methods block, and throw
+ * {@link IOException} if this node has no such replica.
+ */
+public final class ReplicaCopies {
+    /** Checkpoints served to followers at the same time; each keeps old files on disk. */
+    private static final int CHECKPOINTS_MAX = 2;
+
+    private static final int READ_BYTES = 1 << 20;
+    private static final int READ_ENTRIES_MAX = 10_000;
+
+    private final Function<TabletId, Optional<HostedTablet>> hosted;
+    private final Semaphore checkpoints = new Semaphore(CHECKPOINTS_MAX);
+    private final Semaphore reads = new Semaphore(1);
+
+    ReplicaCopies(Function<TabletId, Optional<HostedTablet>> hosted) {
+        this.hosted = hosted;
+    }
+
+    /** Creates a checkpoint for a follower, which exists until {@code use} returns. */
+    public <R> R withCheckpoint(TabletId tablet, CheckpointSource.Use<R> use) throws IOException {
+        HostedTablet found = find(tablet);
+        if (!checkpoints.tryAcquire()) {
+            throw new IOException("this node already serves " + CHECKPOINTS_MAX + " snapshots");
+        }
+        try {
+            return found.giveCheckpoint(use);
+        } finally {
+            checkpoints.release();
+        }
+    }
+
+    /** Reads a copy of the rows, so that a long read does not delay applying. One read at a time. */
+    public <R> R readCopy(TabletId tablet, CopyReader<R> read) throws IOException {
+        HostedTablet found = findWithSpace(tablet);
+        if (!reads.tryAcquire()) {
+            throw new IOException("this node is already reading a copy of the rows");
+        }
+        try {
+            return found.readCopy(read);
+        } finally {
+            reads.release();
+        }
+    }
+
+    /**
+     * Creates a checkpoint that the caller must delete, and keeps the log after it for a reader.
+     *
+     * @param target a new directory, which should be on the file system of the rows
+     * @return an index that the checkpoint has reached
+     */
+    public long checkpoint(TabletId tablet, Path target, String reader) throws IOException {
+        HostedTablet found = findWithSpace(tablet);
+        found.retention().readers().needs(reader, found.stateMachine().applied().index() + 1);
+        return found.withCheckpoint((directory, position) -> {
+            StoreFiles.copy(directory, target);
+            return position.index();
+        });
+    }
+
+    /**
+     * Reads about a megabyte of applied entries, and keeps the log from there for this reader. Empty if the log begins
+     * later.
+     */
+    public Optional<List<LoggedEntry>> readLog(TabletId tablet, long from, String reader) throws IOException {
+        HostedTablet found = find(tablet);
+        RaftServer.Division division = found.stateMachine().division();
+        if (division == null) {
+            throw new IOException("the replica of " + tablet + " is not running");
+        }
+        found.retention().readers().needs(reader, from);
+        long applied = found.stateMachine().applied().index();
+        List<LoggedEntry> entries = new ArrayList<>();
+        int bytes = 0;
+        for (long index = from; index <= applied && bytes < READ_BYTES && entries.size() < READ_ENTRIES_MAX; index++) {
+            LogEntryProto entry = division.getRaftLog().get(index);
+            if (entry == null) {
+                found.retention().readers().needs(reader, Long.MAX_VALUE);
+                return Optional.empty();
+            }
+            entries.add(LoggedEntry.of(entry));
+            bytes += entry.getSerializedSize();
+        }
+        return Optional.of(entries);
+    }
+
+    /** A checkpoint first flushes the write buffer. */
+    private HostedTablet findWithSpace(TabletId tablet) throws IOException {
+        HostedTablet found = find(tablet);
+        if (found.diskLow()) {
+            throw new IOException("the disk is nearly full");
+        }
+        return found;
+    }
+
+    private HostedTablet find(TabletId tablet) throws IOException {
+        return hosted.apply(tablet).orElseThrow(() -> new IOException("this node holds no replica of " + tablet));
+    }
+}

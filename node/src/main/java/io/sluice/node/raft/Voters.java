@@ -1,0 +1,89 @@
+package io.sluice.node.raft;
+
+import io.sluice.node.model.PeerId;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+
+/**
+ * Reads and changes the voters of one tablet. Ratis brings a new replica up to date before it lets it vote, and then
+ * changes the voters by joint consensus.
+ */
+final class Voters {
+    private final TabletStateMachine stateMachine;
+    private final RaftConfig config;
+    private final LogSubmit submit;
+
+    /** The term in which a change is running; 0 if none is. A change ends with its leader's term. */
+    private final AtomicLong changingTerm = new AtomicLong();
+
+    Voters(TabletStateMachine stateMachine, RaftConfig config, LogSubmit submit) {
+        this.stateMachine = stateMachine;
+        this.config = config;
+        this.submit = submit;
+    }
+
+    /** The voters in order; empty unless this replica leads and no change is running. */
+    List<PeerId> committed() {
+        RaftServer.Division division = stateMachine.division();
+        if (division == null
+                || !division.getInfo().isLeaderReady()
+                || changingTerm.get() == division.getInfo().getCurrentTerm()) {
+            return List.of();
+        }
+        RaftConfiguration current = division.getRaftConf();
+        if (!current.getPreviousPeers().isEmpty()
+                || current.getLogEntryIndex() > division.getRaftLog().getLastCommittedIndex()) {
+            return List.of();
+        }
+        return current.getCurrentPeers().stream()
+                .map(peer -> PeerId.parse(peer.getId().toString()))
+                .sorted()
+                .toList();
+    }
+
+    CompletableFuture<Void> change(List<PeerId> before, List<PeerId> after) {
+        RaftServer.Division division = stateMachine.division();
+        if (division == null) {
+            return CompletableFuture.failedFuture(ProposeFailure.unknown("the replica is closed"));
+        }
+        var arguments = SetConfigurationRequest.Arguments.newBuilder()
+                .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+                .setServersInCurrentConf(peers(before))
+                .setServersInNewConf(peers(after))
+                .build();
+        long term = division.getInfo().getCurrentTerm();
+        changingTerm.set(term);
+        CompletableFuture<RaftClientReply> answer;
+        try {
+            answer = division.getRaftServer()
+                    .setConfigurationAsync(new SetConfigurationRequest(
+                            submit.clientId(),
+                            division.getId(),
+                            stateMachine.getGroupId(),
+                            submit.nextCallId(),
+                            arguments));
+        } catch (IOException | RuntimeException e) {
+            answer = CompletableFuture.failedFuture(e);
+        }
+        return answer.handle(Failures::cause).thenAccept(cause -> {
+            changingTerm.compareAndSet(term, 0);
+            if (cause != null) {
+                throw ProposeFailure.unknown(Failures.text(cause));
+            }
+        });
+    }
+
+    private List<RaftPeer> peers(List<PeerId> voters) {
+        GroupIds groups = new GroupIds(config.clusterId());
+        return voters.stream()
+                .map(voter -> groups.peer(voter, config.peers().get()))
+                .toList();
+    }
+}

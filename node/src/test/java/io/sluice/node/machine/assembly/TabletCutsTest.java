@@ -1,0 +1,200 @@
+package io.sluice.node.machine.assembly;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.node.command.Bytes;
+import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.ClusterMember;
+import io.sluice.node.command.Command;
+import io.sluice.node.command.DeliveryBatch;
+import io.sluice.node.command.DeliveryItem;
+import io.sluice.node.command.DeliveryTarget;
+import io.sluice.node.command.Entry;
+import io.sluice.node.command.Membership;
+import io.sluice.node.command.MessageOrigin;
+import io.sluice.node.command.MessageSnapshot;
+import io.sluice.node.command.NodeAddress;
+import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.StreamCommand;
+import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.TopicCommand;
+import io.sluice.node.command.TopicSettings;
+import io.sluice.node.fixture.MemoryStore;
+import io.sluice.node.machine.Machine;
+import io.sluice.node.machine.part.Journal;
+import io.sluice.node.machine.part.Outbox;
+import io.sluice.node.model.NodeId;
+import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.Table;
+import io.sluice.node.state.Tx;
+import io.sluice.node.state.View;
+import io.sluice.node.state.catalog.CatalogTables;
+import io.sluice.node.state.queue.MessageRow;
+import io.sluice.node.state.queue.QueueTables;
+import io.sluice.node.state.stream.StreamTables;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A topic and a sending outbox on tablet 1, and their queue on tablet 2, cut at different moments. */
+final class TabletCutsTest {
+    private static final NodeId NODE = new NodeId("n1");
+    private static final TabletId SENDER = new TabletId(1);
+    private static final TabletId RECEIVER = new TabletId(2);
+    private static final ResourceId TOPIC = new ResourceId(1);
+    private static final ResourceId QUEUE = new ResourceId(2);
+
+    private final Rows catalog = new Rows();
+    private final Rows sender = new Rows();
+    private final Rows receiver = new Rows();
+    private final TabletCuts cuts = new TabletCuts(List.of(catalog, sender, receiver));
+
+    @BeforeEach
+    void create() {
+        catalog.apply(new CatalogCommand.Form("old", "00", List.of(NODE), 2));
+        List.of(SENDER, RECEIVER).forEach(tablet -> catalog.apply(new CatalogCommand.ConfirmReplica(tablet, NODE)));
+        name(ResourceKind.TOPIC, TOPIC);
+        name(ResourceKind.QUEUE, QUEUE);
+        sender.apply(new TopicCommand.Create(TOPIC, new TopicSettings("0", "t", new TreeMap<>()), new TreeMap<>()));
+        createQueue(QUEUE);
+    }
+
+    @Test
+    void whatTheSenderHasForgottenIsTakenFromAfterTheCut() {
+        sender.write(tx -> {
+            new Journal(tx, TOPIC, 0).skip(tx);
+            Outbox.add(tx, RECEIVER, moved());
+            Outbox.settle(tx, RECEIVER, 2);
+        });
+        for (long number = 1; number <= 2; number++) {
+            cuts.completeDelivery(RECEIVER, deliver(number));
+            cuts.completeDelivery(RECEIVER, new TabletCommand.Accept(SENDER, number, List.of(moved())));
+        }
+        assertThat(messages()).as("the first of each, and not the second").isEqualTo(2);
+    }
+
+    @Test
+    void aReceiverThatIsAheadTakesTheSendersNextMessages() {
+        List<Command> first = List.of(deliver(1), new TabletCommand.Accept(SENDER, 1, List.of(moved())));
+        first.forEach(receiver::apply);
+        refound();
+        first.forEach(receiver::apply);
+        assertThat(messages()).isEqualTo(4);
+    }
+
+    @Test
+    void namesWithoutRowsAndRowsWithoutNamesGo() {
+        ResourceId unnamed = new ResourceId(3);
+        createQueue(unnamed);
+        sender.apply(new TabletCommand.DropResource(TOPIC));
+        refound();
+        assertThat(receiver.row(QueueTables.SETTINGS, unnamed)).isEmpty();
+        assertThat(catalog.row(CatalogTables.RETIRED, TOPIC)).isPresent();
+        assertThat(catalog.row(CatalogTables.RETIRED, QUEUE)).isEmpty();
+    }
+
+    @Test
+    void aStreamWhoseShardsAreMissingIsSetUpAgain() {
+        ResourceId stream = new ResourceId(3);
+        List.of(
+                        new CatalogCommand.Reserve(new ResourceName(ResourceKind.STREAM, "0", "s")),
+                        new StreamCommand.Define(stream, 2, false, new TreeMap<>()),
+                        new CatalogCommand.Activate(stream),
+                        new StreamCommand.Confirm(stream, 1))
+                .forEach(catalog::apply);
+        refound();
+        assertThat(catalog.row(StreamTables.DEFINITIONS, stream).orElseThrow().confirmed())
+                .isFalse();
+    }
+
+    private void refound() {
+        cuts.refound(
+                "new",
+                "11",
+                new Membership(1, List.of(ClusterMember.founding(new NodeAddress(NODE, "host", 1, 2, 3, 4)))));
+    }
+
+    private void name(ResourceKind kind, ResourceId id) {
+        catalog.apply(new CatalogCommand.Reserve(new ResourceName(kind, "0", "t")));
+        catalog.apply(new CatalogCommand.Activate(id));
+    }
+
+    private void createQueue(ResourceId id) {
+        receiver.apply(new QueueCommand.Create(id, "q", new TreeMap<>(), new TreeMap<>()));
+    }
+
+    private static Command deliver(long number) {
+        return new TabletCommand.Deliver(new DeliveryBatch(
+                TOPIC,
+                List.of(new DeliveryItem(number, Bytes.EMPTY, "")),
+                List.of(new DeliveryTarget(QUEUE, 0, Bytes.EMPTY, false, List.of(0)))));
+    }
+
+    private static OutboxMessage moved() {
+        return new OutboxMessage.Message(
+                new ResourceId(9),
+                "source",
+                QUEUE,
+                "q",
+                1,
+                new MessageSnapshot(
+                        new MessageOrigin(
+                                new ResourceId(9), 1, 0, MessageOrigin.NO_QUEUE, SENDER, "", Optional.empty()),
+                        1,
+                        0,
+                        0,
+                        0,
+                        Bytes.EMPTY,
+                        Optional.empty()));
+    }
+
+    private int messages() {
+        List<MessageRow> rows = new ArrayList<>();
+        receiver.write(tx -> tx.scan(
+                QueueTables.MESSAGES,
+                new Keys.InResource(QUEUE, 0),
+                new Keys.InResource(QUEUE, -1L),
+                (key, row) -> rows.add(row)));
+        return rows.size();
+    }
+
+    private static final class Rows implements TabletCuts.Tablet {
+        private final MemoryStore store = new MemoryStore();
+        private final Machine machine = Machines.create();
+        private long index;
+
+        <V> Optional<V> row(Table<Keys.OfResource, V> table, ResourceId id) {
+            return read(view -> view.get(table, new Keys.OfResource(id)));
+        }
+
+        @Override
+        public <R> R read(Function<View, R> read) {
+            return store.read(read);
+        }
+
+        @Override
+        public void write(Consumer<Tx> write) {
+            store.write(tx -> {
+                write.accept(tx);
+                return true;
+            });
+        }
+
+        @Override
+        public void apply(Command command) {
+            store.write(tx ->
+                    machine.apply(tx, 1, ++index, new Entry(1, List.of(new Entry.Item(RequestId.NONE, command)))));
+        }
+    }
+}
