@@ -50,6 +50,8 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <cel.version>0.14.0</cel.version>
     <jctools.version>4.0.7</jctools.version>
+    <angus.mail.version>2.0.5</angus.mail.version>
+    <jsmpp.version>3.0.2</jsmpp.version>
     <guava.version>33.8.0-jre</guava.version>
     <jspecify.version>1.0.1</jspecify.version>
 
@@ -58,6 +60,7 @@
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <archunit.version>1.5.0</archunit.version>
+    <greenmail.version>2.1.13</greenmail.version>
     <awssdk.version>2.42.28</awssdk.version>
     <sqs.jms.version>2.1.4</sqs.jms.version>
     <spring.cloud.aws.version>4.1.0</spring.cloud.aws.version>
@@ -228,6 +231,39 @@
         <groupId>dev.cel</groupId>
         <artifactId>runtime</artifactId>
         <version>${cel.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.angus</groupId>
+        <artifactId>angus-mail</artifactId>
+        <version>${angus.mail.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jsmpp</groupId>
+        <artifactId>jsmpp</artifactId>
+        <version>${jsmpp.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.icegreen</groupId>
+        <artifactId>greenmail</artifactId>
+        <version>${greenmail.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>junit</groupId>
+            <artifactId>junit</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.eclipse.angus</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>jakarta.mail</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>jakarta.activation</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.jctools</groupId>

@@ -27,8 +27,9 @@ dataDir: data
 stopTimeout: 15s
 
 cluster:
-  # All nodes of the cluster, 1 to 9; the list must be the same on every node. Three nodes tolerate the loss of one,
-  # five nodes the loss of two.
+  # The nodes that found the cluster, 1 to 9; the same list on each. Three nodes tolerate the loss of one, five nodes
+  # the loss of two. After the first 'sluice node' command the cluster knows its members itself; the list then gives
+  # this node's own address, and where else to look for the others.
   members:
     # Id of the node: 1 to 40 letters, digits and hyphens.
     - id: n1
@@ -180,6 +181,49 @@ edge:
 
   # How long running calls may take to finish when the node stops, 0ms to 60s. Counts towards stopTimeout.
   stopTime: 5s
+
+# Deliveries of topics that leave the cluster; the same on every node. Email, SMS and push are only captured until
+# their provider is named here.
+topics:
+  # Ranges inside your network that HTTP subscriptions may reach, such as 10.20.0.0/16. Without them only public
+  # addresses are reached.
+  allowedNetworks: []
+
+  # Certificate authorities in PEM that endpoints and providers may use, in addition to those of the system.
+  caFile: ""
+
+  # How long one attempt may take. 1s to 1m.
+  timeout: 15s
+
+  # smtp://HOST:PORT, smtp+starttls://USER@HOST:PORT or smtps://USER@HOST:PORT; the user is optional.
+  smtpUrl: ""
+
+  # Holds the password of that user.
+  smtpPasswordFile: ""
+
+  # The sender of emails.
+  mailFrom: no-reply@localhost
+
+  # smpp://SYSTEM_ID@HOST:PORT, or the http or https URL of a gateway.
+  smsUrl: ""
+
+  # Holds the SMPP password, or the gateway's bearer token.
+  smsPasswordFile: ""
+
+  # The sender of SMS where the account names none: a number, or up to 11 letters and digits.
+  smsSender: Sluice
+
+  # Firebase Cloud Messaging: https://fcm.googleapis.com
+  fcmUrl: ""
+
+  # Where FCM's access tokens come from.
+  fcmTokenUrl: https://oauth2.googleapis.com/token
+
+  # Apple Push Notification service: https://api.push.apple.com
+  apnsUrl: ""
+
+  # The same for development builds: https://api.sandbox.push.apple.com
+  apnsSandboxUrl: ""
 
 access:
   # Who may call the node. auto: on loopback anybody, with any credentials or none; on other addresses only clients with

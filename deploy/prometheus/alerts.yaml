@@ -147,5 +147,13 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "topics dropped {{ $value }} messages that neither their queue nor a dead-letter queue took"
+          summary: "topics dropped {{ $value }} messages that neither their subscriber nor a dead-letter queue took"
           runbook: deploy/runbooks/SluiceTopicDrops.md
+
+      - alert: SluiceEndpointsBehind
+        expr: sum(sluice_topic_outbound_waiting{job="sluice"}) > 10000
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} deliveries wait for HTTP, email, SMS or push endpoints"
+          runbook: deploy/runbooks/SluiceEndpointsBehind.md

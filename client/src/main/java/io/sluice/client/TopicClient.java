@@ -1,10 +1,13 @@
 package io.sluice.client;
 
 import io.grpc.MethodDescriptor;
+import io.sluice.api.v1.ConfirmSubscriptionRequest;
 import io.sluice.api.v1.CreateTopicRequest;
 import io.sluice.api.v1.DeleteTopicRequest;
 import io.sluice.api.v1.GetSubscriptionAttributesRequest;
 import io.sluice.api.v1.GetTopicAttributesRequest;
+import io.sluice.api.v1.ListDeliveryAttemptsRequest;
+import io.sluice.api.v1.ListDeliveryAttemptsResponse;
 import io.sluice.api.v1.ListSubscriptionsByTopicRequest;
 import io.sluice.api.v1.ListSubscriptionsByTopicResponse;
 import io.sluice.api.v1.ListSubscriptionsRequest;
@@ -16,19 +19,25 @@ import io.sluice.api.v1.PublishBatchRequest;
 import io.sluice.api.v1.PublishBatchRequestEntry;
 import io.sluice.api.v1.PublishBatchResultEntry;
 import io.sluice.api.v1.PublishRequest;
+import io.sluice.api.v1.RedeliverRequest;
+import io.sluice.api.v1.RedeliverResponse;
 import io.sluice.api.v1.SetSubscriptionAttributesRequest;
 import io.sluice.api.v1.SetTopicAttributesRequest;
 import io.sluice.api.v1.SubscribeRequest;
 import io.sluice.api.v1.SubscriptionSummary;
 import io.sluice.api.v1.TagTopicRequest;
+import io.sluice.api.v1.TestFilterPolicyRequest;
 import io.sluice.api.v1.TopicServiceGrpc;
 import io.sluice.api.v1.TopicSummary;
 import io.sluice.api.v1.TopicTag;
 import io.sluice.api.v1.UnsubscribeRequest;
 import io.sluice.api.v1.UntagTopicRequest;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -124,10 +133,21 @@ public final class TopicClient {
 
     /** Subscribes a queue from the next message on, and returns the subscription's ARN. */
     public String subscribe(String topic, String queue, Map<String, String> attributes) {
+        return subscribe(topic, "sqs", queue, attributes);
+    }
+
+    /**
+     * Subscribes an endpoint and returns the subscription's ARN. URLs and email addresses get nothing until they
+     * confirm.
+     *
+     * @param protocol sqs, kinesis, http, https, email, email-json, sms or application
+     */
+    public String subscribe(String topic, String protocol, String endpoint, Map<String, String> attributes) {
         var request = SubscribeRequest.newBuilder()
                 .setTopicArn(topic)
-                .setProtocol("sqs")
-                .setEndpoint(queue)
+                .setProtocol(protocol)
+                .setEndpoint(endpoint)
+                .setReturnSubscriptionArn(true)
                 .putAllAttributes(attributes)
                 .setRequestId(calls.requestId());
         return call(TopicServiceGrpc.getSubscribeMethod(), request.build(), topic)
@@ -245,6 +265,97 @@ public final class TopicClient {
             }
             return new BatchResult<>(published, Wire.failures(response.getFailedList()));
         });
+    }
+
+    /** Confirms a subscription with the token that its endpoint got, and returns its ARN. */
+    public String confirm(String topic, String token) {
+        return call(
+                        TopicServiceGrpc.getConfirmSubscriptionMethod(),
+                        ConfirmSubscriptionRequest.newBuilder()
+                                .setTopicArn(topic)
+                                .setToken(token)
+                                .build(),
+                        topic)
+                .getSubscriptionArn();
+    }
+
+    /**
+     * Sends an SMS to a phone number, or a push notification to the ARN of a device endpoint. Returns the message's id.
+     */
+    public String publishDirect(String destination, String text) {
+        var request = PublishRequest.newBuilder().setMessage(text).setRequestId(calls.requestId());
+        return call(
+                        TopicServiceGrpc.getPublishMethod(),
+                        (destination.startsWith("arn:")
+                                        ? request.setTargetArn(destination)
+                                        : request.setPhoneNumber(destination))
+                                .build(),
+                        "")
+                .getMessageId();
+    }
+
+    /**
+     * The last 1,000 attempts of a subscription, oldest first. {@code sms} and {@code application} name the direct
+     * messages.
+     */
+    public List<DeliveryAttempt> attempts(String subscriptionArn) {
+        var request = ListDeliveryAttemptsRequest.newBuilder().setSubscriptionArn(subscriptionArn);
+        return Pages.all(
+                        token -> call(
+                                TopicServiceGrpc.getListDeliveryAttemptsMethod(),
+                                request.setNextToken(token).build(),
+                                ""),
+                        ListDeliveryAttemptsResponse::getNextToken)
+                .flatMap(page -> page.getAttemptsList().stream())
+                .map(one -> new DeliveryAttempt(
+                        one.getMessageId(),
+                        one.getAttempt(),
+                        Instant.ofEpochMilli(one.getMillis()),
+                        Duration.ofMillis(one.getDurationMillis()),
+                        one.getOutcome(),
+                        one.getStatus(),
+                        one.getAnswer()))
+                .toList();
+    }
+
+    /** Sends again what has failed to reach an outside endpoint since a time; returns how many deliveries that is. */
+    public int redeliver(String subscriptionArn, Instant since) {
+        var request = RedeliverRequest.newBuilder()
+                .setSubscriptionArn(subscriptionArn)
+                .setSinceMillis(since.toEpochMilli());
+        return Pages.all(
+                        token -> call(
+                                TopicServiceGrpc.getRedeliverMethod(),
+                                request.setNextToken(token)
+                                        .setRequestId(calls.requestId())
+                                        .build(),
+                                ""),
+                        RedeliverResponse::getNextToken)
+                .mapToInt(RedeliverResponse::getCount)
+                .sum();
+    }
+
+    /**
+     * Replays the archive to a subscription. Without an end, live messages follow; with one, the subscription gets
+     * nothing after it.
+     */
+    public void replay(String subscriptionArn, Instant from, Optional<Instant> until) {
+        setSubscriptionAttribute(
+                subscriptionArn,
+                "ReplayPolicy",
+                "{\"PointType\":\"Timestamp\",\"StartingPoint\":\"" + from
+                        + until.map(end -> "\",\"EndingPoint\":\"" + end).orElse("") + "\"}");
+    }
+
+    /** Whether a message passes a filter policy, by its JSON body or else by its attributes. */
+    public boolean testFilter(String policy, boolean onBody, TopicMessage message) {
+        var request = TestFilterPolicyRequest.newBuilder()
+                .setFilterPolicy(policy)
+                .setFilterPolicyScope(onBody ? "MessageBody" : "")
+                .setMessage(message.body())
+                .putAllMessageAttributes(Wire.attributeValues(message.attributes()));
+        return call(TopicServiceGrpc.getTestFilterPolicyMethod(), request.build(), "")
+                .getMatches();
     }
 
     private <Q, R> R call(MethodDescriptor<Q, R> method, Q request, String topic) {

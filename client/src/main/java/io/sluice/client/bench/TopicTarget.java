@@ -35,7 +35,7 @@ public final class TopicTarget implements FanoutTarget {
     /** The queues, and the receivers of each. */
     public record Shape(int queues, int receivers, Delivery delivery, boolean fifo) {
         public Shape {
-            FanoutOptions.range("queues", queues, 1, 100);
+            FanoutOptions.range("queues", queues, 1, 1_000);
             FanoutOptions.range("receivers", receivers, 1, 1_000 / queues);
         }
     }

@@ -21,7 +21,7 @@ final class SubscriptionCommands {
     @Command(
             name = "subscribe",
             mixinStandardHelpOptions = true,
-            description = "Subscribes a queue to a topic and prints the subscription's ARN.")
+            description = "Subscribes an endpoint to a topic and prints the subscription's ARN.")
     static final class Subscribe implements Callable<Integer> {
         @Mixin
         private Cluster cluster;
@@ -31,9 +31,15 @@ final class SubscriptionCommands {
 
         @Parameters(
                 index = "1",
-                paramLabel = "QUEUE",
-                description = "Name of an existing queue, or the ARN of any queue.")
-        private String queue;
+                paramLabel = "ENDPOINT",
+                description = "A queue or stream by name or ARN, a URL, an email address, +NUMBER, or a device's ARN.")
+        private String endpoint;
+
+        @Option(
+                names = "--protocol",
+                paramLabel = "NAME",
+                description = "kinesis for a stream's name, or email-json (default: as the endpoint looks).")
+        private String protocol = "";
 
         @Option(names = "--raw", description = "Deliver the message itself instead of a JSON envelope.")
         private boolean raw;
@@ -52,7 +58,7 @@ final class SubscriptionCommands {
         @Option(
                 names = "--dead-letter-queue",
                 paramLabel = "QUEUE",
-                description = "Gets the messages that the queue cannot take.")
+                description = "Gets the messages that the endpoint does not take.")
         private String deadLetterQueue = "";
 
         @Override
@@ -68,7 +74,13 @@ final class SubscriptionCommands {
                             new ObjectMapper()
                                     .writeValueAsString(Map.of("deadLetterTargetArn", arnOf(client, deadLetterQueue))));
                 }
-                String arn = client.topics().subscribe(topic, arnOf(client, queue), attributes);
+                String chosen = protocol.isEmpty() ? protocolOf(endpoint) : protocol;
+                String arn = client.topics()
+                        .subscribe(
+                                topic, chosen, chosen.equals("sqs") ? arnOf(client, endpoint) : endpoint, attributes);
+                if (chosen.matches("http.*|email.*")) {
+                    cluster.err().println("the endpoint gets a link, and messages only after it has followed that");
+                }
                 out.print(() -> Map.of("arn", arn), () -> arn);
             });
         }
@@ -78,6 +90,16 @@ final class SubscriptionCommands {
             return queue.startsWith("arn:")
                     ? queue
                     : client.queues().attributes(queue, List.of("QueueArn")).getOrDefault("QueueArn", queue);
+        }
+
+        private static String protocolOf(String endpoint) {
+            if (endpoint.matches("https?://.*")) {
+                return endpoint.substring(0, endpoint.indexOf(':'));
+            }
+            if (endpoint.matches("arn:\\w+:(kinesis|sns):.*")) {
+                return endpoint.contains(":sns:") ? "application" : "kinesis";
+            }
+            return endpoint.contains("@") ? "email" : endpoint.startsWith("+") ? "sms" : "sqs";
         }
     }
 

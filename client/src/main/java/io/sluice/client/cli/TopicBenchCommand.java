@@ -1,6 +1,7 @@
 package io.sluice.client.cli;
 
 import io.sluice.client.bench.TopicTarget;
+import io.sluice.client.bench.WebhookTarget;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -27,7 +28,7 @@ final class TopicBenchCommand implements Callable<Integer> {
     @Option(names = "--batch", defaultValue = "10", description = "Messages per call, 1 to 10 (default: 10).")
     private int batch;
 
-    @Option(names = "--queues", defaultValue = "1", description = "Subscribed queues, 1 to 100 (default: 1).")
+    @Option(names = "--queues", defaultValue = "1", description = "Subscribed queues, 1 to 1000 (default: 1).")
     private int queues;
 
     @Option(names = "--receivers", description = "Receivers of each queue (default: 96 for all queues together).")
@@ -42,8 +43,28 @@ final class TopicBenchCommand implements Callable<Integer> {
     @Option(names = "--fifo", description = "Use a FIFO topic and FIFO queues, with one group per sender.")
     private boolean fifo;
 
+    @Option(
+            names = "--webhooks",
+            paramLabel = "N",
+            description = "Deliver to N signed HTTP endpoints in this process instead of queues, 1 to 200.")
+    private int webhooks;
+
+    @Option(names = "--dead-webhooks", paramLabel = "N", description = "Further endpoints that never answer.")
+    private int deadWebhooks;
+
+    @Option(
+            names = "--listen",
+            paramLabel = "ADDRESS",
+            defaultValue = "127.0.0.1",
+            description = "Where they listen; topics.allowedNetworks must include it (default: ${DEFAULT-VALUE}).")
+    private String listen;
+
     @Override
     public Integer call() throws InterruptedException {
+        if (webhooks != 0 || deadWebhooks != 0) {
+            return bench.run(
+                    cluster, senders, batch, client -> new WebhookTarget(client, listen, webhooks, deadWebhooks));
+        }
         int each = receivers == null ? Math.max(1, RECEIVERS / Math.max(1, queues)) : receivers;
         TopicTarget.Shape shape = new TopicTarget.Shape(queues, each, delivery, fifo);
         return bench.run(cluster, senders, batch, client -> new TopicTarget(client, shape));

@@ -88,7 +88,7 @@ final class MachineChaosTest {
 
     @Test
     void fault01Kills() throws Exception {
-        MixedLoad.run(cluster, "kills", load -> {
+        run("kills", load -> {
             for (int count = 1; count <= 3; count++) {
                 leaderFirst(load, count).forEach(NodeProcess::kill);
                 recover(load);
@@ -100,7 +100,7 @@ final class MachineChaosTest {
 
     @Test
     void fault02PowerLoss() throws Exception {
-        MixedLoad.run(cluster, "power", load -> {
+        run("power", load -> {
             for (int count = 1; count <= 3; count++) {
                 cutPower(leaderFirst(load, count));
                 recover(load);
@@ -110,7 +110,7 @@ final class MachineChaosTest {
 
     @Test
     void fault03Pauses() throws Exception {
-        MixedLoad.run(cluster, "pauses", load -> {
+        run("pauses", load -> {
             leader(load).whilePaused(() -> load.runFor(FAULT.multipliedBy(3)));
             for (int i = 0; i < 30; i++) {
                 cluster.node(1 + i % 3).whilePaused(() -> load.runFor(Duration.ofMillis(200)));
@@ -125,7 +125,7 @@ final class MachineChaosTest {
         node.stop();
         operator.awaitSettled();
         try {
-            MixedLoad.run(cluster, "clocks", load -> {
+            run("clocks", load -> {
                 for (String offset : List.of("+10m", "-10m", "+10m", "2020-01-01 00:00:00")) {
                     Files.writeString(clock, offset);
                     load.runFor(FAULT);
@@ -142,7 +142,7 @@ final class MachineChaosTest {
 
     @Test
     void fault07FullDisk() throws Exception {
-        MixedLoad.run(cluster, "full", load -> {
+        run("full", load -> {
             Path ballast = Nemesis.fillDisk(disk(leader(load)).directory());
             load.runFor(FAULT);
             FaultRun.awaitProgress(load);
@@ -152,7 +152,7 @@ final class MachineChaosTest {
 
     @Test
     void fault08InputOutputErrors() throws Exception {
-        MixedLoad.run(cluster, "eio", load -> {
+        run("eio", load -> {
             NodeProcess node = leader(load);
             disk(node).fail();
             Awaitility.await("the node to stop itself")
@@ -164,7 +164,7 @@ final class MachineChaosTest {
 
     @Test
     void fault09BitRot() throws Exception {
-        MixedLoad.run(cluster, "rot", load -> {
+        run("rot", load -> {
             NodeProcess node = cluster.node(3);
             for (String kind : List.of("log_.*", ".*\\.sst", "MANIFEST-.*", "CURRENT")) {
                 node.stop();
@@ -182,8 +182,7 @@ final class MachineChaosTest {
 
     @Test
     void fault10StalledDisk() throws Exception {
-        MixedLoad.run(
-                cluster,
+        run(
                 "stall",
                 load -> disk(leader(load)).whileStalled(() -> {
                     load.runFor(FAULT);
@@ -193,7 +192,7 @@ final class MachineChaosTest {
 
     @Test
     void fault11NoFileDescriptors() throws Exception {
-        MixedLoad.run(cluster, "descriptors", load -> {
+        run("descriptors", load -> {
             NodeProcess node = leader(load);
             Commands.run("prlimit", "--pid", Long.toString(node.pid()), "--nofile=3");
             load.runFor(FAULT.multipliedBy(3));
@@ -205,7 +204,7 @@ final class MachineChaosTest {
     @Test
     void fault18ThreeFaultsAtOnce() throws Exception {
         Random random = new Random(Long.getLong("soak.seed", 18));
-        MixedLoad.run(cluster, "combined", load -> {
+        run("combined", load -> {
             for (long end = System.nanoTime() + SOAK.toNanos(); System.nanoTime() - end < 0; ) {
                 List<NodeProcess> nodes = new ArrayList<>(cluster.nodes());
                 Collections.shuffle(nodes, random);
@@ -242,6 +241,7 @@ final class MachineChaosTest {
     /** Fault 17. The first start of the restored node is killed while it replays. */
     @Test
     void theBackupThatFollowedAllFaultsIsWhole() throws Exception {
+        writes.setPaused(false);
         writes.awaitMore();
         int written = writes.finish();
         Instant time = Instant.now().plusSeconds(1);
@@ -262,6 +262,14 @@ final class MachineChaosTest {
             writes.check(restored, written, written);
             System.out.println("restored " + written + " numbers of each kind");
         }
+    }
+
+    private void run(String name, FaultRun.Faults faults) throws Exception {
+        writes.setPaused(false);
+        MixedLoad.run(cluster, name, load -> {
+            faults.make(load);
+            writes.setPaused(true);
+        });
     }
 
     private void cutPower(List<NodeProcess> nodes) {

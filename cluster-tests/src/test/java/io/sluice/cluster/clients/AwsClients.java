@@ -66,6 +66,10 @@ final class AwsClients {
         return program("Spring", "io.sluice.foreign.spring.SpringProgram");
     }
 
+    static ForeignClient springTopics() {
+        return program("Spring", "io.sluice.foreign.spring.SpringTopicProgram");
+    }
+
     /** A program of the module that is built for this before. */
     private static ForeignClient program(String language, String main) {
         Path target = ForeignClient.root().resolve("foreign-clients").resolve("target");

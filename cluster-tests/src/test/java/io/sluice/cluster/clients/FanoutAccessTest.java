@@ -11,6 +11,7 @@ import io.sluice.client.RecordId;
 import io.sluice.client.ShardReader;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.StartPosition;
+import io.sluice.client.TopicClient;
 import io.sluice.client.TopicMessage;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
@@ -135,5 +136,29 @@ final class FanoutAccessTest {
 
     private AccessCredentials key(String account, String... actions) {
         return AccessKeys.create(cluster, account, List.of(actions)).credentials();
+    }
+
+    @Test
+    void aLinkNeedsNoKeyButMustBeKnown() throws Exception {
+        Cluster keyed = CLUSTER.get();
+        try (SluiceClient owner = AccessKeys.client(
+                keyed,
+                AccessKeys.create(keyed, "333333333333", List.of("sns:*")).credentials())) {
+            TopicClient topics = owner.topics();
+            topics.createTopic("links");
+            String mail = topics.subscribe("links", "email", "reader@example.org", Map.of());
+            String queue = topics.subscribe("links", "queue", Map.of());
+            String link = Topics.awaitAttempts(owner, mail, 1).get(0).answer().replaceFirst("(?s).*\n", "");
+            String unsubscribe = keyed.httpAddress(keyed.node(1)) + "/?Action=Unsubscribe&SubscriptionArn=";
+            assertThat(Topics.visit(link.substring(0, link.length() - 1) + "1")).isEqualTo(400);
+            assertThat(Topics.visit(link)).isEqualTo(200);
+            assertThat(Topics.visit(unsubscribe + queue)).isEqualTo(403);
+            assertThat(Topics.visit(link.replace("ConfirmSubscription", "DeleteTopic")))
+                    .isEqualTo(403);
+            Topics.visit(unsubscribe + mail.replaceFirst(".{12}$", "0".repeat(12)));
+            assertThat(topics.subscriptionAttributes(mail)).containsEntry("PendingConfirmation", "false");
+            assertThat(Topics.visit(unsubscribe + mail)).isEqualTo(200);
+            assertThat(topics.subscriptionAttributes(mail)).containsEntry("PendingConfirmation", "true");
+        }
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sluice.client.AccessCredentials;
+import io.sluice.client.DeliveryAttempt;
 import io.sluice.client.SluiceClient;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -41,6 +43,31 @@ final class FanoutClientsTest {
     @Test
     void boto() throws Exception {
         AwsClients.python("fanout_client.py").runOverHttp("boto-fanout", cluster, this::on);
+    }
+
+    @Test
+    void botoManagesDevicesNumbersAndPolicies() {
+        assertThat(AwsClients.python("sns_account.py").output(first)).contains("all held");
+    }
+
+    @Test
+    void springCloudAwsPublishes() {
+        cluster.createQueue("spring-topic", Map.of());
+        try (SluiceClient client = cluster.client()) {
+            String topic = client.topics().createTopic("spring-topic");
+            client.topics()
+                    .subscribe(
+                            topic,
+                            "spring-topic",
+                            Map.of("RawMessageDelivery", "true", "FilterPolicy", "{\"color\":[\"red\"]}"));
+            AwsClients.springTopics().output(first, "spring-topic");
+            assertThat(Topics.bodies(client, topic, "spring-topic")).containsExactly("red order");
+            Awaitility.await()
+                    .atMost(Cluster.HEALTHY_WITHIN)
+                    .untilAsserted(() -> assertThat(client.topics().attempts("sms"))
+                            .map(DeliveryAttempt::answer)
+                            .contains("To: +15555550177\nFrom: Shop\n\nshipped"));
+        }
     }
 
     @Test
@@ -73,7 +100,8 @@ final class FanoutClientsTest {
             sns.subscribe(request -> request.topicArn(topic).protocol("sqs").endpoint(topic.replace(":sns:", ":sqs:")));
             kinesis.createStream(request -> request.streamName(name).shardCount(1));
             kinesis.waiter().waitUntilStreamExists(request -> request.streamName(name));
-            assertThatThrownBy(sns::listPlatformApplications).hasMessageContaining("does not support ListPlatform");
+            assertThat(sns.getSMSSandboxAccountStatus(request -> {}).isInSandbox())
+                    .isFalse();
             assertThatThrownBy(kinesis::describeLimits).hasMessageContaining("does not support DescribeLimits");
             sns.publish(request -> request.topicArn(topic).message("before"));
             var put = kinesis.putRecord(

@@ -30,6 +30,7 @@ public final class NumberedWrites implements AutoCloseable {
     private final StopSignal stop = new StopSignal();
     private final AtomicInteger acknowledged = new AtomicInteger();
     private final CompletableFuture<Void> writing;
+    private volatile boolean paused;
 
     public NumberedWrites(Cluster cluster, String name) {
         this.client = cluster.client();
@@ -44,8 +45,10 @@ public final class NumberedWrites implements AutoCloseable {
         this.writing = CompletableFuture.runAsync(
                 () -> {
                     while (!stop.within(PAUSE)) {
-                        write(client, acknowledged.get());
-                        acknowledged.incrementAndGet();
+                        if (!paused) {
+                            write(client, acknowledged.get());
+                            acknowledged.incrementAndGet();
+                        }
                     }
                 },
                 task -> new Thread(task, "numbered-writes").start());
@@ -56,6 +59,11 @@ public final class NumberedWrites implements AutoCloseable {
         to.queues().send(name, OutgoingMessage.of(text));
         to.topics().publish(name, TopicMessage.of(text));
         to.streams().put(name, OutgoingRecord.of("key", text));
+    }
+
+    /** Replicas can be compared only while nothing is written. */
+    public void setPaused(boolean paused) {
+        this.paused = paused;
     }
 
     /** Waits for some more writes, and returns how many numbers are acknowledged. */

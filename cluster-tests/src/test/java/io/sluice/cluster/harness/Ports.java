@@ -11,7 +11,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
 /** Finds free loopback ports below those that the system gives to outgoing connections. */
-final class Ports {
+public final class Ports {
     private static final int LOWEST = 20_000;
     private static final int HIGHEST = 30_000;
     private static final int TRIES_MAX = 10_000;
@@ -23,7 +23,7 @@ final class Ports {
     private Ports() {}
 
     /** So many different ports that nobody listens on. They are free now, not reserved. */
-    static List<Integer> free(int count) {
+    public static List<Integer> free(int count) {
         List<Integer> ports = new ArrayList<>();
         for (int i = 0; i < TRIES_MAX && ports.size() < count; i++) {
             int port = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST);

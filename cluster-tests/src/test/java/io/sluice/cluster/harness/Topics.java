@@ -1,8 +1,14 @@
 package io.sluice.cluster.harness;
 
+import io.sluice.client.DeliveryAttempt;
 import io.sluice.client.ReceiveOptions;
 import io.sluice.client.ReceivedMessage;
 import io.sluice.client.SluiceClient;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,5 +44,19 @@ public final class Topics {
 
     public static List<String> bodies(SluiceClient client, String topic, String queue) {
         return drain(client, topic, queue).stream().map(ReceivedMessage::body).toList();
+    }
+
+    /** Waits until a subscription lists at least this many attempts, and returns them. */
+    public static List<DeliveryAttempt> awaitAttempts(SluiceClient client, String subscription, int count) {
+        return Awaitility.await()
+                .atMost(Cluster.HEALTHY_WITHIN)
+                .until(() -> client.topics().attempts(subscription), attempts -> attempts.size() >= count);
+    }
+
+    /** Follows a link as a browser does, and returns the status. */
+    public static int visit(String link) throws IOException, InterruptedException {
+        return HttpClient.newHttpClient()
+                .send(HttpRequest.newBuilder(URI.create(link)).build(), HttpResponse.BodyHandlers.discarding())
+                .statusCode();
     }
 }

@@ -19,6 +19,8 @@ import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.CertificateAuthenticator;
 import io.sluice.node.edge.keys.AccessKeyOperations;
+import io.sluice.node.edge.out.ProviderClients;
+import io.sluice.node.edge.out.Providers;
 import io.sluice.node.edge.queue.Pauses;
 import io.sluice.node.edge.queue.QueueEndpoint;
 import io.sluice.node.edge.queue.message.Receipts;
@@ -26,9 +28,10 @@ import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.PolicyCache;
 import io.sluice.node.edge.resource.ServiceParts;
 import io.sluice.node.edge.stream.StreamEndpoint;
+import io.sluice.node.edge.topic.DeliveryParts;
 import io.sluice.node.edge.topic.EnvelopeSigner;
 import io.sluice.node.edge.topic.TopicEndpoint;
-import io.sluice.node.edge.topic.TopicFanout;
+import io.sluice.node.edge.topic.TopicFanouts;
 import io.sluice.node.edge.wire.Proxies;
 import io.sluice.node.edge.wire.WireEndpoint;
 import io.sluice.node.edge.wire.shape.Models;
@@ -83,7 +86,9 @@ final class ApiServers {
                 timer,
                 running.clock()::millis);
         QueueEndpoint queues = queues(parts, edge, running, NodeSettings.pauses(config.edge(), access.mode()));
-        TopicEndpoint topics = topics(parts, edge, running, access.mode(), http);
+        ProviderClients providers = ProviderSetup.open(config.topics(), running.members(), tasks);
+        shutdown.add("providers", providers::close);
+        TopicEndpoint topics = topics(parts, edge, running, access, providers, http);
         StreamEndpoint streams = new StreamEndpoint(parts, running.tablets()::queryStale, readers(shutdown));
         ApiMetrics metrics = new ApiMetrics(meters);
         EdgeServer server = new EdgeServer(
@@ -136,17 +141,25 @@ final class ApiServers {
             ServiceParts parts,
             EdgeConfig edge,
             ReplicationServices.Running running,
-            AccessMode mode,
+            AccessSetup access,
+            Providers providers,
             HttpApiServer http) {
         EnvelopeSigner signer = new EnvelopeSigner(() -> secret(running));
         http.serveCertificate(signer::certificate);
-        Optional<PolicyCache> policies = mode == AccessMode.KEYS
+        Optional<PolicyCache> policies = access.mode() == AccessMode.KEYS
                 ? Optional.of(new PolicyCache(parts.router(), QueueRouting.POLICIES))
                 : Optional.empty();
-        running.fanouts()
-                .complete(TopicFanout.factory(
-                        new TopicFanout.Parts(edge.region(), edge.publicUrl(), signer, policies, parts.clockMillis())));
-        return new TopicEndpoint(parts);
+        DeliveryParts delivery = new DeliveryParts(
+                parts.router(),
+                edge.region(),
+                edge.publicUrl(),
+                signer,
+                policies,
+                providers,
+                access.seal(),
+                parts.clockMillis());
+        running.fanouts().complete(new TopicFanouts(delivery));
+        return new TopicEndpoint(parts, delivery);
     }
 
     private static Optional<String> secret(ReplicationServices.Running running) {

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
@@ -31,6 +32,7 @@ final class JournalMeters {
     private final MeterRegistry registry;
     private final List<Series> topicSeries;
     private final List<Series> shardSeries;
+    private final AtomicLong outbound = new AtomicLong();
     private final AtomicInteger omitted = new AtomicInteger();
 
     private record Series(GaugeFamily gauge, ToDoubleFunction<JournalSummary> value) {}
@@ -48,22 +50,29 @@ final class JournalMeters {
                 series("sluice.shard.records", "records that a shard stores", JournalSummary::records),
                 series("sluice.shard.bytes", "bytes that a shard stores", JournalSummary::bytes),
                 series("sluice.shard.oldest.age.seconds", "age of the oldest stored record", age));
+        Gauge.builder("sluice.topic.outbound.waiting", outbound, AtomicLong::get)
+                .description("deliveries that wait for HTTP, email, SMS and push endpoints")
+                .register(registry);
         Gauge.builder("sluice.journals.omitted", omitted, AtomicInteger::get)
                 .description("topics and shards that this node leads and does not show, at least")
                 .register(registry);
     }
 
     void measure() {
+        List<TopicReply.Statistics> statistics = new ArrayList<>();
         List<JournalSummary> topics = new ArrayList<>();
         List<JournalSummary> shards = new ArrayList<>();
         for (TabletId tablet : tablets.held()) {
             if (tablets.leads(tablet)) {
                 tablets.queryStale(tablet, new TopicQuery.Statistics(READ_MAX))
-                        .ifPresent(reply -> topics.addAll(((TopicReply.Statistics) reply).journals()));
+                        .ifPresent(reply -> statistics.add((TopicReply.Statistics) reply));
                 tablets.queryStale(tablet, new StreamQuery.Statistics(READ_MAX))
                         .ifPresent(reply -> shards.addAll(((StreamReply.Statistics) reply).journals()));
             }
         }
+        statistics.forEach(tablet -> topics.addAll(tablet.journals()));
+        outbound.set(
+                statistics.stream().mapToLong(TopicReply.Statistics::outbound).sum());
         show(topicSeries, topics, topic -> Tags.of("topic", topic.name()));
         show(shardSeries, shards, shard -> Tags.of("stream", shard.name(), "shard", Integer.toString(shard.index())));
         omitted.set(Math.max(0, topics.size() - SHOWN_MAX) + Math.max(0, shards.size() - SHOWN_MAX));

@@ -90,7 +90,14 @@ public enum RejectionCode {
     /** The resource exists already. */
     RESOURCE_EXISTS(125),
     /** An earlier change of the resource is not complete. */
-    RESOURCE_BUSY(126);
+    RESOURCE_BUSY(126),
+    /** A replay needs an archive. */
+    ARCHIVE_MISSING(127),
+    TOO_MANY_REPLAYS(128),
+    /** Another token has confirmed the subscription. */
+    ALREADY_CONFIRMED(129),
+    /** An entry is not as it was read. */
+    ENTRY_CHANGED(130);
 
     private final int number;
 

@@ -42,6 +42,24 @@ public sealed interface TopicCommand extends Command {
         R publish(Publish command, T context);
 
         R advance(Advance command, T context);
+
+        R replacePolicy(ReplacePolicy command, T context);
+
+        R confirmSubscription(ConfirmSubscription command, T context);
+
+        R deactivate(Deactivate command, T context);
+
+        R enqueue(Enqueue command, T context);
+
+        R sendDirect(SendDirect command, T context);
+
+        R reportAttempts(ReportAttempts command, T context);
+
+        R redeliver(Redeliver command, T context);
+
+        R advanceReplay(AdvanceReplay command, T context);
+
+        R changeEntries(ChangeEntries command, T context);
     }
 
     /**
@@ -151,6 +169,127 @@ public sealed interface TopicCommand extends Command {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.advance(this, context);
+        }
+    }
+
+    /** Replaces the policy if it is the expected one. */
+    record ReplacePolicy(ResourceId topic, String expected, String replacement) implements TopicCommand {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.replacePolicy(this, context);
+        }
+    }
+
+    /**
+     * Confirms a subscription.
+     *
+     * @param tokenMillis when the token was issued
+     * @param authenticated whether only a signed call may end the subscription
+     */
+    record ConfirmSubscription(ResourceId topic, long subscription, long tokenMillis, boolean authenticated)
+            implements TopicCommand {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.confirmSubscription(this, context);
+        }
+    }
+
+    /** Makes a subscription unconfirmed again, and tells its endpoint. */
+    record Deactivate(ResourceId topic, long subscription) implements TopicCommand {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.deactivate(this, context);
+        }
+    }
+
+    /**
+     * Hands messages over for outside endpoints. Answers with the subscriptions whose backlog is full.
+     *
+     * @param replay 0 for live messages
+     * @param batch each target's cursor is the id of its subscription
+     */
+    record Enqueue(ResourceId topic, long replay, DeliveryBatch batch) implements TopicCommand {
+
+        @Override
+        public boolean addsData() {
+            return true;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.enqueue(this, context);
+        }
+    }
+
+    /** Hands a message over for a phone or a device that has not subscribed. */
+    record SendDirect(ResourceId topic, String protocol, Bytes payload) implements TopicCommand {
+
+        @Override
+        public boolean addsData() {
+            return true;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.sendDirect(this, context);
+        }
+    }
+
+    /** Ends or reschedules waiting deliveries, and lists their attempts. */
+    record ReportAttempts(ResourceId topic, List<AttemptReport> reports) implements TopicCommand {
+        public ReportAttempts {
+            reports = List.copyOf(reports);
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.reportAttempts(this, context);
+        }
+    }
+
+    /**
+     * Makes a page of failed deliveries wait again.
+     *
+     * @param sinceMillis only those that failed from this time on
+     * @param after the number of a delivery
+     */
+    record Redeliver(ResourceId topic, long subscription, long sinceMillis, long after) implements TopicCommand {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.redeliver(this, context);
+        }
+    }
+
+    /**
+     * Records that a replay has delivered the messages before a number.
+     *
+     * @param replay its id
+     */
+    record AdvanceReplay(ResourceId topic, long subscription, long replay, long next) implements TopicCommand {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.advanceReplay(this, context);
+        }
+    }
+
+    /** Changes an account's entries, if the expected ones are unchanged. */
+    record ChangeEntries(
+            ResourceId topic, List<AccountEntry> expected, List<AccountEntry> written, List<String> deletedPrefixes)
+            implements TopicCommand {
+        public ChangeEntries {
+            expected = List.copyOf(expected);
+            written = List.copyOf(written);
+            deletedPrefixes = List.copyOf(deletedPrefixes);
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.changeEntries(this, context);
         }
     }
 }

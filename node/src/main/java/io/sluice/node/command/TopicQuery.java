@@ -2,6 +2,7 @@ package io.sluice.node.command;
 
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
+import java.util.List;
 
 /** Queries of topics. */
 public sealed interface TopicQuery extends Query {
@@ -30,6 +31,16 @@ public sealed interface TopicQuery extends Query {
         R routes(Routes query, T context);
 
         R statistics(Statistics query, T context);
+
+        R archived(Archived query, T context);
+
+        R dueDeliveries(DueDeliveries query, T context);
+
+        R listAttempts(ListAttempts query, T context);
+
+        R getEntries(GetEntries query, T context);
+
+        R listEntries(ListEntries query, T context);
     }
 
     /** Reads attributes, tags and counters. */
@@ -85,6 +96,69 @@ public sealed interface TopicQuery extends Query {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.statistics(this, context);
+        }
+    }
+
+    /** Reads archived messages. */
+    record Archived(ResourceId topic, long from) implements TopicQuery {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.archived(this, context);
+        }
+    }
+
+    /**
+     * Reads a subscription's due deliveries.
+     *
+     * @param skipped numbers of deliveries that are on their way
+     */
+    record DueDeliveries(ResourceId topic, long subscription, List<Long> skipped, int countMax) implements TopicQuery {
+        public DueDeliveries {
+            skipped = List.copyOf(skipped);
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.dueDeliveries(this, context);
+        }
+    }
+
+    /**
+     * Reads a page of a subscription's attempts, oldest first.
+     *
+     * @param after a position
+     */
+    record ListAttempts(ResourceId topic, long subscription, long after) implements TopicQuery {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.listAttempts(this, context);
+        }
+    }
+
+    /** Reads entries of an account by their keys. */
+    record GetEntries(ResourceId topic, List<String> keys) implements TopicQuery {
+        public GetEntries {
+            keys = List.copyOf(keys);
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.getEntries(this, context);
+        }
+    }
+
+    /**
+     * Reads a page of an account's entries.
+     *
+     * @param after a key
+     */
+    record ListEntries(ResourceId topic, String prefix, String after, int countMax) implements TopicQuery {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.listEntries(this, context);
         }
     }
 }

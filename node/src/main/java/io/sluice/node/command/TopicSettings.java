@@ -13,6 +13,11 @@ public record TopicSettings(String account, String name, SortedMap<String, Strin
     public static final String CONTENT_DEDUPLICATION = "ContentBasedDeduplication";
     public static final String THROUGHPUT_SCOPE = "FifoThroughputScope";
     public static final String SIZE_MAX = "MaximumMessageSize";
+    public static final String POLICY = "Policy";
+
+    /** Stored as a number of days. */
+    public static final String ARCHIVE = "ArchivePolicy";
+
     private static final int SIZE_BYTES_DEFAULT = 262_144;
 
     public TopicSettings {
@@ -38,5 +43,10 @@ public record TopicSettings(String account, String name, SortedMap<String, Strin
 
     public TopicSettings with(SortedMap<String, String> changed) {
         return new TopicSettings(account, name, changed);
+    }
+
+    /** How long messages are archived; 0 without an archive. */
+    public long archiveMillis() {
+        return attributes.containsKey(ARCHIVE) ? Long.parseLong(attribute(ARCHIVE)) * 86_400_000L : 0;
     }
 }

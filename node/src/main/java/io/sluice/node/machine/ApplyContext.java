@@ -7,6 +7,7 @@ import io.sluice.node.model.Moment;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ public final class ApplyContext {
     private final SortedMap<ResourceId, Effect> scheduled = new TreeMap<>();
     private final SortedMap<TabletId, Effect> outgoing = new TreeMap<>();
     private final SortedMap<ResourceId, Effect> undelivered = new TreeMap<>();
+    private final SortedMap<Keys.InResource, Effect> outbound = new TreeMap<>();
     private final LocalDelivery local;
     private final List<ResourceName> changedNames = new ArrayList<>();
     private boolean catalogChanged;
@@ -69,6 +71,10 @@ public final class ApplyContext {
 
     public void undelivered(ResourceId resource) {
         undelivered.put(resource, new Effect.Undelivered(resource));
+    }
+
+    public void outbound(ResourceId resource, long subscription) {
+        outbound.put(new Keys.InResource(resource, subscription), new Effect.Outbound(resource, subscription));
     }
 
     public void gone(ResourceId resource) {
@@ -138,6 +144,7 @@ public final class ApplyContext {
         effects.addAll(scheduled.values());
         effects.addAll(outgoing.values());
         effects.addAll(undelivered.values());
+        effects.addAll(outbound.values());
         if (catalogChanged) {
             effects.add(new Effect.CatalogChanged(List.copyOf(changedNames)));
         }

@@ -33,6 +33,9 @@ public sealed interface Effect {
     /** The journal of a resource has records to deliver. */
     record Undelivered(ResourceId resource) implements Effect {}
 
+    /** Deliveries wait for the outside endpoint of a subscription. */
+    record Outbound(ResourceId resource, long subscription) implements Effect {}
+
     /**
      * A change in the catalog has not reached all tablets of a resource. The leader takes it over at a log time, which
      * is {@link Long#MAX_VALUE} once the change is complete.

@@ -228,6 +228,21 @@ public final class Limits {
     /** Filter policies of one topic, as on AWS. */
     public static final int FILTER_POLICIES_MAX = 200;
 
+    /** How long a subscription waits for its confirmation, and a token is valid (AWS). */
+    public static final long CONFIRMATION_MILLIS = 48 * 3_600_000L;
+
+    /** Replays of one topic at a time. */
+    public static final int REPLAYS_MAX = 100;
+
+    /** Deliveries that wait for one outside endpoint; each counts at least 1 KiB. Further ones are dead letters. */
+    public static final long OUTBOUND_BYTES_MAX = 256L << 20;
+
+    /** Failed deliveries that a subscription keeps for redelivery; the oldest go first. */
+    public static final long FAILED_BYTES_MAX = 64L << 20;
+
+    /** Attempts that a subscription lists. */
+    public static final int LISTED_ATTEMPTS_MAX = 1_000;
+
     /** Shards of one stream. */
     public static final int SHARDS_MAX = 1_000;
 

@@ -7,7 +7,9 @@ public enum ResourceKind {
     /** A topic as in Amazon SNS. */
     TOPIC(2, "sns"),
     /** A stream as in Amazon Kinesis Data Streams. */
-    STREAM(3, "kinesis");
+    STREAM(3, "kinesis"),
+    /** A hidden topic for each account, which holds its devices and sends its direct messages. */
+    TOPIC_ACCOUNT(4, "sns");
 
     private final int number;
     private final String service;

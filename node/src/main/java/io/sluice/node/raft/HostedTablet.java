@@ -105,6 +105,10 @@ final class HostedTablet implements Proposer.ProposalTarget, TabletStateMachine.
         return standstill;
     }
 
+    Installer installer() {
+        return installer;
+    }
+
     Voters voters() {
         return voters;
     }

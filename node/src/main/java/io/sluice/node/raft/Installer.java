@@ -27,12 +27,16 @@ final class Installer {
     /** Delay after a failed fetch, because the leader requests the next one immediately. */
     private static final long RETRY_MILLIS = 1_000;
 
+    private static final long UNCLAIMED_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
+
     private final TabletId tablet;
     private final RaftParts parts;
     private final Executor fetching;
     private final AtomicLong outgoing = new AtomicLong();
     private volatile @Nullable StateDirectory folder;
     private volatile boolean sealed;
+
+    private volatile long sealedNanos;
     private volatile boolean installing;
 
     Installer(TabletId tablet, RaftParts parts, Executor fetching) {
@@ -67,6 +71,7 @@ final class Installer {
                         + position + ", announced was " + promised + ", this replica has applied " + applied);
             }
             opened().sealIncoming(position);
+            sealedNanos = System.nanoTime();
             sealed = true;
             LOG.info("fetched a snapshot tablet={} from={} position={}", tablet, from, position);
             return position;
@@ -138,5 +143,13 @@ final class Installer {
             throw new IOException("the replica of " + tablet + " has not started");
         }
         return opened;
+    }
+
+    /**
+     * Whether a fetched snapshot waits in vain. Ratis installs it only when a leader asks again, and takes no entries
+     * until then; a new leader with a longer log never asks.
+     */
+    boolean isAbandoned(long nowNanos) {
+        return sealed && nowNanos - sealedNanos > UNCLAIMED_NANOS_MAX;
     }
 }

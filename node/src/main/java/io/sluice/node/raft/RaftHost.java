@@ -19,6 +19,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -72,6 +73,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
     private final ConcurrentSkipListMap<TabletId, HostedTablet> hosted = new ConcurrentSkipListMap<>();
 
     private final ReplicaCopies copies;
+    private final Set<RaftGroupId> creating = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean closed = new AtomicBoolean();
     private final ScanExecutor scans;
     private final FreeSpace space;
@@ -97,7 +99,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
                 () -> config.peers().get().voters().size());
         RaftProperties settings = RaftSettings.of(config);
         Parameters parameters = RaftSettings.parameters(
-                config, new RaftRequestFilter(config.peers().get().self(), this::takesNoAppends));
+                config, new RaftRequestFilter(config.peers().get().self(), this::takesNoAppends, creating::contains));
         connections.register(settings, parameters);
         this.server = RaftServer.newBuilder()
                 .setServerId(GroupIds.peerId(config.peers().get().self()))
@@ -242,7 +244,9 @@ public final class RaftHost implements Tablets, AutoCloseable {
                                     .toList(),
                             peers),
                     false);
+            creating.add(groups.of(tablet));
             return server.groupManagementAsync(request).handle((reply, thrown) -> {
+                creating.remove(groups.of(tablet));
                 Throwable cause = Failures.cause(reply, thrown);
                 if (cause != null && !(cause instanceof AlreadyExistsException)) {
                     LOG.error("cannot create a replica tablet={}", tablet, cause);

@@ -28,12 +28,14 @@ import org.jspecify.annotations.Nullable;
 final class RaftRequestFilter implements ServerInterceptor {
     private final ByteString self;
     private final Predicate<RaftGroupId> full;
+    private final Predicate<RaftGroupId> opening;
 
     /**
      * Creates the limit. {@code full} is called on the threads of Ratis's gRPC server, once per request that contains
      * entries.
      */
-    RaftRequestFilter(PeerId self, Predicate<RaftGroupId> full) {
+    RaftRequestFilter(PeerId self, Predicate<RaftGroupId> full, Predicate<RaftGroupId> opening) {
+        this.opening = opening;
         this.self = GroupIds.peerId(self).toByteString();
         this.full = full;
     }
@@ -62,6 +64,11 @@ final class RaftRequestFilter implements ServerInterceptor {
             if (header != null && !header.getReplyId().equals(self)) {
                 // Ratis does not check this. A node at another's former address would acknowledge entries in its name.
                 refuse(header, "this is " + self.toStringUtf8());
+            } else if (header != null
+                    && message instanceof InstallSnapshotRequestProto
+                    && opening.test(RaftGroupId.valueOf(header.getRaftGroupId().getId()))) {
+                // Ratis would mark the installation as running, fail, and never begin another.
+                refuse(header, "the replica is being created");
             } else if (message instanceof AppendEntriesRequestProto append && isTooMuch(append)) {
                 refuse(append.getServerRequest(), "the replica has too many entries to apply");
             } else {

@@ -91,6 +91,20 @@ public final class Keys {
         }
     }
 
+    /** Resource, a group of rows within it, a time, and a number. */
+    public record DueInLine(ResourceId resource, long line, long dueMillis, long number)
+            implements Comparable<DueInLine> {
+        private static final Comparator<DueInLine> ORDER = Comparator.comparing(DueInLine::resource)
+                .thenComparing(DueInLine::line, Long::compareUnsigned)
+                .thenComparing(DueInLine::dueMillis, Long::compareUnsigned)
+                .thenComparing(DueInLine::number, Long::compareUnsigned);
+
+        @Override
+        public int compareTo(DueInLine other) {
+            return ORDER.compare(this, other);
+        }
+    }
+
     /** Resource and a text within it, ordered by its UTF-8 bytes. Only ASCII is used. */
     public record TextIn(ResourceId resource, String value) implements Comparable<TextIn> {
         @Override
@@ -136,6 +150,11 @@ public final class Keys {
     public static final KeyCodec<InLine> IN_LINE = codec(
             key -> numbers(key.resource().value(), key.line(), key.number()),
             bytes -> new InLine(new ResourceId(number(bytes, 0)), number(bytes, 1), number(bytes, 2)));
+
+    public static final KeyCodec<DueInLine> DUE_IN_LINE = codec(
+            key -> numbers(key.resource().value(), key.line(), key.dueMillis(), key.number()),
+            bytes -> new DueInLine(
+                    new ResourceId(number(bytes, 0)), number(bytes, 1), number(bytes, 2), number(bytes, 3)));
 
     public static final KeyCodec<InTablet> IN_TABLET = codec(
             key -> numbers(key.tablet().value(), key.number()),

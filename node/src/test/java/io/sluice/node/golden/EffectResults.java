@@ -31,6 +31,9 @@ record EffectResults(Function<ResourceId, String> names, LongFunction<String> ti
         if (effect instanceof Effect.Undelivered undelivered) {
             return "deliver " + names.apply(undelivered.resource());
         }
+        if (effect instanceof Effect.Outbound outbound) {
+            return "send to subscription " + outbound.subscription();
+        }
         if (effect instanceof Effect.Gone gone) {
             return names.apply(gone.resource()) + " is gone";
         }

@@ -1,6 +1,9 @@
 package io.sluice.node.golden;
 
+import io.sluice.node.command.AttemptOutcome;
+import io.sluice.node.command.AttemptReport;
 import io.sluice.node.command.Command;
+import io.sluice.node.command.DeliveryAttempt;
 import io.sluice.node.command.DeliveryBatch;
 import io.sluice.node.command.DeliveryItem;
 import io.sluice.node.command.DeliveryTarget;
@@ -10,6 +13,7 @@ import io.sluice.node.command.ShardBatch;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.Subscriber;
+import io.sluice.node.command.SubscriptionVersion;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicQuery;
@@ -30,11 +34,31 @@ record JournalActions(Function<String, ResourceId> ids) {
                     case "topic-set" -> new TopicCommand.Configure(id(), line.text("name"), line.text("value"));
                     case "subscribe" ->
                         new TopicCommand.Subscribe(
-                                id(), new Subscriber("0", "", "sqs", line.text("to")), line.attributes());
+                                id(),
+                                new Subscriber("0", "", line.find("protocol").orElse("sqs"), line.text("to"), ""),
+                                line.attributes());
                     case "subscription-set" ->
                         new TopicCommand.ConfigureSubscription(
                                 id(), line.number("id", 0), line.text("name"), line.text("value"));
                     case "unsubscribe" -> new TopicCommand.Unsubscribe(id(), line.number("id", 0));
+                    case "confirm-subscription" ->
+                        new TopicCommand.ConfirmSubscription(
+                                id(), line.number("id", 0), line.number("token", 0), false);
+                    case "deactivate" -> new TopicCommand.Deactivate(id(), line.number("id", 0));
+                    case "enqueue" ->
+                        new TopicCommand.Enqueue(
+                                id(), line.number("replay", 0), deliver(line).batch());
+                    case "attempted" -> attempted(line);
+                    case "redeliver" -> new TopicCommand.Redeliver(id(), line.number("id", 0), time(line, "since"), 0);
+                    case "replay" ->
+                        new TopicCommand.ConfigureSubscription(
+                                id(),
+                                line.number("id", 0),
+                                SubscriptionVersion.REPLAY_POLICY,
+                                time(line, "from") + " " + (line.has("until") ? time(line, "until") : Long.MAX_VALUE));
+                    case "replayed" ->
+                        new TopicCommand.AdvanceReplay(
+                                id(), line.number("id", 0), line.number("replay", 0), line.number("next", 0));
                     case "publish" -> publish(line);
                     case "advance" -> new TopicCommand.Advance(id(), line.number("next", 0));
                     case "deliver" -> deliver(line);
@@ -60,6 +84,10 @@ record JournalActions(Function<String, ResourceId> ids) {
                 switch (line.verb()) {
                     case "topic-describe" -> new TopicQuery.Describe(id());
                     case "undelivered" -> new TopicQuery.Undelivered(id(), 0);
+                    case "archived" -> new TopicQuery.Archived(id(), 0);
+                    case "subscription" -> new TopicQuery.GetSubscription(id(), line.number("id", 0));
+                    case "due-deliveries" -> new TopicQuery.DueDeliveries(id(), line.number("id", 0), List.of(), 100);
+                    case "attempts" -> new TopicQuery.ListAttempts(id(), line.number("id", 0), 0);
                     case "routes" -> new TopicQuery.Routes(id());
                     case "stream-describe" -> new StreamQuery.Describe(id(), true);
                     case "seek" ->
@@ -85,7 +113,21 @@ record JournalActions(Function<String, ResourceId> ids) {
                         .toList());
     }
 
-    private Command deliver(ScriptLine line) {
+    private Command attempted(ScriptLine line) {
+        int number = line.number("number", 0);
+        DeliveryAttempt attempt = new DeliveryAttempt(
+                "d" + number, line.number("attempt", 1), 0, 0, AttemptOutcome.valueOf(line.text("outcome")), 0, "");
+        return new TopicCommand.ReportAttempts(
+                id(),
+                List.of(new AttemptReport(
+                        line.number("id", 0), number, time(line, "due"), time(line, "retry"), attempt)));
+    }
+
+    private static long time(ScriptLine line, String name) {
+        return Stage.BEGIN_MILLIS + line.millis(name).orElse(0L);
+    }
+
+    private TabletCommand.Deliver deliver(ScriptLine line) {
         String group = line.find("group").orElse("");
         List<DeliveryItem> items = line.list("numbers").stream()
                 .map(number -> new DeliveryItem(Long.parseLong(number), ScriptLine.bytes("m" + number), group))

@@ -29,7 +29,7 @@ record JournalResults(LongFunction<String> time) implements TopicReply.Visitor<S
 
     @Override
     public String subscribed(TopicReply.Subscribed reply) {
-        return "subscription " + reply.subscription();
+        return "subscription " + reply.subscription().id();
     }
 
     @Override
@@ -44,7 +44,11 @@ record JournalResults(LongFunction<String> time) implements TopicReply.Visitor<S
 
     @Override
     public String undelivered(TopicReply.Undelivered reply) {
-        return "revision " + reply.revision() + lines(reply.messages(), this::batch);
+        return "revision " + reply.revision() + lines(reply.messages(), this::batch)
+                + lines(
+                        reply.replays(),
+                        replay -> "replay " + replay.id() + " from " + replay.next()
+                                + (replay.end() == Long.MAX_VALUE ? "" : " until " + replay.end()));
     }
 
     @Override
@@ -77,13 +81,46 @@ record JournalResults(LongFunction<String> time) implements TopicReply.Visitor<S
         return "next is " + reply.next() + lines(reply.batches(), this::batch);
     }
 
+    @Override
+    public String subscriptionStatus(TopicReply.SubscriptionStatus reply) {
+        return (reply.subscription().from() == Long.MAX_VALUE
+                        ? "not live"
+                        : "live from " + reply.subscription().from()) + (reply.replaying() ? ", replaying, " : ", ")
+                + reply.waiting() + " waiting, " + reply.failed() + " failed";
+    }
+
+    @Override
+    public String dueDeliveries(TopicReply.DueDeliveries reply) {
+        return "next at " + time.apply(reply.nextMillis())
+                + lines(
+                        reply.deliveries(),
+                        one -> one.number() + " " + one.kind() + " after " + one.attempts() + " attempts");
+    }
+
+    @Override
+    public String attempts(TopicReply.Attempts reply) {
+        return "attempts"
+                + lines(reply.attempts(), one -> one.messageId() + " #" + one.attempt() + " " + one.outcome());
+    }
+
+    @Override
+    public String redelivered(TopicReply.Redelivered reply) {
+        return reply.count() + " wait again";
+    }
+
+    @Override
+    public String entries(TopicReply.Entries reply) {
+        return reply.toString();
+    }
+
     private String batch(JournalBatch batch) {
         return batch.first() + " '" + ScriptLine.text(batch.records()) + "' at " + time.apply(batch.millis());
     }
 
     private static String version(SubscriptionVersion version) {
-        return version.id() + " to " + version.subscriber().endpoint() + " " + version.attributes() + " from "
-                + version.from() + (version.until() == Long.MAX_VALUE ? "" : " until " + version.until());
+        return version.id() + " to " + version.subscriber().endpoint() + " " + version.attributes()
+                + (version.from() == Long.MAX_VALUE ? " not live" : " from " + version.from())
+                + (version.until() == Long.MAX_VALUE ? "" : " until " + version.until());
     }
 
     private static <T> String lines(List<T> items, Function<T, String> show) {

@@ -1,8 +1,11 @@
 package io.sluice.node.sim;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.sluice.node.command.AttemptReport;
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
+import io.sluice.node.command.DeliveryBatch;
+import io.sluice.node.command.DeliveryItem;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
@@ -12,6 +15,9 @@ import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TopicCommand;
+import io.sluice.node.command.TopicQuery;
+import io.sluice.node.command.TopicReply;
+import io.sluice.node.edge.resource.Payloads;
 import io.sluice.node.machine.part.DeliveryCursors;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
@@ -20,6 +26,7 @@ import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
 import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.state.topic.TopicTables;
+import io.sluice.record.v1.NotificationRecord;
 import io.sluice.record.v1.StoredRecord;
 import io.sluice.record.v1.StoredRecords;
 import java.util.ArrayList;
@@ -28,6 +35,71 @@ import java.util.List;
 
 /** Planted bugs of topics and streams, each with the rule that must catch it. */
 enum JournalMutation implements Mistake {
+    RETRIES_AT_ONCE(Rule.T3_RETRIES) {
+        @Override
+        public Command command(Command command, Tx tx) {
+            return command instanceof TopicCommand.ReportAttempts made
+                    ? new TopicCommand.ReportAttempts(
+                            made.topic(),
+                            made.reports().stream()
+                                    .map(one -> new AttemptReport(
+                                            one.subscription(),
+                                            one.number(),
+                                            one.dueMillis(),
+                                            one.dueMillis(),
+                                            one.attempt()))
+                                    .toList())
+                    : command;
+        }
+    },
+
+    WAITS_FOR_THE_FIRST_ENDPOINT(Rule.T5_ISOLATION) {
+        @Override
+        public Reply answer(Query query, Reply reply, View view) {
+            return reply instanceof TopicReply.DueDeliveries due
+                            && due.subscription().id() != 1
+                            && view.get(TopicTables.BACKLOGS, new Keys.InResource(new ResourceId(1), 1))
+                                    .filter(row -> row.waiting() > 0)
+                                    .isPresent()
+                    ? new TopicReply.DueDeliveries(due.subscription(), due.topic(), List.of(), List.of(), 0)
+                    : reply;
+        }
+    },
+
+    REPLAYS_FROM_THE_SECOND(Rule.T6_REPLAY) {
+        @Override
+        public Reply answer(Query query, Reply reply, View view) {
+            return query instanceof TopicQuery.Archived
+                            && reply instanceof TopicReply.Undelivered read
+                            && read.messages().size() > 1
+                    ? new TopicReply.Undelivered(
+                            read.revision(), read.messages().stream().skip(1).toList(), List.of())
+                    : reply;
+        }
+    },
+
+    CHANGES_WHAT_IS_SIGNED(Rule.T7_SIGNATURES) {
+        @Override
+        public Command command(Command command, Tx tx) {
+            Bytes otherTime =
+                    Payloads.suffix(NotificationRecord.newBuilder().setMillis(1).build());
+            return command instanceof TopicCommand.Enqueue given
+                    ? new TopicCommand.Enqueue(
+                            given.topic(),
+                            given.replay(),
+                            new DeliveryBatch(
+                                    given.topic(),
+                                    given.batch().items().stream()
+                                            .map(item -> new DeliveryItem(
+                                                    item.number(),
+                                                    item.payload().concat(otherTime),
+                                                    ""))
+                                            .toList(),
+                                    given.batch().targets()))
+                    : command;
+        }
+    },
+
     FORGETS_CURSORS(Rule.T1_COMPLETENESS) {
         @Override
         public void after(Tx tx) {

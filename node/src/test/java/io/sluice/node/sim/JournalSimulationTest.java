@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Seeded simulations of topics and streams; {@code -Dsim.journals=N} runs more seeds. */
 final class JournalSimulationTest {
@@ -40,6 +41,13 @@ final class JournalSimulationTest {
         assertThat(result.expiredPeriods()).isPositive();
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    void endpointsAreRetriedAndReplaysAreWhole(long seed) {
+        assertThat(new EndpointSimulation(seed, Machines::create, MemoryReplicaStore::new).run())
+                .isNotEmpty();
+    }
+
     @Test
     void rocksDbEndsAsMemoryDoes(@TempDir Path directory) {
         AtomicInteger directories = new AtomicInteger();
@@ -48,6 +56,8 @@ final class JournalSimulationTest {
             TopicSimulation.Result topic = new TopicSimulation(2, Machines::create, rocks).run();
             assertThat(topic).isEqualTo(new TopicSimulation(2, Machines::create, MemoryReplicaStore::new).run());
             assertThat(topic.delivered().get(TopicChecker.DEAD)).isPositive();
+            assertThat(new EndpointSimulation(2, Machines::create, rocks).run())
+                    .isEqualTo(new EndpointSimulation(2, Machines::create, MemoryReplicaStore::new).run());
             assertThat(new StreamSimulation(2, Machines::create, rocks).run())
                     .isEqualTo(new StreamSimulation(2, Machines::create, MemoryReplicaStore::new).run());
         }
@@ -64,7 +74,9 @@ final class JournalSimulationTest {
     }
 
     private static void run(JournalMutation mutation, long seed) {
-        if (mutation.isOfTopics()) {
+        if (mutation.broken().get(0).name().matches("T[3567].*")) {
+            new EndpointSimulation(seed, mutation::machine, MemoryReplicaStore::new).run();
+        } else if (mutation.isOfTopics()) {
             new TopicSimulation(seed, mutation::machine, MemoryReplicaStore::new).run();
         } else {
             new StreamSimulation(seed, mutation::machine, MemoryReplicaStore::new).run();

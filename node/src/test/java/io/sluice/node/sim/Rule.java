@@ -68,8 +68,16 @@ enum Rule {
     T1_COMPLETENESS,
     /** Nobody else gets one, by the subscriptions at the time of the publish. */
     T2_SOUNDNESS,
+    /** Attempts are counted one by one, keep their pauses, and end with a success or the last retry. */
+    T3_RETRIES,
     /** FIFO topics deduplicate and keep the order. */
     T4_FIFO,
+    /** A dead endpoint delays no other. */
+    T5_ISOLATION,
+    /** A replay brings the archived messages of its time in order, and then the live ones. */
+    T6_REPLAY,
+    /** Every signature fits its message and the certificate. */
+    T7_SIGNATURES,
     /** What is visible again is given in the order in which it became so. */
     RETURNS_IN_ORDER,
     /** A dead letter tells how each of its receives failed. */

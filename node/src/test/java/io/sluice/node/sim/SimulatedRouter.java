@@ -18,6 +18,7 @@ import io.sluice.node.machine.Machine;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -213,4 +215,12 @@ final class SimulatedRouter implements Router, ReplyChecker {
 
     @Override
     public void level(Effect.Level level, long atMillis) {}
+
+    CompletableFuture<CatalogReply.Placed> create(ResourceName name, Function<ResourceId, Command> create) {
+        return send(TabletId.CATALOG, new CatalogCommand.Reserve(name, true))
+                .thenApply(CatalogReply.Placed.class::cast)
+                .thenCompose(placed -> send(placed.tablet(), create.apply(placed.resource()))
+                        .thenCompose(created -> send(TabletId.CATALOG, new CatalogCommand.Activate(placed.resource())))
+                        .thenApply(active -> placed));
+    }
 }

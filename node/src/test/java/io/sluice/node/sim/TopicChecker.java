@@ -51,7 +51,8 @@ final class TopicChecker implements SimulatedRouter.Observer {
         if (command instanceof QueueCommand.Create create) {
             names.put(create.queue(), shortName(create.name()));
         } else if (command instanceof TopicCommand.Subscribe subscribe && reply instanceof TopicReply.Subscribed made) {
-            subscribed.put(made.subscription(), shortName(subscribe.subscriber().endpoint()));
+            subscribed.put(
+                    made.subscription().id(), shortName(subscribe.subscriber().endpoint()));
         } else if (command instanceof TopicCommand.ConfigureSubscription change) {
             filters.put(change.subscription(), change.value());
         } else if (command instanceof TopicCommand.Unsubscribe end) {

@@ -12,13 +12,10 @@ import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicSettings;
 import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.Payloads;
-import io.sluice.node.edge.topic.EnvelopeSigner;
-import io.sluice.node.edge.topic.TopicFanout;
 import io.sluice.node.leader.topic.DeliveryMeters;
 import io.sluice.node.leader.topic.Fanout;
 import io.sluice.node.leader.topic.TopicDelivery;
 import io.sluice.node.machine.Machine;
-import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
@@ -26,11 +23,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -61,8 +56,8 @@ final class TopicSimulation {
         router.form();
         TopicSettings settings = new TopicSettings(
                 SimulatedRouter.ACCOUNT, "t", new TreeMap<>(fifo ? Map.of("FifoTopic", "true") : Map.of()));
-        topic = router.await(
-                create(name(ResourceKind.TOPIC, "t"), id -> new TopicCommand.Create(id, settings, new TreeMap<>())));
+        topic = router.await(router.create(
+                name(ResourceKind.TOPIC, "t"), id -> new TopicCommand.Create(id, settings, new TreeMap<>())));
         List.of("a", "b", "c", TopicChecker.DEAD).forEach(queue -> router.await(createQueue(queue)));
         flaky = router.await(createQueue(TopicChecker.FLAKY));
     }
@@ -115,7 +110,7 @@ final class TopicSimulation {
 
     private Command subscribe(String queue) {
         Subscriber subscriber =
-                new Subscriber(SimulatedRouter.ACCOUNT, "", "sqs", Arn.of(REGION, name(ResourceKind.QUEUE, queue)));
+                new Subscriber(SimulatedRouter.ACCOUNT, "", "sqs", Arn.of(REGION, name(ResourceKind.QUEUE, queue)), "");
         String redrive =
                 "{\"deadLetterTargetArn\":\"" + Arn.of(REGION, name(ResourceKind.QUEUE, TopicChecker.DEAD)) + "\"}";
         return new TopicCommand.Subscribe(
@@ -148,8 +143,7 @@ final class TopicSimulation {
     }
 
     private TopicDelivery delivery(SimulatedReplica replica) {
-        Fanout.Factory fanouts = TopicFanout.factory(new TopicFanout.Parts(
-                REGION, "", new EnvelopeSigner(Optional::empty), Optional.empty(), router.tasks::nowMillis));
+        Fanout.Factory fanouts = new SimulatedEndpoints(router).fanouts();
         return new TopicDelivery(
                 new TopicDelivery.Parts(
                         topic.tablet(),
@@ -163,16 +157,7 @@ final class TopicSimulation {
     private CompletableFuture<CatalogReply.Placed> createQueue(String queue) {
         ResourceName name = name(ResourceKind.QUEUE, queue);
         SortedMap<String, String> attributes = new TreeMap<>(fifo ? Map.of("FifoQueue", "true") : Map.of());
-        return create(name, id -> new QueueCommand.Create(id, name.name(), attributes, new TreeMap<>()));
-    }
-
-    private CompletableFuture<CatalogReply.Placed> create(ResourceName name, Function<ResourceId, Command> create) {
-        return router.send(TabletId.CATALOG, new CatalogCommand.Reserve(name, true))
-                .thenApply(CatalogReply.Placed.class::cast)
-                .thenCompose(placed -> router.send(placed.tablet(), create.apply(placed.resource()))
-                        .thenCompose(created ->
-                                router.send(TabletId.CATALOG, new CatalogCommand.Activate(placed.resource())))
-                        .thenApply(active -> placed));
+        return router.create(name, id -> new QueueCommand.Create(id, name.name(), attributes, new TreeMap<>()));
     }
 
     private ResourceName name(ResourceKind kind, String name) {

@@ -22,7 +22,7 @@ final class MemberNames implements RotatingTrust.ExtraCheck {
     private final Supplier<Collection<String>> memberHosts;
 
     /**
-     * @param hosts names or addresses of all members, as configured
+     * @param memberHosts names or addresses of the present members
      */
     MemberNames(Supplier<Collection<String>> memberHosts) {
         this.memberHosts = memberHosts;

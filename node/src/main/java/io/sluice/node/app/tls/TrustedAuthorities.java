@@ -1,16 +1,22 @@
 package io.sluice.node.app.tls;
 
+import io.sluice.node.edge.file.SavedText;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
+import javax.net.ssl.X509TrustManager;
 
 /** Creates trust managers that accept only given certificate authorities. */
-final class TrustedAuthorities {
+public final class TrustedAuthorities {
+    private static final int FILE_BYTES_MAX = 1 << 20;
+
     private TrustedAuthorities() {}
 
     static X509ExtendedTrustManager in(List<X509Certificate> authorities) throws TlsException {
@@ -40,5 +46,19 @@ final class TrustedAuthorities {
             throw new IllegalStateException("nothing was read", impossible);
         }
         return store;
+    }
+
+    /** Trusts the authorities of the system and those in a file. */
+    public static X509TrustManager systemAnd(Path file) throws IOException {
+        try {
+            TrustManagerFactory system = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            system.init((KeyStore) null);
+            List<X509Certificate> all =
+                    new ArrayList<>(Pem.certificates(file.toString(), SavedText.bytes(file, FILE_BYTES_MAX)));
+            all.addAll(List.of(((X509TrustManager) system.getTrustManagers()[0]).getAcceptedIssuers()));
+            return in(all);
+        } catch (GeneralSecurityException | TlsException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 }

@@ -1,10 +1,12 @@
 package io.sluice.node.command.codec;
 
 import io.sluice.node.command.Publication;
+import io.sluice.node.command.Replay;
 import io.sluice.node.command.Subscriber;
 import io.sluice.node.command.SubscriptionVersion;
 import io.sluice.node.command.TopicSettings;
 import io.sluice.record.v1.PublicationRecord;
+import io.sluice.record.v1.ReplayRecord;
 import io.sluice.record.v1.SubscriberRecord;
 import io.sluice.record.v1.SubscriptionVersionRecord;
 import io.sluice.record.v1.TopicSettingsRecord;
@@ -24,19 +26,6 @@ public final class TopicCodec {
     public static TopicSettings fromRecord(TopicSettingsRecord record) {
         return new TopicSettings(
                 record.getAccount(), record.getName(), NamedValuesCodec.fromRecords(record.getAttributesList()));
-    }
-
-    public static SubscriberRecord toRecord(Subscriber subscriber) {
-        return SubscriberRecord.newBuilder()
-                .setOwner(subscriber.owner())
-                .setPrincipal(subscriber.principal())
-                .setProtocol(subscriber.protocol())
-                .setEndpoint(subscriber.endpoint())
-                .build();
-    }
-
-    public static Subscriber fromRecord(SubscriberRecord record) {
-        return new Subscriber(record.getOwner(), record.getPrincipal(), record.getProtocol(), record.getEndpoint());
     }
 
     public static SubscriptionVersionRecord toRecord(SubscriptionVersion version) {
@@ -75,5 +64,39 @@ public final class TopicCodec {
                 record.getGroupId(),
                 record.getDeduplicationId(),
                 record.getByContent());
+    }
+
+    public static SubscriberRecord toRecord(Subscriber subscriber) {
+        return SubscriberRecord.newBuilder()
+                .setOwner(subscriber.owner())
+                .setPrincipal(subscriber.principal())
+                .setProtocol(subscriber.protocol())
+                .setEndpoint(subscriber.endpoint())
+                .setSecret(subscriber.secret())
+                .build();
+    }
+
+    public static Subscriber fromRecord(SubscriberRecord record) {
+        return new Subscriber(
+                record.getOwner(),
+                record.getPrincipal(),
+                record.getProtocol(),
+                record.getEndpoint(),
+                record.getSecret());
+    }
+
+    public static ReplayRecord toRecord(Replay replay) {
+        return ReplayRecord.newBuilder()
+                .setId(replay.id())
+                .setSubscription(replay.subscription())
+                .setNext(replay.next())
+                .setEnd(replay.end())
+                .setResumes(replay.resumes())
+                .build();
+    }
+
+    public static Replay fromRecord(ReplayRecord record) {
+        return new Replay(
+                record.getId(), record.getSubscription(), record.getNext(), record.getEnd(), record.getResumes());
     }
 }

@@ -4,12 +4,21 @@ import io.sluice.node.command.TopicCommand;
 import io.sluice.node.model.LaterFormatException;
 import io.sluice.node.model.ResourceId;
 import io.sluice.record.v1.TopicAdvanceCommand;
+import io.sluice.record.v1.TopicAdvanceReplayCommand;
+import io.sluice.record.v1.TopicChangeEntriesCommand;
 import io.sluice.record.v1.TopicChangeTagsCommand;
 import io.sluice.record.v1.TopicCommandRecord;
 import io.sluice.record.v1.TopicConfigureCommand;
 import io.sluice.record.v1.TopicConfigureSubscriptionCommand;
+import io.sluice.record.v1.TopicConfirmSubscriptionCommand;
 import io.sluice.record.v1.TopicCreateCommand;
+import io.sluice.record.v1.TopicDeactivateCommand;
+import io.sluice.record.v1.TopicEnqueueCommand;
 import io.sluice.record.v1.TopicPublishCommand;
+import io.sluice.record.v1.TopicRedeliverCommand;
+import io.sluice.record.v1.TopicReplacePolicyCommand;
+import io.sluice.record.v1.TopicReportAttemptsCommand;
+import io.sluice.record.v1.TopicSendDirectCommand;
 import io.sluice.record.v1.TopicSubscribeCommand;
 import io.sluice.record.v1.TopicUnsubscribeCommand;
 
@@ -31,6 +40,15 @@ final class TopicCommandCodec {
             case UNSUBSCRIBE -> unsubscribe(record.getUnsubscribe());
             case PUBLISH -> publish(record.getPublish());
             case ADVANCE -> advance(record.getAdvance());
+            case REPLACE_POLICY -> replacePolicy(record.getReplacePolicy());
+            case CONFIRM_SUBSCRIPTION -> confirmSubscription(record.getConfirmSubscription());
+            case DEACTIVATE -> deactivate(record.getDeactivate());
+            case ENQUEUE -> enqueue(record.getEnqueue());
+            case SEND_DIRECT -> sendDirect(record.getSendDirect());
+            case REPORT_ATTEMPTS -> reportAttempts(record.getReportAttempts());
+            case REDELIVER -> redeliver(record.getRedeliver());
+            case ADVANCE_REPLAY -> advanceReplay(record.getAdvanceReplay());
+            case CHANGE_ENTRIES -> changeEntries(record.getChangeEntries());
             case COMMAND_NOT_SET -> throw new LaterFormatException("a command is unknown here");
         };
     }
@@ -77,6 +95,60 @@ final class TopicCommandCodec {
 
     private static TopicCommand advance(TopicAdvanceCommand record) {
         return new TopicCommand.Advance(new ResourceId(record.getTopic()), record.getNext());
+    }
+
+    private static TopicCommand replacePolicy(TopicReplacePolicyCommand record) {
+        return new TopicCommand.ReplacePolicy(
+                new ResourceId(record.getTopic()), record.getExpected(), record.getReplacement());
+    }
+
+    private static TopicCommand confirmSubscription(TopicConfirmSubscriptionCommand record) {
+        return new TopicCommand.ConfirmSubscription(
+                new ResourceId(record.getTopic()),
+                record.getSubscription(),
+                record.getTokenMillis(),
+                record.getAuthenticated());
+    }
+
+    private static TopicCommand deactivate(TopicDeactivateCommand record) {
+        return new TopicCommand.Deactivate(new ResourceId(record.getTopic()), record.getSubscription());
+    }
+
+    private static TopicCommand enqueue(TopicEnqueueCommand record) {
+        return new TopicCommand.Enqueue(
+                new ResourceId(record.getTopic()), record.getReplay(), JournalCodec.fromRecord(record.getBatch()));
+    }
+
+    private static TopicCommand sendDirect(TopicSendDirectCommand record) {
+        return new TopicCommand.SendDirect(
+                new ResourceId(record.getTopic()), record.getProtocol(), BytesCodec.keep(record.getPayload()));
+    }
+
+    private static TopicCommand reportAttempts(TopicReportAttemptsCommand record) {
+        return new TopicCommand.ReportAttempts(
+                new ResourceId(record.getTopic()),
+                record.getReportsList().stream().map(OutboundCodec::fromRecord).toList());
+    }
+
+    private static TopicCommand redeliver(TopicRedeliverCommand record) {
+        return new TopicCommand.Redeliver(
+                new ResourceId(record.getTopic()),
+                record.getSubscription(),
+                record.getSinceMillis(),
+                record.getAfter());
+    }
+
+    private static TopicCommand advanceReplay(TopicAdvanceReplayCommand record) {
+        return new TopicCommand.AdvanceReplay(
+                new ResourceId(record.getTopic()), record.getSubscription(), record.getReplay(), record.getNext());
+    }
+
+    private static TopicCommand changeEntries(TopicChangeEntriesCommand record) {
+        return new TopicCommand.ChangeEntries(
+                new ResourceId(record.getTopic()),
+                record.getExpectedList().stream().map(OutboundCodec::fromRecord).toList(),
+                record.getWrittenList().stream().map(OutboundCodec::fromRecord).toList(),
+                record.getDeletedPrefixesList());
     }
 
     private enum ToRecord implements TopicCommand.Rules<TopicCommandRecord.Builder, TopicCommandRecord> {
@@ -152,6 +224,97 @@ final class TopicCommandCodec {
             return record.setAdvance(TopicAdvanceCommand.newBuilder()
                             .setTopic(command.topic().value())
                             .setNext(command.next()))
+                    .build();
+        }
+
+        @Override
+        public TopicCommandRecord replacePolicy(TopicCommand.ReplacePolicy command, TopicCommandRecord.Builder record) {
+            return record.setReplacePolicy(TopicReplacePolicyCommand.newBuilder()
+                            .setTopic(command.topic().value())
+                            .setExpected(command.expected())
+                            .setReplacement(command.replacement()))
+                    .build();
+        }
+
+        @Override
+        public TopicCommandRecord confirmSubscription(
+                TopicCommand.ConfirmSubscription command, TopicCommandRecord.Builder record) {
+            return record.setConfirmSubscription(TopicConfirmSubscriptionCommand.newBuilder()
+                            .setTopic(command.topic().value())
+                            .setSubscription(command.subscription())
+                            .setTokenMillis(command.tokenMillis())
+                            .setAuthenticated(command.authenticated()))
+                    .build();
+        }
+
+        @Override
+        public TopicCommandRecord deactivate(TopicCommand.Deactivate command, TopicCommandRecord.Builder record) {
+            return record.setDeactivate(TopicDeactivateCommand.newBuilder()
+                            .setTopic(command.topic().value())
+                            .setSubscription(command.subscription()))
+                    .build();
+        }
+
+        @Override
+        public TopicCommandRecord enqueue(TopicCommand.Enqueue command, TopicCommandRecord.Builder record) {
+            return record.setEnqueue(TopicEnqueueCommand.newBuilder()
+                            .setTopic(command.topic().value())
+                            .setReplay(command.replay())
+                            .setBatch(JournalCodec.toRecord(command.batch())))
+                    .build();
+        }
+
+        @Override
+        public TopicCommandRecord sendDirect(TopicCommand.SendDirect command, TopicCommandRecord.Builder record) {
+            return record.setSendDirect(TopicSendDirectCommand.newBuilder()
+                            .setTopic(command.topic().value())
+                            .setProtocol(command.protocol())
+                            .setPayload(BytesCodec.wrap(command.payload())))
+                    .build();
+        }
+
+        @Override
+        public TopicCommandRecord reportAttempts(
+                TopicCommand.ReportAttempts command, TopicCommandRecord.Builder record) {
+            return record.setReportAttempts(TopicReportAttemptsCommand.newBuilder()
+                            .setTopic(command.topic().value())
+                            .addAllReports(command.reports().stream()
+                                    .map(OutboundCodec::toRecord)
+                                    .toList()))
+                    .build();
+        }
+
+        @Override
+        public TopicCommandRecord redeliver(TopicCommand.Redeliver command, TopicCommandRecord.Builder record) {
+            return record.setRedeliver(TopicRedeliverCommand.newBuilder()
+                            .setTopic(command.topic().value())
+                            .setSubscription(command.subscription())
+                            .setSinceMillis(command.sinceMillis())
+                            .setAfter(command.after()))
+                    .build();
+        }
+
+        @Override
+        public TopicCommandRecord advanceReplay(TopicCommand.AdvanceReplay command, TopicCommandRecord.Builder record) {
+            return record.setAdvanceReplay(TopicAdvanceReplayCommand.newBuilder()
+                            .setTopic(command.topic().value())
+                            .setSubscription(command.subscription())
+                            .setReplay(command.replay())
+                            .setNext(command.next()))
+                    .build();
+        }
+
+        @Override
+        public TopicCommandRecord changeEntries(TopicCommand.ChangeEntries command, TopicCommandRecord.Builder record) {
+            return record.setChangeEntries(TopicChangeEntriesCommand.newBuilder()
+                            .setTopic(command.topic().value())
+                            .addAllExpected(command.expected().stream()
+                                    .map(OutboundCodec::toRecord)
+                                    .toList())
+                            .addAllWritten(command.written().stream()
+                                    .map(OutboundCodec::toRecord)
+                                    .toList())
+                            .addAllDeletedPrefixes(command.deletedPrefixes()))
                     .build();
         }
     }

@@ -3,8 +3,13 @@ package io.sluice.node.command.codec;
 import io.sluice.node.command.TopicQuery;
 import io.sluice.node.model.LaterFormatException;
 import io.sluice.node.model.ResourceId;
+import io.sluice.record.v1.TopicArchivedQuery;
 import io.sluice.record.v1.TopicDescribeQuery;
+import io.sluice.record.v1.TopicDueDeliveriesQuery;
+import io.sluice.record.v1.TopicGetEntriesQuery;
 import io.sluice.record.v1.TopicGetSubscriptionQuery;
+import io.sluice.record.v1.TopicListAttemptsQuery;
+import io.sluice.record.v1.TopicListEntriesQuery;
 import io.sluice.record.v1.TopicListSubscriptionsQuery;
 import io.sluice.record.v1.TopicQueryRecord;
 import io.sluice.record.v1.TopicRoutesQuery;
@@ -27,6 +32,11 @@ final class TopicQueryCodec {
             case UNDELIVERED -> undelivered(record.getUndelivered());
             case ROUTES -> routes(record.getRoutes());
             case STATISTICS -> statistics(record.getStatistics());
+            case ARCHIVED -> archived(record.getArchived());
+            case DUE_DELIVERIES -> dueDeliveries(record.getDueDeliveries());
+            case LIST_ATTEMPTS -> listAttempts(record.getListAttempts());
+            case GET_ENTRIES -> getEntries(record.getGetEntries());
+            case LIST_ENTRIES -> listEntries(record.getListEntries());
             case QUERY_NOT_SET -> throw new LaterFormatException("a query is unknown here");
         };
     }
@@ -54,6 +64,32 @@ final class TopicQueryCodec {
 
     private static TopicQuery statistics(TopicStatisticsQuery record) {
         return new TopicQuery.Statistics(record.getCountMax());
+    }
+
+    private static TopicQuery archived(TopicArchivedQuery record) {
+        return new TopicQuery.Archived(new ResourceId(record.getTopic()), record.getFrom());
+    }
+
+    private static TopicQuery dueDeliveries(TopicDueDeliveriesQuery record) {
+        return new TopicQuery.DueDeliveries(
+                new ResourceId(record.getTopic()),
+                record.getSubscription(),
+                record.getSkippedList(),
+                record.getCountMax());
+    }
+
+    private static TopicQuery listAttempts(TopicListAttemptsQuery record) {
+        return new TopicQuery.ListAttempts(
+                new ResourceId(record.getTopic()), record.getSubscription(), record.getAfter());
+    }
+
+    private static TopicQuery getEntries(TopicGetEntriesQuery record) {
+        return new TopicQuery.GetEntries(new ResourceId(record.getTopic()), record.getKeysList());
+    }
+
+    private static TopicQuery listEntries(TopicListEntriesQuery record) {
+        return new TopicQuery.ListEntries(
+                new ResourceId(record.getTopic()), record.getPrefix(), record.getAfter(), record.getCountMax());
     }
 
     private enum ToRecord implements TopicQuery.Rules<TopicQueryRecord.Builder, TopicQueryRecord> {
@@ -101,6 +137,51 @@ final class TopicQueryCodec {
         @Override
         public TopicQueryRecord statistics(TopicQuery.Statistics query, TopicQueryRecord.Builder record) {
             return record.setStatistics(TopicStatisticsQuery.newBuilder().setCountMax(query.countMax()))
+                    .build();
+        }
+
+        @Override
+        public TopicQueryRecord archived(TopicQuery.Archived query, TopicQueryRecord.Builder record) {
+            return record.setArchived(TopicArchivedQuery.newBuilder()
+                            .setTopic(query.topic().value())
+                            .setFrom(query.from()))
+                    .build();
+        }
+
+        @Override
+        public TopicQueryRecord dueDeliveries(TopicQuery.DueDeliveries query, TopicQueryRecord.Builder record) {
+            return record.setDueDeliveries(TopicDueDeliveriesQuery.newBuilder()
+                            .setTopic(query.topic().value())
+                            .setSubscription(query.subscription())
+                            .addAllSkipped(query.skipped())
+                            .setCountMax(query.countMax()))
+                    .build();
+        }
+
+        @Override
+        public TopicQueryRecord listAttempts(TopicQuery.ListAttempts query, TopicQueryRecord.Builder record) {
+            return record.setListAttempts(TopicListAttemptsQuery.newBuilder()
+                            .setTopic(query.topic().value())
+                            .setSubscription(query.subscription())
+                            .setAfter(query.after()))
+                    .build();
+        }
+
+        @Override
+        public TopicQueryRecord getEntries(TopicQuery.GetEntries query, TopicQueryRecord.Builder record) {
+            return record.setGetEntries(TopicGetEntriesQuery.newBuilder()
+                            .setTopic(query.topic().value())
+                            .addAllKeys(query.keys()))
+                    .build();
+        }
+
+        @Override
+        public TopicQueryRecord listEntries(TopicQuery.ListEntries query, TopicQueryRecord.Builder record) {
+            return record.setListEntries(TopicListEntriesQuery.newBuilder()
+                            .setTopic(query.topic().value())
+                            .setPrefix(query.prefix())
+                            .setAfter(query.after())
+                            .setCountMax(query.countMax()))
                     .build();
         }
     }

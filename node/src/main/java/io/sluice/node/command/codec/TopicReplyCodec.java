@@ -2,12 +2,17 @@ package io.sluice.node.command.codec;
 
 import io.sluice.node.command.TopicReply;
 import io.sluice.node.model.LaterFormatException;
+import io.sluice.record.v1.TopicAttemptsReply;
 import io.sluice.record.v1.TopicDescribedReply;
+import io.sluice.record.v1.TopicDueDeliveriesReply;
+import io.sluice.record.v1.TopicEntriesReply;
 import io.sluice.record.v1.TopicPublishedReply;
+import io.sluice.record.v1.TopicRedeliveredReply;
 import io.sluice.record.v1.TopicReplyRecord;
 import io.sluice.record.v1.TopicRoutesReply;
 import io.sluice.record.v1.TopicStatisticsReply;
 import io.sluice.record.v1.TopicSubscribedReply;
+import io.sluice.record.v1.TopicSubscriptionStatusReply;
 import io.sluice.record.v1.TopicSubscriptionsReply;
 import io.sluice.record.v1.TopicUndeliveredReply;
 
@@ -28,6 +33,11 @@ final class TopicReplyCodec {
             case UNDELIVERED -> undelivered(record.getUndelivered());
             case ROUTES -> routes(record.getRoutes());
             case STATISTICS -> statistics(record.getStatistics());
+            case SUBSCRIPTION_STATUS -> subscriptionStatus(record.getSubscriptionStatus());
+            case DUE_DELIVERIES -> dueDeliveries(record.getDueDeliveries());
+            case ATTEMPTS -> attempts(record.getAttempts());
+            case REDELIVERED -> redelivered(record.getRedelivered());
+            case ENTRIES -> entries(record.getEntries());
             case REPLY_NOT_SET -> throw new LaterFormatException("a reply is unknown here");
         };
     }
@@ -37,11 +47,13 @@ final class TopicReplyCodec {
                 TopicCodec.fromRecord(record.getSettings()),
                 NamedValuesCodec.fromRecords(record.getTagsList()),
                 record.getSubscriptions(),
-                record.getUndelivered());
+                record.getUnconfirmed(),
+                record.getUndelivered(),
+                record.getArchiveMillis());
     }
 
     private static TopicReply subscribed(TopicSubscribedReply record) {
-        return new TopicReply.Subscribed(record.getSubscription());
+        return new TopicReply.Subscribed(TopicCodec.fromRecord(record.getSubscription()));
     }
 
     private static TopicReply subscriptions(TopicSubscriptionsReply record) {
@@ -59,7 +71,8 @@ final class TopicReplyCodec {
     private static TopicReply undelivered(TopicUndeliveredReply record) {
         return new TopicReply.Undelivered(
                 record.getRevision(),
-                record.getMessagesList().stream().map(JournalCodec::fromRecord).toList());
+                record.getMessagesList().stream().map(JournalCodec::fromRecord).toList(),
+                record.getReplaysList().stream().map(TopicCodec::fromRecord).toList());
     }
 
     private static TopicReply routes(TopicRoutesReply record) {
@@ -73,7 +86,44 @@ final class TopicReplyCodec {
 
     private static TopicReply statistics(TopicStatisticsReply record) {
         return new TopicReply.Statistics(
-                record.getJournalsList().stream().map(JournalCodec::fromRecord).toList());
+                record.getJournalsList().stream().map(JournalCodec::fromRecord).toList(), record.getOutbound());
+    }
+
+    private static TopicReply subscriptionStatus(TopicSubscriptionStatusReply record) {
+        return new TopicReply.SubscriptionStatus(
+                TopicCodec.fromRecord(record.getSubscription()),
+                TopicCodec.fromRecord(record.getTopic()),
+                record.getReplaying(),
+                record.getWaiting(),
+                record.getFailed(),
+                record.getLastAttemptList().stream()
+                        .map(OutboundCodec::fromRecord)
+                        .toList());
+    }
+
+    private static TopicReply dueDeliveries(TopicDueDeliveriesReply record) {
+        return new TopicReply.DueDeliveries(
+                TopicCodec.fromRecord(record.getSubscription()),
+                TopicCodec.fromRecord(record.getTopic()),
+                record.getDeliveriesList().stream()
+                        .map(OutboundCodec::fromRecord)
+                        .toList(),
+                record.getMessagesList().stream().map(JournalCodec::fromRecord).toList(),
+                record.getNextMillis());
+    }
+
+    private static TopicReply attempts(TopicAttemptsReply record) {
+        return new TopicReply.Attempts(
+                record.getAttemptsList().stream().map(OutboundCodec::fromRecord).toList(), record.getNext());
+    }
+
+    private static TopicReply redelivered(TopicRedeliveredReply record) {
+        return new TopicReply.Redelivered(record.getCount(), record.getNext());
+    }
+
+    private static TopicReply entries(TopicEntriesReply record) {
+        return new TopicReply.Entries(
+                record.getEntriesList().stream().map(OutboundCodec::fromRecord).toList(), record.getMore());
     }
 
     private enum ToRecord implements TopicReply.Visitor<TopicReplyRecord> {
@@ -86,14 +136,17 @@ final class TopicReplyCodec {
                             .setSettings(TopicCodec.toRecord(reply.settings()))
                             .addAllTags(NamedValuesCodec.toRecords(reply.tags()))
                             .setSubscriptions(reply.subscriptions())
-                            .setUndelivered(reply.undelivered()))
+                            .setUnconfirmed(reply.unconfirmed())
+                            .setUndelivered(reply.undelivered())
+                            .setArchiveMillis(reply.archiveMillis()))
                     .build();
         }
 
         @Override
         public TopicReplyRecord subscribed(TopicReply.Subscribed reply) {
             return TopicReplyRecord.newBuilder()
-                    .setSubscribed(TopicSubscribedReply.newBuilder().setSubscription(reply.subscription()))
+                    .setSubscribed(TopicSubscribedReply.newBuilder()
+                            .setSubscription(TopicCodec.toRecord(reply.subscription())))
                     .build();
         }
 
@@ -122,6 +175,9 @@ final class TopicReplyCodec {
                             .setRevision(reply.revision())
                             .addAllMessages(reply.messages().stream()
                                     .map(JournalCodec::toRecord)
+                                    .toList())
+                            .addAllReplays(reply.replays().stream()
+                                    .map(TopicCodec::toRecord)
                                     .toList()))
                     .build();
         }
@@ -144,7 +200,70 @@ final class TopicReplyCodec {
                     .setStatistics(TopicStatisticsReply.newBuilder()
                             .addAllJournals(reply.journals().stream()
                                     .map(JournalCodec::toRecord)
+                                    .toList())
+                            .setOutbound(reply.outbound()))
+                    .build();
+        }
+
+        @Override
+        public TopicReplyRecord subscriptionStatus(TopicReply.SubscriptionStatus reply) {
+            return TopicReplyRecord.newBuilder()
+                    .setSubscriptionStatus(TopicSubscriptionStatusReply.newBuilder()
+                            .setSubscription(TopicCodec.toRecord(reply.subscription()))
+                            .setTopic(TopicCodec.toRecord(reply.topic()))
+                            .setReplaying(reply.replaying())
+                            .setWaiting(reply.waiting())
+                            .setFailed(reply.failed())
+                            .addAllLastAttempt(reply.lastAttempt().stream()
+                                    .map(OutboundCodec::toRecord)
                                     .toList()))
+                    .build();
+        }
+
+        @Override
+        public TopicReplyRecord dueDeliveries(TopicReply.DueDeliveries reply) {
+            return TopicReplyRecord.newBuilder()
+                    .setDueDeliveries(TopicDueDeliveriesReply.newBuilder()
+                            .setSubscription(TopicCodec.toRecord(reply.subscription()))
+                            .setTopic(TopicCodec.toRecord(reply.topic()))
+                            .addAllDeliveries(reply.deliveries().stream()
+                                    .map(OutboundCodec::toRecord)
+                                    .toList())
+                            .addAllMessages(reply.messages().stream()
+                                    .map(JournalCodec::toRecord)
+                                    .toList())
+                            .setNextMillis(reply.nextMillis()))
+                    .build();
+        }
+
+        @Override
+        public TopicReplyRecord attempts(TopicReply.Attempts reply) {
+            return TopicReplyRecord.newBuilder()
+                    .setAttempts(TopicAttemptsReply.newBuilder()
+                            .addAllAttempts(reply.attempts().stream()
+                                    .map(OutboundCodec::toRecord)
+                                    .toList())
+                            .setNext(reply.next()))
+                    .build();
+        }
+
+        @Override
+        public TopicReplyRecord redelivered(TopicReply.Redelivered reply) {
+            return TopicReplyRecord.newBuilder()
+                    .setRedelivered(TopicRedeliveredReply.newBuilder()
+                            .setCount(reply.count())
+                            .setNext(reply.next()))
+                    .build();
+        }
+
+        @Override
+        public TopicReplyRecord entries(TopicReply.Entries reply) {
+            return TopicReplyRecord.newBuilder()
+                    .setEntries(TopicEntriesReply.newBuilder()
+                            .addAllEntries(reply.entries().stream()
+                                    .map(OutboundCodec::toRecord)
+                                    .toList())
+                            .setMore(reply.more()))
                     .build();
         }
     }

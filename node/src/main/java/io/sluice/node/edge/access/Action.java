@@ -42,6 +42,8 @@ public record Action(String name, String comparable) {
             "sqs:untagqueue",
             "sns:createtopic",
             "sns:getsubscriptionattributes",
+            "sns:listdeliveryattempts",
+            "sns:redeliver",
             "sns:listsubscriptions",
             "sns:listtopics",
             "sns:setsubscriptionattributes",

@@ -1,5 +1,7 @@
 package io.sluice.node.edge.access;
 
+import java.util.List;
+
 /**
  * An authenticated user with the permissions granted to that user.
  *
@@ -18,5 +20,14 @@ public record Identity(String account, String name, String credential, Scope sco
     /** The user's ARN, as used in policies. */
     public String arn() {
         return "arn:aws:iam::" + account + ":user/" + name;
+    }
+
+    /** Somebody who follows a link to confirm or end a subscription. Has no permission unless trusted. */
+    public static Identity anonymous(boolean trusted) {
+        return new Identity("", "anonymous", "", new Scope(List.of(), List.of()), trusted);
+    }
+
+    public boolean isAnonymous() {
+        return account.isEmpty();
     }
 }

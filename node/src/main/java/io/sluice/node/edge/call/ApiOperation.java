@@ -51,7 +51,11 @@ public enum ApiOperation {
     TAG_STREAM(46),
     UNTAG_STREAM(47),
     PUT_RECORD(48),
-    PUT_RECORDS(49);
+    PUT_RECORDS(49),
+    ADD_TOPIC_PERMISSION(50),
+    REMOVE_TOPIC_PERMISSION(51),
+    PUT_DATA_PROTECTION_POLICY(52),
+    REDELIVER(53);
 
     /** The operation takes seven bits of a request id. */
     static final int NUMBER_MAX = 127;

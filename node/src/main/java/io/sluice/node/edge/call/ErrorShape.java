@@ -82,7 +82,12 @@ public enum ErrorShape {
     /** Kinesis: the shard iterator is older than five minutes. */
     EXPIRED_ITERATOR("ExpiredIteratorException", "ExpiredIterator", true),
     /** Kinesis: a dry run would have succeeded. */
-    DRY_RUN_OPERATION("DryRunOperationException", "DryRunOperation", true);
+    DRY_RUN_OPERATION("DryRunOperationException", "DryRunOperation", true),
+    INVALID_STATE("InvalidStateException", "InvalidState", true),
+    REPLAY_LIMIT_EXCEEDED("ReplayLimitExceededException", "ReplayLimitExceeded", true),
+    ENDPOINT_DISABLED("EndpointDisabledException", "EndpointDisabled", true),
+    PLATFORM_APPLICATION_DISABLED("PlatformApplicationDisabledException", "PlatformApplicationDisabled", true),
+    VERIFICATION("VerificationException", "Verification", true);
 
     private final String shapeName;
     private final String queryCode;

@@ -59,6 +59,11 @@ public final class StatusMapping {
                     TAG_LIMIT_EXCEEDED,
                     LIMIT_EXCEEDED,
                     EXPIRED_ITERATOR,
+                    INVALID_STATE,
+                    REPLAY_LIMIT_EXCEEDED,
+                    ENDPOINT_DISABLED,
+                    PLATFORM_APPLICATION_DISABLED,
+                    VERIFICATION,
                     DRY_RUN_OPERATION -> Status.Code.FAILED_PRECONDITION;
             case UNSUPPORTED_OPERATION -> Status.Code.UNIMPLEMENTED;
             case RECEIPT_HANDLE_IS_INVALID,

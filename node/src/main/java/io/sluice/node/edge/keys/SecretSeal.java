@@ -131,22 +131,27 @@ public final class SecretSeal {
      * none.
      */
     public Optional<byte[]> open(AccessKey stored) {
-        byte[] bytes = stored.secret().array();
-        return switch (stored.sealing()) {
+        return open(
+                stored.id(), stored.account(), stored.sealing(), stored.secret().array());
+    }
+
+    /** The inverse of {@link #seal}. */
+    public Optional<byte[]> open(String id, String account, Sealing sealing, byte[] bytes) {
+        return switch (sealing) {
             case CLEAR -> Optional.of(bytes.clone());
             case AES_GCM ->
                 bytes.length <= NONCE_BYTES
                         ? Optional.empty()
                         : keys.stream()
-                                .flatMap(key -> unseal(key, stored, bytes).stream())
+                                .flatMap(key -> unseal(key, id, account, bytes).stream())
                                 .findFirst();
         };
     }
 
-    private Optional<byte[]> unseal(SecretKeySpec key, AccessKey stored, byte[] bytes) {
+    private Optional<byte[]> unseal(SecretKeySpec key, String id, String account, byte[] bytes) {
         byte[] nonce = Arrays.copyOf(bytes, NONCE_BYTES);
         try {
-            return Optional.of(cipher(Cipher.DECRYPT_MODE, key, nonce, stored.id(), stored.account())
+            return Optional.of(cipher(Cipher.DECRYPT_MODE, key, nonce, id, account)
                     .doFinal(bytes, NONCE_BYTES, bytes.length - NONCE_BYTES));
         } catch (GeneralSecurityException e) {
             // Another sealing secret, or modified bytes: in both cases the key authenticates nobody.

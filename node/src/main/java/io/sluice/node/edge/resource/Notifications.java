@@ -13,6 +13,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * Shows a message of a topic as its subscription asked for it. The JSON envelope names the subscription, so it is made
@@ -57,6 +58,13 @@ public final class Notifications {
     }
 
     /** Keys, order and white space are those of AWS. */
+    /** A JSON object of texts, laid out as SNS does it. */
+    public static String json(Map<String, String> fields) {
+        StringBuilder json = new StringBuilder();
+        fields.forEach((name, value) -> field(json, name, value));
+        return "{" + json.substring(1) + "\n}";
+    }
+
     private static String envelope(PayloadRecord payload, NotificationRecord notification) {
         StringBuilder json = new StringBuilder("{\n  \"Type\" : \"Notification\"");
         field(json, "MessageId", notification.getMessageId());
@@ -75,6 +83,9 @@ public final class Notifications {
             field(json, "SigningCertURL", notification.getCertificateUrl());
         }
         field(json, "UnsubscribeURL", notification.getUnsubscribeUrl());
+        if (notification.getReplayed()) {
+            field(json, "Replayed", "true");
+        }
         String separator = ",\n  \"MessageAttributes\" : {\n    ";
         for (AttributeRecord attribute : payload.getAttributesList()) {
             ByteString value = attribute.getValue();

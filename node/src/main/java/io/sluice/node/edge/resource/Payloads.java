@@ -44,9 +44,14 @@ public final class Payloads {
 
     /** Decodes a payload. The result refers to the payload's own bytes, which must not be modified. */
     public static PayloadRecord open(Bytes payload) {
+        PayloadRecord record = parse(payload);
+        return record.getNotification().getTopicArn().isEmpty() ? record : Notifications.asReceived(record);
+    }
+
+    /** A payload as it is stored, without an envelope. */
+    public static PayloadRecord parse(Bytes payload) {
         try {
-            PayloadRecord record = BytesCodec.parse(PayloadRecord.parser(), payload);
-            return record.getNotification().getTopicArn().isEmpty() ? record : Notifications.asReceived(record);
+            return BytesCodec.parse(PayloadRecord.parser(), payload);
         } catch (IOException e) {
             throw new IllegalStateException("unreadable payload", e);
         }

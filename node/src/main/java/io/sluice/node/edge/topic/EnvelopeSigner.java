@@ -1,9 +1,6 @@
 package io.sluice.node.edge.topic;
 
 import com.google.protobuf.ByteString;
-import io.sluice.node.edge.resource.Notifications;
-import io.sluice.record.v1.NotificationRecordOrBuilder;
-import io.sluice.record.v1.PayloadRecord;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +13,9 @@ import java.security.spec.RSAKeyGenParameterSpec;
 import java.security.spec.RSAPrivateCrtKeySpec;
 import java.security.spec.RSAPublicKeySpec;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -45,18 +44,16 @@ public final class EnvelopeSigner {
         return key().map(SigningKey::certificate);
     }
 
-    ByteString sign(PayloadRecord payload, NotificationRecordOrBuilder fields) {
+    ByteString sign(String version, Map<String, String> fields) {
         SigningKey known = key().orElseThrow(() -> new IllegalStateException("the catalog is not available yet"));
-        String subject = payload.getNotification().getSubject();
-        String text = "Message\n" + payload.getBody().toStringUtf8() + "\nMessageId\n" + fields.getMessageId()
-                + (subject.isEmpty() ? "" : "\nSubject\n" + subject) + "\nTimestamp\n"
-                + Notifications.timestamp(fields.getMillis()) + "\nTopicArn\n" + fields.getTopicArn()
-                + "\nType\nNotification\n";
+        StringBuilder text = new StringBuilder();
+        new TreeMap<>(fields)
+                .forEach((name, value) ->
+                        text.append(name).append('\n').append(value).append('\n'));
         try {
-            Signature signature =
-                    Signature.getInstance(fields.getSignatureVersion().equals("1") ? "SHA1withRSA" : "SHA256withRSA");
+            Signature signature = Signature.getInstance(version.equals("1") ? "SHA1withRSA" : "SHA256withRSA");
             signature.initSign(known.privateKey());
-            signature.update(text.getBytes(StandardCharsets.UTF_8));
+            signature.update(text.toString().getBytes(StandardCharsets.UTF_8));
             return ByteString.copyFrom(signature.sign());
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("cannot sign an envelope", e);

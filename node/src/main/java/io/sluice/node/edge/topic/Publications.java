@@ -1,14 +1,13 @@
 package io.sluice.node.edge.topic;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.api.v1.PublishBatchRequestEntry;
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Publication;
 import io.sluice.node.edge.resource.Digests;
-import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.resource.MessageText;
 import io.sluice.node.edge.resource.Names;
 import io.sluice.node.edge.resource.Payloads;
+import io.sluice.node.edge.resource.SequenceNumbers;
 import io.sluice.node.edge.resource.UserAttribute;
 import io.sluice.record.v1.NotificationRecord;
 import java.nio.charset.StandardCharsets;
@@ -35,17 +34,18 @@ final class Publications {
         List<UserAttribute> attributes = PublishedAttributes.check(entry.getMessageAttributesMap(), path);
         checkIds(entry, fifo);
         boolean structured = entry.getMessageStructure().equals("json");
-        String text = structured ? textForQueues(entry.getMessage()) : entry.getMessage();
         TopicErrors.require(
-                MessageText.isLegal(text), "Message Reason: it contains characters that a queue cannot carry");
+                structured ? MessageStructure.check(entry.getMessage()) : MessageText.isLegal(entry.getMessage()),
+                "Message Reason: it contains characters that a queue cannot carry");
         byte[] whole = entry.getMessage().getBytes(StandardCharsets.UTF_8);
-        byte[] body = structured ? text.getBytes(StandardCharsets.UTF_8) : whole;
+
         boolean byContent = fifo && entry.getMessageDeduplicationId().isEmpty();
         String id = byContent ? digests.deduplicationId(whole) : entry.getMessageDeduplicationId();
         String group = entry.getMessageGroupId();
-        Bytes payload = Payloads.seal(body, digests.ofBody(body), attributes, "", sender, group, id)
+        Bytes payload = Payloads.seal(whole, digests.ofBody(whole), attributes, "", sender, group, id)
                 .concat(Payloads.suffix(NotificationRecord.newBuilder()
                         .setSubject(entry.getSubject())
+                        .setStructured(structured)
                         .build()));
         return new Publication(payload, whole.length + UserAttribute.sizeBytes(attributes), group, id, byContent);
     }
@@ -62,14 +62,8 @@ final class Publications {
         TopicErrors.require(Names.isId(entry.getMessageDeduplicationId()), "The MessageDeduplicationId" + ID_RULE);
     }
 
-    private static String textForQueues(String message) {
-        JsonNode texts = JsonObjects.parse(message)
-                .orElseThrow(() -> TopicErrors.invalid("Message Structure - JSON message body failed to parse"));
-        TopicErrors.require(isText(texts.path("default")), "Message Structure - No default entry in JSON message body");
-        return texts.path(isText(texts.path("sqs")) ? "sqs" : "default").asText();
-    }
-
-    private static boolean isText(JsonNode node) {
-        return node.isValueNode() && !node.isNull();
+    /** Twenty digits without a leading zero, so that texts and numbers have the same order. */
+    static String sequenceNumber(boolean fifo, long number) {
+        return fifo ? "1" + SequenceNumbers.of(number).substring(1) : "";
     }
 }

@@ -19,7 +19,6 @@ import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.resource.BatchRules;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.MessageIds;
-import io.sluice.node.edge.resource.SequenceNumbers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -31,28 +30,28 @@ final class PublishOperations {
     private static final int ENCODED_BYTES_MAX = TopicAttributes.SIZE_BYTES_MAX + 64 * 1024;
 
     private final TopicRouting routing;
+    private final DirectMessages direct;
     private final Publications publications = new Publications();
 
-    PublishOperations(TopicRouting routing) {
+    PublishOperations(TopicRouting routing, DirectMessages direct) {
+        this.direct = direct;
         this.routing = routing;
-    }
-
-    /** Twenty digits without a leading zero, so that texts and numbers have the same order. */
-    static String sequenceNumber(boolean fifo, long number) {
-        return fifo ? "1" + SequenceNumbers.of(number).substring(1) : "";
     }
 
     CompletableFuture<PublishResponse> publish(ApiCall call, PublishRequest request) {
         String arn = target(request);
         PublishBatchRequestEntry entry = asEntry(request);
         TopicErrors.require(Publications.hasValidSubject(entry), "Subject");
+        if (DirectMessages.isDirect(request)) {
+            return direct.publish(call, request, publications.of(entry, false, call.account(), ""));
+        }
         return routing.locate(call, arn).thenCompose(topic -> {
             List<Publication> messages = List.of(publications.of(entry, topic.isFifo(), call.account(), ""));
             CallId id = routing.id(request.getRequestId(), ApiOperation.PUBLISH, topic.name());
             return append(call, topic, id, messages, () -> TopicErrors.invalid("Message too long"))
                     .thenApply(numbers -> PublishResponse.newBuilder()
                             .setMessageId(MessageIds.of(topic.id(), numbers.get(0)))
-                            .setSequenceNumber(sequenceNumber(topic.isFifo(), numbers.get(0)))
+                            .setSequenceNumber(Publications.sequenceNumber(topic.isFifo(), numbers.get(0)))
                             .build());
         });
     }
@@ -92,7 +91,7 @@ final class PublishOperations {
             for (int i = 0; i < numbers.size(); i++) {
                 response.getSuccessfulBuilder(i)
                         .setMessageId(MessageIds.of(topic.id(), numbers.get(i)))
-                        .setSequenceNumber(sequenceNumber(topic.isFifo(), numbers.get(i)));
+                        .setSequenceNumber(Publications.sequenceNumber(topic.isFifo(), numbers.get(i)));
             }
             return response.build();
         });
@@ -119,10 +118,10 @@ final class PublishOperations {
     private static String target(PublishRequest request) {
         String phone = request.getPhoneNumber();
         if (!phone.isEmpty()) {
-            throw TopicErrors.invalid("PhoneNumber Reason: "
-                    + (phone.matches("\\+?[1-9][0-9]{1,14}")
-                            ? "Sluice does not send SMS"
-                            : phone + " is not valid to publish to"));
+            TopicErrors.require(
+                    request.getTopicArn().isEmpty() && request.getTargetArn().isEmpty(),
+                    "PhoneNumber Reason: Use only one of TopicArn, TargetArn and PhoneNumber.");
+            return phone;
         }
         TopicErrors.require(
                 request.getTopicArn().isEmpty() || request.getTargetArn().isEmpty(),

@@ -18,7 +18,8 @@ import java.util.regex.Pattern;
 final class PublishedAttributes {
     private static final int NAME_CHARS_MAX = 256;
     private static final Pattern ILLEGAL = Pattern.compile("[^\\w.-]");
-    private static final Pattern RESERVED = Pattern.compile("(?i)(aws|amazon)\\.");
+    private static final Pattern RESERVED =
+            Pattern.compile("(?!AWS\\.(SNS\\.(SMS|MOBILE)|MM\\.SMS)\\.)(?i)(aws|amazon)\\.");
 
     private PublishedAttributes() {}
 

@@ -3,11 +3,12 @@ package io.sluice.node.edge.topic;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.node.command.Subscriber;
 import io.sluice.node.command.SubscriptionVersion;
+import io.sluice.node.command.TopicReply;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.JsonObjects;
-import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.Names;
+import io.sluice.node.edge.resource.Notifications;
 import io.sluice.node.edge.topic.filter.FilterPolicy;
 import io.sluice.node.edge.topic.filter.InvalidFilterException;
 import io.sluice.node.model.ResourceKind;
@@ -31,7 +32,7 @@ record SubscriptionAttributes(TopicArns arns, Subscriber subscriber) {
         given.forEach((name, value) -> stored.put(
                 name,
                 TopicErrors.inAttributes(() -> check(call, name, Optional.of(value), "Unknown attribute " + name))));
-        checkScope(stored);
+        checkTogether(stored);
         return stored;
     }
 
@@ -40,20 +41,24 @@ record SubscriptionAttributes(TopicArns arns, Subscriber subscriber) {
         String value = check(call, name, given, "AttributeName");
         SortedMap<String, String> after = new TreeMap<>(before);
         after.put(name, value);
-        checkScope(after);
+        checkTogether(after);
         return value;
     }
 
-    SortedMap<String, String> show(SubscriptionVersion subscription, LocatedResource topic) {
+    SortedMap<String, String> show(TopicReply.SubscriptionStatus status) {
+        SubscriptionVersion subscription = status.subscription();
         SortedMap<String, String> shown = new TreeMap<>(subscription.attributes());
-        shown.put("SubscriptionArn", arns.ofSubscription(topic.name(), topic.id(), subscription.id()));
-        shown.put("TopicArn", arns.of(topic.name()));
+        shown.put("SubscriptionArn", TopicArns.ofSubscription(arns.of(status.topic()), subscription));
+        shown.put("TopicArn", arns.of(status.topic()));
         shown.put("Protocol", subscriber.protocol());
-        shown.put("Endpoint", subscriber.endpoint());
+        shown.put("Endpoint", SubscriptionEndpoints.shown(subscriber));
         shown.put("Owner", subscriber.owner());
         shown.put("SubscriptionPrincipal", subscriber.principal());
-        shown.put("ConfirmationWasAuthenticated", "true");
-        shown.put("PendingConfirmation", "false");
+        shown.putIfAbsent(SubscriptionVersion.AUTHENTICATED, "true");
+        shown.put("PendingConfirmation", Boolean.toString(!subscription.isConfirmed()));
+        shown.remove(SubscriptionVersion.EXPIRY);
+        shown.remove(SubscriptionVersion.TOKEN);
+        showDeliveries(status, shown);
         shown.putIfAbsent(RAW, "false");
         if (shown.containsKey(FILTER)) {
             shown.putIfAbsent(SCOPE, SCOPE_DEFAULT);
@@ -61,6 +66,42 @@ record SubscriptionAttributes(TopicArns arns, Subscriber subscriber) {
             shown.remove(SCOPE);
         }
         return shown;
+    }
+
+    private void showDeliveries(TopicReply.SubscriptionStatus status, Map<String, String> shown) {
+        SubscriptionVersion subscription = status.subscription();
+        if (shown.containsKey(SubscriptionVersion.REPLAY_POLICY)) {
+            shown.put(SubscriptionVersion.REPLAY_POLICY, ArchivePolicies.shownReplay(subscription));
+            shown.put(
+                    "ReplayStatus",
+                    !status.replaying() ? "Completed" : subscription.isConfirmed() ? "In progress" : "Pending");
+        }
+        if (subscriber.isHttp()) {
+            shown.put(
+                    "EffectiveDeliveryPolicy",
+                    DeliveryPolicies.effective(status.topic(), subscription).toString());
+            shown.put("SigningSecret", new SubscriptionSecrets(subscription).webhookSecret());
+        }
+        if (subscriber.isOutside()) {
+            shown.put("DeliveriesWaiting", Integer.toString(status.waiting()));
+            shown.put("DeliveriesFailed", Integer.toString(status.failed()));
+        }
+        status.lastAttempt().stream()
+                .filter(attempt -> !attempt.outcome().isSuccess())
+                .forEach(attempt -> shown.put(
+                        "LastDeliveryError",
+                        Notifications.timestamp(attempt.millis()) + " "
+                                + (attempt.status() == 0 ? attempt.answer() : "status " + attempt.status())));
+    }
+
+    /** Rules between attributes. */
+    private void checkTogether(SortedMap<String, String> attributes) {
+        boolean raw = !attributes.getOrDefault(RAW, "").isEmpty();
+        TopicErrors.require(
+                !raw || subscriber.isHttp() || !subscriber.isOutside(),
+                "Delivery protocol [" + subscriber.protocol() + "] does not support raw message delivery.");
+        DeliveryPolicies.checkContentType(attributes.getOrDefault(DeliveryPolicies.ATTRIBUTE, ""), raw);
+        checkScope(attributes);
     }
 
     static Optional<ResourceName> deadLetterQueue(SubscriptionVersion subscription) {
@@ -84,7 +125,8 @@ record SubscriptionAttributes(TopicArns arns, Subscriber subscriber) {
             case FILTER -> filter(value);
             case REDRIVE -> given.isEmpty() ? "" : redrive(call, value);
             case DeliveryPolicies.ATTRIBUTE -> DeliveryPolicies.ofSubscription(value);
-            case "ReplayPolicy", "SubscriptionRoleArn" ->
+            case SubscriptionVersion.REPLAY_POLICY -> ArchivePolicies.storedReplay(value);
+            case "SubscriptionRoleArn" ->
                 TopicAttributes.matching(value, "", name + ": Sluice does not support this attribute");
             default -> throw TopicErrors.invalid(unknown);
         };
@@ -123,7 +165,7 @@ record SubscriptionAttributes(TopicArns arns, Subscriber subscriber) {
         TopicErrors.require(
                 arn.account().equals(subscriber.owner()),
                 field + " must belong to the same account as the subscription");
-        boolean fifo = Names.isFifo(subscriber.endpoint());
+        boolean fifo = subscriber.protocol().equals(Subscriber.QUEUE) && Names.isFifo(subscriber.endpoint());
         TopicErrors.require(
                 Names.isFifo(queue.name()) == fifo,
                 REDRIVE

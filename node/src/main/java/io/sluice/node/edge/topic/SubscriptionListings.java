@@ -114,11 +114,14 @@ final class SubscriptionListings {
         private void append(LocatedResource topic, SubscriptionVersion subscription) {
             last = new Position(last.topic(), subscription.id());
             found.add(SubscriptionSummary.newBuilder()
-                    .setSubscriptionArn(routing.arns().ofSubscription(topic.name(), topic.id(), subscription.id()))
+                    .setSubscriptionArn(
+                            subscription.isConfirmed() || call.isGrpc()
+                                    ? TopicArns.ofSubscription(routing.arns().of(topic.name()), subscription)
+                                    : "PendingConfirmation")
                     .setTopicArn(routing.arns().of(topic.name()))
                     .setOwner(subscription.subscriber().owner())
                     .setProtocol(subscription.subscriber().protocol())
-                    .setEndpoint(subscription.subscriber().endpoint())
+                    .setEndpoint(SubscriptionEndpoints.shown(subscription.subscriber()))
                     .build());
         }
     }

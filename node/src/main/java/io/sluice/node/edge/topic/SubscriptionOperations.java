@@ -1,5 +1,7 @@
 package io.sluice.node.edge.topic;
 
+import io.sluice.api.v1.ConfirmSubscriptionRequest;
+import io.sluice.api.v1.ConfirmSubscriptionResponse;
 import io.sluice.api.v1.GetSubscriptionAttributesRequest;
 import io.sluice.api.v1.GetSubscriptionAttributesResponse;
 import io.sluice.api.v1.SetSubscriptionAttributesRequest;
@@ -9,6 +11,8 @@ import io.sluice.api.v1.SubscribeResponse;
 import io.sluice.api.v1.UnsubscribeRequest;
 import io.sluice.api.v1.UnsubscribeResponse;
 import io.sluice.node.cluster.Futures;
+import io.sluice.node.command.Command;
+import io.sluice.node.command.Reply;
 import io.sluice.node.command.Subscriber;
 import io.sluice.node.command.SubscriptionVersion;
 import io.sluice.node.command.TopicCommand;
@@ -19,80 +23,135 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.ErrorShape;
-import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.Names;
+import io.sluice.node.model.Format;
+import io.sluice.node.model.Limits;
+import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
-import io.sluice.node.model.ResourceName;
+import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
+import java.util.function.LongSupplier;
 
-/** Creates and ends subscriptions, and reads and changes their attributes. */
-final class SubscriptionOperations {
-    private static final Set<String> PROTOCOLS_OF_AWS =
-            Set.of("application", "email", "email-json", "firehose", "http", "https", "lambda", "sms", "sqs");
-    private static final Pattern PHONE = Pattern.compile("\\+?[0-9]([-/.]?[0-9]){0,14}");
-
-    private final TopicRouting routing;
-    private final TopicArns arns;
-
-    private record Found(LocatedResource topic, SubscriptionVersion subscription, SubscriptionAttributes attributes) {}
-
-    SubscriptionOperations(TopicRouting routing) {
-        this.routing = routing;
-        this.arns = routing.arns();
-    }
-
+/** Makes, confirms, shows, changes and ends subscriptions. */
+record SubscriptionOperations(TopicRouting routing, SubscriptionEndpoints endpoints, LongSupplier clockMillis) {
     CompletableFuture<SubscribeResponse> subscribe(ApiCall call, SubscribeRequest request) {
-        ResourceName queue = queue(call, request.getProtocol(), request.getEndpoint());
-        Subscriber subscriber =
-                new Subscriber(call.account(), call.caller().identity().arn(), request.getProtocol(), arns.of(queue));
-        return routing.locate(call, request.getTopicArn()).thenCompose(topic -> {
-            TopicErrors.require(
-                    topic.isFifo() || !Names.isFifo(queue.name()),
-                    "Invalid parameter: Endpoint Reason: FIFO SQS Queues can not be subscribed"
-                            + " to standard SNS topics");
-            var attributes =
-                    new SubscriptionAttributes(arns, subscriber).forSubscribe(call, request.getAttributesMap());
-            TopicCommand command = new TopicCommand.Subscribe(topic.id(), subscriber, attributes);
-            return routing.change(call, topic, request.getRequestId(), ApiOperation.SUBSCRIBE, command)
-                    .thenApply(reply -> ((TopicReply.Subscribed) reply).subscription())
-                    .thenApply(id -> SubscribeResponse.newBuilder()
-                            .setSubscriptionArn(arns.ofSubscription(topic.name(), topic.id(), id))
-                            .build());
-        });
+        String protocol = request.getProtocol();
+        Subscriber subscriber = new Subscriber(
+                call.account(),
+                call.caller().identity().arn(),
+                protocol,
+                endpoints.check(call, protocol, request.getEndpoint()),
+                SubscriptionSecrets.newSecret());
+        return routing.locate(call, request.getTopicArn())
+                .thenCompose(topic -> {
+                    TopicErrors.require(
+                            topic.isFifo()
+                                    || !protocol.equals(Subscriber.QUEUE)
+                                    || !Names.isFifo(subscriber.endpoint()),
+                            "Invalid parameter: Endpoint Reason: FIFO SQS Queues can not be subscribed"
+                                    + " to standard SNS topics");
+                    TopicErrors.require(
+                            !topic.isFifo() || !subscriber.isOutside(), "Invalid protocol type: " + protocol);
+                    var attributes = new SubscriptionAttributes(routing.arns(), subscriber)
+                            .forSubscribe(call, request.getAttributesMap());
+                    return routing.change(
+                                    call,
+                                    topic,
+                                    request.getRequestId(),
+                                    ApiOperation.SUBSCRIBE,
+                                    new TopicCommand.Subscribe(topic.id(), subscriber, attributes))
+                            .thenApply(reply -> ((TopicReply.Subscribed) reply).subscription())
+                            .thenApply(made -> made.isConfirmed() || request.getReturnSubscriptionArn()
+                                    ? TopicArns.ofSubscription(routing.arns().of(topic.name()), made)
+                                    : "pending confirmation");
+                })
+                .thenApply(arn ->
+                        SubscribeResponse.newBuilder().setSubscriptionArn(arn).build());
     }
 
-    private ResourceName queue(ApiCall call, String protocol, String endpoint) {
+    /** The token names its topic, and is all the permission that is needed. */
+    CompletableFuture<ConfirmSubscriptionResponse> confirm(ApiCall call, ConfirmSubscriptionRequest request) {
+        String given = request.getToken();
+        TopicArns arns = routing.arns();
         TopicErrors.require(
-                PROTOCOLS_OF_AWS.contains(protocol), "Amazon SNS does not support this protocol string: " + protocol);
-        if (protocol.equals("sms") && !PHONE.matcher(endpoint).matches()) {
-            throw new ApiFailure(ErrorShape.INVALID_PARAMETER, "Invalid SMS endpoint: " + endpoint);
+                Arn.parse(arns.complete(call, ResourceKind.TOPIC, request.getTopicArn()))
+                        .filter(arn -> arn.region().equals(arns.region()))
+                        .isPresent(),
+                "Topic");
+        if (!given.matches("\\p{XDigit}+")) {
+            throw new ApiFailure(ErrorShape.INVALID_PARAMETER, "Invalid token");
         }
-        TopicErrors.require(protocol.equals("sqs"), "Protocol Reason: Sluice delivers only to sqs, not to " + protocol);
-        String arn = arns.complete(call, ResourceKind.QUEUE, endpoint);
-        ResourceName queue = TopicArns.queue(arn).orElseThrow(() -> TopicErrors.invalid("SQS endpoint ARN"));
-        TopicErrors.require(arn.equals(arns.of(queue)), "SQS endpoint ARN Reason: the region must be " + arns.region());
-        return queue;
+        SubscriptionSecrets.Token token = SubscriptionSecrets.Token.parse(given)
+                .filter(parsed -> routing.format(parsed.tablet()) >= Format.THIRD
+                        && parsed.millis() > clockMillis.getAsLong() - Limits.CONFIRMATION_MILLIS)
+                .orElseThrow(() -> TopicErrors.invalid("Token"));
+        boolean authenticated =
+                !call.caller().identity().isAnonymous() && Boolean.parseBoolean(request.getAuthenticateOnUnsubscribe());
+        return routing.query(call, token.tablet(), new TopicQuery.GetSubscription(token.topic(), token.subscription()))
+                .thenCompose(reply -> {
+                    if (!(reply instanceof TopicReply.SubscriptionStatus status)
+                            || !MessageDigest.isEqual(
+                                    HexFormat.of()
+                                            .parseHex(new SubscriptionSecrets(status.subscription()).token(token)),
+                                    HexFormat.of().parseHex(given))) {
+                        throw TopicErrors.invalid("Token");
+                    }
+                    return routing.execute(
+                                    call,
+                                    token.tablet(),
+                                    RequestId.NONE,
+                                    new TopicCommand.ConfirmSubscription(
+                                            token.topic(), token.subscription(), token.millis(), authenticated))
+                            .thenApply(done -> TopicErrors.expect(Reply.class, done))
+                            .thenApply(done -> ConfirmSubscriptionResponse.newBuilder()
+                                    .setSubscriptionArn(
+                                            TopicArns.ofSubscription(arns.of(status.topic()), status.subscription()))
+                                    .build());
+                });
     }
 
-    /** Succeeds also if the subscription or its topic does not exist. */
     CompletableFuture<UnsubscribeResponse> unsubscribe(ApiCall call, UnsubscribeRequest request) {
-        TopicArns.SubscriptionName name = arns.subscription(request.getSubscriptionArn());
+        TopicArns.SubscriptionName name = routing.arns().subscription(request.getSubscriptionArn());
         CallId id = routing.id(request.getRequestId(), ApiOperation.UNSUBSCRIBE, name.topic());
-        return routing.find(call, call.action(), name.topic())
+        var topic = call.caller().identity().isAnonymous()
+                ? routing.findListed(call, name.topic())
+                : routing.find(call, call.action(), name.topic());
+        return routing.subscription(call, name, topic)
                 .thenCompose(found -> Futures.each(
                         found.stream().toList(),
-                        topic -> routing.execute(
-                                call, topic, id.only(), new TopicCommand.Unsubscribe(topic.id(), name.idIn(topic)))))
+                        one -> routing.execute(
+                                call,
+                                one.topic(),
+                                id.only(),
+                                ending(call, one.topic().id(), one.subscription()))))
                 .thenApply(done -> UnsubscribeResponse.getDefaultInstance());
     }
 
+    /** Anybody may have followed a link, so the endpoint gets another that restores the subscription. */
+    private static Command ending(ApiCall call, ResourceId topic, SubscriptionVersion subscription) {
+        if (call.caller().identity().isAnonymous()) {
+            if (!subscription.attribute(SubscriptionVersion.AUTHENTICATED).isEmpty()) {
+                return new TopicCommand.Deactivate(topic, subscription.id());
+            }
+            if (!call.caller().identity().trusted() || subscription.subscriber().needsConfirmation()) {
+                throw new ApiFailure(
+                        ErrorShape.ACCESS_DENIED, "This subscription may only be deleted by an authorized user.");
+            }
+        }
+        TopicErrors.require(
+                subscription.isConfirmed() || call.isGrpc(),
+                "SubscriptionArn Reason: Cannot unsubscribe a subscription that is pending confirmation");
+        return new TopicCommand.Unsubscribe(topic, subscription.id());
+    }
+
     CompletableFuture<GetSubscriptionAttributesResponse> get(ApiCall call, GetSubscriptionAttributesRequest request) {
-        return find(call, request.getSubscriptionArn())
+        return routing.subscription(call, request.getSubscriptionArn())
                 .thenApply(found -> GetSubscriptionAttributesResponse.newBuilder()
-                        .putAllAttributes(found.attributes().show(found.subscription(), found.topic()))
+                        .putAllAttributes(attributes(found).show(found.status()))
                         .build());
     }
 
@@ -100,32 +159,21 @@ final class SubscriptionOperations {
         String name = request.getAttributeName();
         Optional<String> given =
                 request.hasAttributeValue() ? Optional.of(request.getAttributeValue()) : Optional.empty();
-        return find(call, request.getSubscriptionArn())
+        return routing.subscription(call, request.getSubscriptionArn())
                 .thenCompose(found -> {
                     SubscriptionVersion before = found.subscription();
-                    LocatedResource topic = found.topic();
-                    String value = found.attributes().forChange(call, before.attributes(), name, given);
+                    String value = attributes(found).forChange(call, before.attributes(), name, given);
                     return routing.change(
                             call,
-                            topic,
+                            found.topic(),
                             request.getRequestId(),
                             ApiOperation.SET_SUBSCRIPTION_ATTRIBUTES,
-                            new TopicCommand.ConfigureSubscription(topic.id(), before.id(), name, value));
+                            new TopicCommand.ConfigureSubscription(found.topic().id(), before.id(), name, value));
                 })
                 .thenApply(done -> SetSubscriptionAttributesResponse.getDefaultInstance());
     }
 
-    private CompletableFuture<Found> find(ApiCall call, String arn) {
-        TopicArns.SubscriptionName name = arns.subscription(arn);
-        return routing.locate(call, name.topic(), TopicErrors::missingSubscription)
-                .thenCompose(topic -> read(call, topic, name.idIn(topic)));
-    }
-
-    private CompletableFuture<Found> read(ApiCall call, LocatedResource topic, long id) {
-        return routing.query(call, topic.tablet(), new TopicQuery.GetSubscription(topic.id(), id))
-                .thenApply(reply -> TopicErrors.expect(TopicReply.Subscriptions.class, reply)
-                        .subscriptions()
-                        .get(0))
-                .thenApply(found -> new Found(topic, found, new SubscriptionAttributes(arns, found.subscriber())));
+    private SubscriptionAttributes attributes(TopicRouting.Found found) {
+        return new SubscriptionAttributes(routing.arns(), found.subscription().subscriber());
     }
 }

@@ -1,14 +1,14 @@
 package io.sluice.node.edge.topic;
 
+import io.sluice.node.command.SubscriptionVersion;
+import io.sluice.node.command.TopicSettings;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.resource.Arn;
-import io.sluice.node.edge.resource.LocatedResource;
-import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.edge.resource.Names;
-import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.Pattern;
 
 /** The ARNs of topics, subscriptions and subscribed queues in one region. */
@@ -18,19 +18,8 @@ record TopicArns(String region) {
     private static final Pattern SUBSCRIPTION_ID =
             Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
-    /** Keeps the ids of subscriptions apart from those of the topic's messages. */
-    private static final long SUBSCRIPTION_BIT = Long.MIN_VALUE;
-
     /** The parts of a subscription's ARN. */
-    record SubscriptionName(ResourceName topic, String uuid) {
-        /** The subscription's id; 0, which none has, if the ARN is of an earlier topic with this name. */
-        long idIn(LocatedResource located) {
-            return MessageIds.read(uuid)
-                    .filter(origin -> origin.queue().equals(located.id()))
-                    .map(origin -> origin.sequence() ^ SUBSCRIPTION_BIT)
-                    .orElse(0L);
-        }
-    }
+    record SubscriptionName(ResourceName topic, UUID uuid) {}
 
     static boolean isName(String name, int charsMax) {
         int length = name.length() - (Names.isFifo(name) ? Names.FIFO_SUFFIX.length() : 0);
@@ -48,8 +37,21 @@ record TopicArns(String region) {
         return Arn.of(region, name);
     }
 
-    String ofSubscription(ResourceName topic, ResourceId topicId, long id) {
-        return of(topic) + ":" + MessageIds.of(topicId, id ^ SUBSCRIPTION_BIT);
+    String of(TopicSettings topic) {
+        return of(new ResourceName(ResourceKind.TOPIC, topic.account(), topic.name()));
+    }
+
+    static String ofSubscription(String topicArn, SubscriptionVersion subscription) {
+        return topicArn + ":" + new SubscriptionSecrets(subscription).uuid();
+    }
+
+    /** The stream that an ARN names. */
+    static Optional<ResourceName> stream(String text) {
+        String prefix = ResourceKind.STREAM.arnPrefix();
+        return Arn.parse(text)
+                .filter(arn -> arn.isOf(ResourceKind.STREAM) && arn.resource().matches(prefix + "[\\w.-]{1,128}"))
+                .map(arn -> new ResourceName(
+                        ResourceKind.STREAM, arn.account(), arn.resource().substring(prefix.length())));
     }
 
     /** Turns the name that a gRPC caller may give into an ARN; other texts stay. */
@@ -69,10 +71,11 @@ record TopicArns(String region) {
         TopicErrors.require(
                 parts.length == 2 && SUBSCRIPTION_ID.matcher(parts[1]).matches(), "SubscriptionId");
         TopicErrors.require(isName(parts[0], NAME_CHARS_MAX), "SubscriptionArn");
-        return new SubscriptionName(new ResourceName(ResourceKind.TOPIC, arn.account(), parts[0]), parts[1]);
+        return new SubscriptionName(
+                new ResourceName(ResourceKind.TOPIC, arn.account(), parts[0]), UUID.fromString(parts[1]));
     }
 
-    private Arn parse(String text, String parameter) {
+    Arn parse(String text, String parameter) {
         int elements = text.split(":", Arn.PARTS).length;
         if (elements < Arn.PARTS) {
             throw TopicErrors.invalid(parameter + " Reason: An ARN must have at least 6 elements, not " + elements);

@@ -5,6 +5,7 @@ import io.sluice.node.command.TopicSettings;
 import io.sluice.node.edge.resource.CanonicalPolicy;
 import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.resource.MessageText;
+import io.sluice.node.edge.resource.Notifications;
 import io.sluice.node.edge.resource.PolicySyntax;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -15,7 +16,8 @@ import java.util.TreeMap;
 
 /** Validates and shows the attributes of topics. A stored value is empty if it is the default. */
 final class TopicAttributes {
-    static final String POLICY = "Policy";
+    static final String POLICY = TopicSettings.POLICY;
+    static final String DATA_PROTECTION = "DataProtectionPolicy";
     static final String SIGNATURE_VERSION = "SignatureVersion";
 
     /** Not on AWS: {@code false} leaves the signature out of envelopes, which saves a millisecond per message. */
@@ -63,7 +65,7 @@ final class TopicAttributes {
                 matching(value, "[12]", name + ": Invalid value '[" + value + "]'. Must be 1 or 2.");
             case "TracingConfig" -> matching(value, "PassThrough|Active", "Invalid tracing config value: " + value);
             case "DisplayName" -> matching(value, "\\P{Cntrl}{1," + DISPLAY_NAME_CHARS_MAX + "}", name);
-            case "ArchivePolicy" -> matching(value, "\\{}", name + ": Sluice does not support archives");
+            case TopicSettings.ARCHIVE -> ArchivePolicies.storedArchive(value);
             case "KmsMasterKeyId" -> value;
             case POLICY -> policy(value);
             case DeliveryPolicies.ATTRIBUTE -> DeliveryPolicies.ofTopic(value);
@@ -77,12 +79,18 @@ final class TopicAttributes {
         shown.put("TopicArn", arn);
         shown.put("Owner", settings.account());
         shown.put("SubscriptionsConfirmed", Integer.toString(topic.subscriptions()));
-        shown.put("SubscriptionsPending", "0");
+        shown.put("SubscriptionsPending", Integer.toString(topic.unconfirmed()));
         shown.put("SubscriptionsDeleted", "0");
         shown.put(
-                "EffectiveDeliveryPolicy", DeliveryPolicies.effective(settings.attribute(DeliveryPolicies.ATTRIBUTE)));
+                "EffectiveDeliveryPolicy",
+                DeliveryPolicies.effectiveOfTopic(settings.attribute(DeliveryPolicies.ATTRIBUTE)));
         shown.putIfAbsent("DisplayName", "");
         shown.putIfAbsent(POLICY, DEFAULT_POLICY.replace("${arn}", arn).replace("${account}", settings.account()));
+        shown.remove(DATA_PROTECTION);
+        if (settings.archiveMillis() > 0) {
+            shown.put(TopicSettings.ARCHIVE, ArchivePolicies.shownArchive(settings));
+            shown.put("BeginningArchiveTime", Notifications.timestamp(topic.archiveMillis()));
+        }
         if (settings.isFifo()) {
             shown.putIfAbsent(TopicSettings.CONTENT_DEDUPLICATION, "false");
         }
@@ -99,6 +107,16 @@ final class TopicAttributes {
 
     static String matching(String value, String pattern, String error) {
         TopicErrors.require(value.isEmpty() || value.matches(pattern), error);
+        return value;
+    }
+
+    static String dataProtection(String value) {
+        TopicErrors.require(
+                value.isEmpty()
+                        || (value.length() <= VALUE_BYTES_MAX
+                                && MessageText.isLegal(value)
+                                && JsonObjects.parse(value).isPresent()),
+                DATA_PROTECTION + " Reason: must be a JSON object of at most " + VALUE_BYTES_MAX + " characters");
         return value;
     }
 

@@ -10,23 +10,26 @@ import io.sluice.node.model.ResourceKind;
 /** The API of topics. */
 public final class TopicEndpoint implements ServiceEndpoint {
     private final ServiceParts parts;
-    private final TopicOperations topics;
-    private final SubscriptionOperations subscriptions;
-    private final SubscriptionListings listings;
-    private final PublishOperations publishing;
+    private final TopicRouting routing;
+    private final DeliveryParts delivery;
 
-    public TopicEndpoint(ServiceParts parts) {
-        TopicRouting routing = new TopicRouting(parts);
+    public TopicEndpoint(ServiceParts parts, DeliveryParts delivery) {
         this.parts = parts;
-        this.topics = new TopicOperations(routing);
-        this.subscriptions = new SubscriptionOperations(routing);
-        this.listings = new SubscriptionListings(routing);
-        this.publishing = new PublishOperations(routing);
+        this.delivery = delivery;
+        this.routing = new TopicRouting(parts);
     }
 
     @Override
     public ServerServiceDefinition bindService() {
         ServiceBinder service = parts.binder(TopicServiceGrpc.getServiceDescriptor(), ResourceKind.TOPIC);
+        DirectMessages direct = new DirectMessages(routing);
+        TopicOperations topics = new TopicOperations(routing);
+        SubscriptionOperations subscriptions = new SubscriptionOperations(
+                routing, new SubscriptionEndpoints(routing.arns(), delivery.providers()), parts.clockMillis());
+        SubscriptionListings listings = new SubscriptionListings(routing);
+        PublishOperations publishing = new PublishOperations(routing, direct);
+        TopicPolicyOperations policies = new TopicPolicyOperations(routing);
+        AttemptOperations deliveries = new AttemptOperations(routing);
         service.unary(TopicServiceGrpc.getCreateTopicMethod(), topics::create);
         service.unary(TopicServiceGrpc.getDeleteTopicMethod(), topics::delete);
         service.unary(TopicServiceGrpc.getListTopicsMethod(), topics::list);
@@ -43,6 +46,44 @@ public final class TopicEndpoint implements ServiceEndpoint {
         service.unary(TopicServiceGrpc.getListSubscriptionsByTopicMethod(), listings::byTopic);
         service.unary(TopicServiceGrpc.getPublishMethod(), publishing::publish);
         service.unary(TopicServiceGrpc.getPublishBatchMethod(), publishing::publishBatch);
+        service.unary(TopicServiceGrpc.getConfirmSubscriptionMethod(), subscriptions::confirm);
+        service.unary(TopicServiceGrpc.getAddPermissionMethod(), policies::add);
+        service.unary(TopicServiceGrpc.getRemovePermissionMethod(), policies::remove);
+        service.unary(TopicServiceGrpc.getPutDataProtectionPolicyMethod(), policies::putDataProtection);
+        service.unary(TopicServiceGrpc.getGetDataProtectionPolicyMethod(), policies::getDataProtection);
+        service.unary(TopicServiceGrpc.getListDeliveryAttemptsMethod(), deliveries::attempts);
+        service.unary(TopicServiceGrpc.getRedeliverMethod(), deliveries::redeliver);
+        service.unary(TopicServiceGrpc.getTestFilterPolicyMethod(), deliveries::testFilter);
+        bindMobile(service, direct);
         return service.build();
+    }
+
+    private void bindMobile(ServiceBinder service, DirectMessages direct) {
+        ApplicationOperations applications =
+                new ApplicationOperations(routing, new PlatformCredentials(delivery.seal()));
+        DeviceOperations devices = new DeviceOperations(routing);
+        SmsOperations sms =
+                new SmsOperations(routing, direct, delivery.providers().smsSender());
+        service.unary(TopicServiceGrpc.getCreatePlatformApplicationMethod(), applications::create);
+        service.unary(TopicServiceGrpc.getDeletePlatformApplicationMethod(), applications::delete);
+        service.unary(TopicServiceGrpc.getListPlatformApplicationsMethod(), applications::list);
+        service.unary(TopicServiceGrpc.getGetPlatformApplicationAttributesMethod(), applications::get);
+        service.unary(TopicServiceGrpc.getSetPlatformApplicationAttributesMethod(), applications::set);
+        service.unary(TopicServiceGrpc.getCreatePlatformEndpointMethod(), devices::create);
+        service.unary(TopicServiceGrpc.getDeleteEndpointMethod(), devices::delete);
+        service.unary(TopicServiceGrpc.getGetEndpointAttributesMethod(), devices::get);
+        service.unary(TopicServiceGrpc.getSetEndpointAttributesMethod(), devices::set);
+        service.unary(TopicServiceGrpc.getListEndpointsByPlatformApplicationMethod(), devices::list);
+        service.unary(TopicServiceGrpc.getCheckIfPhoneNumberIsOptedOutMethod(), sms::isOptedOut);
+        service.unary(TopicServiceGrpc.getListPhoneNumbersOptedOutMethod(), sms::listOptedOut);
+        service.unary(TopicServiceGrpc.getOptInPhoneNumberMethod(), sms::optIn);
+        service.unary(TopicServiceGrpc.getGetSMSAttributesMethod(), sms::get);
+        service.unary(TopicServiceGrpc.getSetSMSAttributesMethod(), sms::set);
+        service.unary(TopicServiceGrpc.getCreateSMSSandboxPhoneNumberMethod(), sms::addNumber);
+        service.unary(TopicServiceGrpc.getDeleteSMSSandboxPhoneNumberMethod(), sms::deleteNumber);
+        service.unary(TopicServiceGrpc.getVerifySMSSandboxPhoneNumberMethod(), sms::verifyNumber);
+        service.unary(TopicServiceGrpc.getGetSMSSandboxAccountStatusMethod(), sms::sandboxStatus);
+        service.unary(TopicServiceGrpc.getListSMSSandboxPhoneNumbersMethod(), sms::listNumbers);
+        service.unary(TopicServiceGrpc.getListOriginationNumbersMethod(), sms::listSenders);
     }
 }

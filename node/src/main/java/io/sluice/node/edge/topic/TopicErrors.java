@@ -1,5 +1,6 @@
 package io.sluice.node.edge.topic;
 
+import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
@@ -75,8 +76,20 @@ final class TopicErrors {
                 new ApiFailure(
                         ErrorShape.REQUEST_THROTTLED,
                         "Request is throttled: too many messages of the topic wait for delivery.");
+            case ARCHIVE_MISSING -> invalid("ReplayPolicy: the topic has no ArchivePolicy");
+            case TOO_MANY_REPLAYS ->
+                new ApiFailure(
+                        ErrorShape.REPLAY_LIMIT_EXCEEDED,
+                        "A topic runs at most " + Limits.REPLAYS_MAX + " replays at a time.");
+            case ALREADY_CONFIRMED -> new ApiFailure(ErrorShape.ACCESS_DENIED, "Subscription already confirmed");
+            case ENTRY_CHANGED, POLICY_CHANGED ->
+                new ApiFailure(ErrorShape.SERVICE_UNAVAILABLE, "Other calls keep changing this; try again.");
             case NOT_READY -> new ApiFailure(ErrorShape.SERVICE_UNAVAILABLE, "No tablet is ready to take a topic yet.");
             default -> new IllegalStateException("not a rejection of topics: " + rejected);
         };
+    }
+
+    static boolean is(Reply reply, RejectionCode code) {
+        return reply instanceof Reply.Rejected rejected && rejected.code() == code;
     }
 }

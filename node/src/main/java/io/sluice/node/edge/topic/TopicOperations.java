@@ -23,6 +23,8 @@ import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TopicCommand;
+import io.sluice.node.command.TopicQuery;
+import io.sluice.node.command.TopicReply;
 import io.sluice.node.command.TopicSettings;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
@@ -60,10 +62,12 @@ final class TopicOperations {
         TopicErrors.require(
                 TopicArns.isName(name.name(), TopicArns.NAME_CHARS_MAX) && Names.isFifo(name.name()) == fifo,
                 "Topic Name");
-        TopicErrors.require(
-                request.getDataProtectionPolicy().isEmpty(), "DataProtectionPolicy Reason: Sluice does not support it");
-        TopicSettings settings = new TopicSettings(
-                name.account(), name.name(), TopicAttributes.forCreate(request.getAttributesMap(), fifo));
+        SortedMap<String, String> attributes = TopicAttributes.forCreate(request.getAttributesMap(), fifo);
+        if (!request.getDataProtectionPolicy().isEmpty()) {
+            attributes.put(
+                    TopicAttributes.DATA_PROTECTION, TopicAttributes.dataProtection(request.getDataProtectionPolicy()));
+        }
+        TopicSettings settings = new TopicSettings(name.account(), name.name(), attributes);
         SortedMap<String, String> tags = checked(request.getTagsList());
         CallId id = routing.id(request.getRequestId(), ApiOperation.CREATE_TOPIC, name);
         return routing.reserve(call, name, id)
@@ -94,8 +98,21 @@ final class TopicOperations {
         ResourceName name = arns.topic(call, request.getTopicArn(), "TopicArn");
         CallId id = routing.id(request.getRequestId(), ApiOperation.DELETE_TOPIC, name);
         return routing.find(call, call.action(), name)
-                .thenCompose(found -> Futures.each(found.stream().toList(), topic -> routing.delete(call, topic, id)))
+                .thenCompose(
+                        found -> Futures.each(found.stream().toList(), topic -> deleteUnlessArchived(call, topic, id)))
                 .thenApply(deleted -> DeleteTopicResponse.getDefaultInstance());
+    }
+
+    private CompletableFuture<Reply> deleteUnlessArchived(ApiCall call, LocatedResource topic, CallId id) {
+        return routing.query(call, topic.tablet(), new TopicQuery.Describe(topic.id()))
+                .thenCompose(reply -> {
+                    if (reply instanceof TopicReply.Described described
+                            && described.settings().archiveMillis() > 0) {
+                        throw new ApiFailure(
+                                ErrorShape.INVALID_STATE, "Invalid state: Cannot delete a topic with an ArchivePolicy");
+                    }
+                    return routing.delete(call, topic, id);
+                });
     }
 
     CompletableFuture<ListTopicsResponse> list(ApiCall call, ListTopicsRequest request) {

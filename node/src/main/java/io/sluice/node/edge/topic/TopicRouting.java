@@ -1,6 +1,8 @@
 package io.sluice.node.edge.topic;
 
+import io.sluice.node.cluster.Router;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.SubscriptionVersion;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicQuery;
 import io.sluice.node.command.TopicReply;
@@ -14,7 +16,9 @@ import io.sluice.node.edge.resource.PageTokens;
 import io.sluice.node.edge.resource.PolicyCache;
 import io.sluice.node.edge.resource.ResourceRouting;
 import io.sluice.node.edge.resource.ServiceParts;
+import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -29,11 +33,13 @@ final class TopicRouting extends ResourceRouting {
 
     private final TopicArns arns;
     private final CallIds ids;
+    private final Router router;
 
     TopicRouting(ServiceParts parts) {
         super(parts.router(), parts.authorizer(POLICIES));
         this.arns = new TopicArns(parts.region());
         this.ids = parts.ids();
+        this.router = parts.router();
     }
 
     TopicArns arns() {
@@ -75,5 +81,44 @@ final class TopicRouting extends ResourceRouting {
                         2 * TopicArns.NAME_CHARS_MAX,
                         TopicErrors.invalid("NextToken").error())
                 .orThrow();
+    }
+
+    /** A subscription and its topic. */
+    record Found(LocatedResource topic, TopicReply.SubscriptionStatus status) {
+        SubscriptionVersion subscription() {
+            return status.subscription();
+        }
+    }
+
+    CompletableFuture<Found> subscription(ApiCall call, String arn) {
+        TopicArns.SubscriptionName name = arns.subscription(arn);
+        return subscription(call, name, find(call, call.action(), name.topic()))
+                .thenApply(found -> found.orElseThrow(TopicErrors::missingSubscription));
+    }
+
+    /** Empty unless the whole UUID is right, so knowing an ARN proves having been told it. */
+    CompletableFuture<Optional<Found>> subscription(
+            ApiCall call, TopicArns.SubscriptionName name, CompletableFuture<Optional<LocatedResource>> lookup) {
+        return lookup.thenCompose(topic -> {
+            if (topic.isEmpty()) {
+                return CompletableFuture.completedFuture(Optional.empty());
+            }
+            return query(
+                            call,
+                            topic.get().tablet(),
+                            new TopicQuery.GetSubscription(topic.get().id(), SubscriptionSecrets.idOf(name.uuid())))
+                    .thenApply(reply -> reply instanceof TopicReply.SubscriptionStatus status
+                                    && new SubscriptionSecrets(status.subscription())
+                                            .uuid()
+                                            .equals(name.uuid())
+                            ? Optional.of(new Found(topic.get(), status))
+                            : Optional.empty());
+        });
+    }
+
+    /** The caller's own account, if the caller's key allows the action on a resource that has no policy. */
+    CompletableFuture<Account> account(ApiCall call, String resource) {
+        return permit(call, new ResourceName(ResourceKind.TOPIC, call.account(), resource))
+                .thenApply(allowed -> new Account(router, call.account(), call.deadlineNanos()));
     }
 }

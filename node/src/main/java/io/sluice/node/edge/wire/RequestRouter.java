@@ -25,6 +25,7 @@ final class RequestRouter {
     private static final String CBOR = "application/x-amz-cbor-1.1";
     private static final Pattern QUEUE_PATH = Pattern.compile("/[0-9]{12}/[^/]+/?");
 
+    private static final List<String> LINKS = List.of("ConfirmSubscription", "Unsubscribe");
     private static final byte[] NOTHING = new byte[0];
 
     /** Operations that are invalid at a queue's URL. */
@@ -205,5 +206,14 @@ final class RequestRouter {
 
     private static WireResponse bare(int status, String xml) {
         return WireResponse.of(status, WireResponse.XML, xml.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Whether a request follows a link that confirms or ends a subscription. The link itself is the credential. */
+    boolean isUnsignedLink(WireRequest request) {
+        return request.method() == HttpMethod.GET
+                && request.body().isEmpty()
+                && Verifier.service(request.signed()).isEmpty()
+                && choose(request) instanceof RoutedRequest.Call call
+                && LINKS.contains(call.operation().operation().name());
     }
 }

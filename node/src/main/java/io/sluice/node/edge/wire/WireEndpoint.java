@@ -12,6 +12,7 @@ import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.grpc.ServerServiceDefinition;
 import io.sluice.node.edge.access.Caller;
+import io.sluice.node.edge.access.Identity;
 import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.wire.codec.MalformedInputException;
@@ -141,6 +142,10 @@ public final class WireEndpoint implements HttpService {
             WireRequest came,
             Optional<InetAddress> sender,
             Proxies.Forwarded forwarded) {
+        if (router.isUnsignedLink(came)) {
+            return CompletableFuture.completedFuture(
+                    new Caller(Identity.anonymous(parts.verifier().isEmpty()), sender, false));
+        }
         if (parts.verifier().isEmpty()) {
             return CompletableFuture.completedFuture(parts.anybody());
         }

@@ -4,10 +4,13 @@ import io.sluice.node.command.Bytes;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.DeliveryItem;
 import io.sluice.node.command.JournalBatch;
+import io.sluice.node.command.ShardPlacement;
 import io.sluice.node.command.SubscriptionVersion;
 import io.sluice.node.command.TopicReply;
+import io.sluice.node.command.TopicSettings;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,36 +23,50 @@ public interface Fanout {
     /** One route for each subscription version. */
     List<Route> routes();
 
-    /** Evaluates the filters of the routes, and prepares the message for delivery. */
-    Match match(JournalBatch message, List<Route> routes);
+    Message open(JournalBatch message, boolean replayed);
 
-    /** Whether a queue lets the topic send to it. */
-    CompletableFuture<Boolean> isAllowed(Route route, ResourceName queue, CatalogReply.Placed placed);
+    /** Whether a queue or a stream lets the topic send to it. */
+    CompletableFuture<Boolean> isAllowed(Route route, ResourceName resource, CatalogReply.Placed placed);
 
     /**
      * Where and how a subscription version delivers.
      *
      * @param index its place in {@link #routes}
+     * @param resource its queue or stream; empty for an outside endpoint
      * @param suffix appended to each payload
      * @param grouped whether messages keep their group
      */
     record Route(
             int index,
             SubscriptionVersion subscription,
-            ResourceName queue,
+            Optional<ResourceName> resource,
             Optional<ResourceName> deadLetterQueue,
             Bytes suffix,
             boolean grouped) {}
 
-    /**
-     * A message and the routes whose filters it passes.
-     *
-     * @param undeliverable routes whose queues cannot take this message; it is a dead letter for them
-     */
-    record Match(DeliveryItem item, List<Route> deliverable, List<Route> undeliverable) {}
+    /** A published message. It is parsed and signed once, however many routes ask. */
+    interface Message {
+        String id();
 
-    /** Compiles the subscriptions of a topic. */
+        long millis();
+
+        /** Whether it passes the route's filter. */
+        boolean matches(Route route);
+
+        /** Why the route's subscriber cannot take it. */
+        Optional<String> obstacle(Route route);
+
+        /** As a queue or a backlog stores it. Routes that get the same bytes get the same object. */
+        DeliveryItem item(Route route);
+
+        /** As a stream stores it, with the index of its shard in place of a group. */
+        DeliveryItem record(Route route, List<ShardPlacement> shards);
+    }
+
+    /** Compiles subscriptions. */
     interface Factory {
         Fanout create(ResourceId topic, TopicReply.Routes routes);
+
+        Sender sender(TabletId tablet, ResourceId topic, TopicSettings settings, SubscriptionVersion subscription);
     }
 }

@@ -1,7 +1,12 @@
 package io.sluice.node.leader.topic;
 
 import io.sluice.node.cluster.Router;
+import io.sluice.node.command.AttemptReport;
+import io.sluice.node.command.Command;
+import io.sluice.node.command.DeliveryAttempt;
+import io.sluice.node.command.JournalBatch;
 import io.sluice.node.command.Query;
+import io.sluice.node.command.Replay;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicQuery;
@@ -9,7 +14,11 @@ import io.sluice.node.command.TopicReply;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
-import java.util.BitSet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -25,10 +34,13 @@ import org.slf4j.LoggerFactory;
 public final class TopicDelivery {
     private static final Logger LOG = LoggerFactory.getLogger(TopicDelivery.class);
     private static final long ADVANCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long REPORT_MILLIS = 10_000;
+    private static final int REPORTS_MAX = 1_000;
 
     private final Parts parts;
     private final ResourceId topic;
-    private final BitSet reportedRoutes = new BitSet();
+    private final Map<Long, DeliveryAttempt> reported = new HashMap<>();
+    private long rounds;
     private @Nullable Fanout fanout;
     private long revision;
     private String name = "";
@@ -55,29 +67,74 @@ public final class TopicDelivery {
     /** Runs one round; completes with false if there was nothing to deliver. Reads rows and evaluates filters. */
     public CompletableFuture<Boolean> step() {
         Reply read = parts.replica().apply(new TopicQuery.Undelivered(topic, next));
-        if (!(read instanceof TopicReply.Undelivered undelivered)
-                || undelivered.messages().isEmpty()) {
+        if (!(read instanceof TopicReply.Undelivered work)
+                || (work.messages().isEmpty() && work.replays().isEmpty())) {
             return advancing.thenApply(advanced -> false);
         }
-        if (fanout == null || revision < undelivered.revision()) {
+        Fanout compiled = fanout;
+        if (compiled == null || revision != work.revision()) {
             compileRoutes();
             // Read the messages again: these routes leave out versions that only removed messages need.
             return CompletableFuture.completedFuture(true);
         }
-        DeliveryRound round = new DeliveryRound(parts.router(), topic, fanout, undelivered.messages());
+        return replayInTurn(work)
+                .map(replay -> replay(compiled, replay))
+                .orElseGet(() -> deliver(compiled, work.messages()));
+    }
+
+    /** Replays take every other round. One whose subscription is live again must end before live messages go on. */
+    private Optional<Replay> replayInTurn(TopicReply.Undelivered work) {
+        List<Replay> replays = work.replays();
+        rounds++;
+        return replays.stream()
+                .filter(replay -> replay.resumes() && replay.end() != Long.MAX_VALUE)
+                .findFirst()
+                .or(() -> replays.isEmpty()
+                                || (rounds % 2 == 0 && !work.messages().isEmpty())
+                        ? Optional.empty()
+                        : Optional.of(replays.get(Math.floorMod(rounds / 2, replays.size()))));
+    }
+
+    private CompletableFuture<Boolean> deliver(Fanout compiled, List<JournalBatch> messages) {
+        DeliveryRound round =
+                DeliveryRound.live(new Destinations(parts.router(), parts.tablet(), topic, compiled, 0), messages);
         // The previous round's messages are removed while this round runs.
-        return round.run(parts.meters()).thenCombine(advancing, (dropped, advanced) -> {
-            dropped.forEach(this::reportDrop);
+        return round.run(parts.meters()).thenCombine(advancing, (refused, advanced) -> {
+            report(refused);
             next = round.next();
-            advancing = parts.router()
-                    .execute(
-                            parts.tablet(),
-                            RequestId.NONE,
-                            new TopicCommand.Advance(topic, next),
-                            System.nanoTime() + ADVANCE_NANOS,
-                            OptionalLong.empty());
+            advancing = execute(new TopicCommand.Advance(topic, next));
             return true;
         });
+    }
+
+    private CompletableFuture<Boolean> replay(Fanout compiled, Replay replay) {
+        List<JournalBatch> messages = parts.replica().apply(new TopicQuery.Archived(topic, replay.next()))
+                        instanceof TopicReply.Undelivered archived
+                ? archived.messages().stream()
+                        .filter(message -> message.first() < replay.end())
+                        .toList()
+                : List.of();
+        List<Fanout.Route> route = compiled.routes().stream()
+                .filter(one -> one.subscription().id() == replay.subscription()
+                        && one.subscription().until() == Long.MAX_VALUE)
+                .toList();
+        DeliveryRound round = new DeliveryRound(
+                new Destinations(parts.router(), parts.tablet(), topic, compiled, replay.id()), route, messages);
+        return round.run(parts.meters())
+                .thenAccept(this::report)
+                .thenCompose(reported -> execute(
+                        new TopicCommand.AdvanceReplay(topic, replay.subscription(), replay.id(), round.next())))
+                .thenApply(advanced -> true);
+    }
+
+    private CompletableFuture<Reply> execute(Command command) {
+        return parts.router()
+                .execute(
+                        parts.tablet(),
+                        RequestId.NONE,
+                        command,
+                        System.nanoTime() + ADVANCE_NANOS,
+                        OptionalLong.empty());
     }
 
     private void compileRoutes() {
@@ -85,18 +142,28 @@ public final class TopicDelivery {
             fanout = parts.fanouts().create(topic, routes);
             revision = routes.revision();
             name = routes.settings().name();
-            reportedRoutes.clear();
+            reported.clear();
         }
     }
 
-    private void reportDrop(Fanout.Route route) {
-        if (!reportedRoutes.get(route.index())) {
-            reportedRoutes.set(route.index());
-            LOG.warn(
-                    "dropping messages that no dead-letter queue takes: the queue is missing, its policy refuses the"
-                            + " topic, or a raw message has over ten attributes topic={} queue={}",
-                    name,
-                    route.queue());
+    /** Lists a sample of the refusals with their subscriptions. Losing one does no harm. */
+    private void report(List<AttemptReport> refusals) {
+        List<AttemptReport> fresh = new ArrayList<>();
+        for (AttemptReport refusal : refusals) {
+            DeliveryAttempt last = reported.get(refusal.subscription());
+            DeliveryAttempt attempt = refusal.attempt();
+            boolean repeated = last != null && last.answer().equals(attempt.answer());
+            if (fresh.size() < REPORTS_MAX
+                    && (last == null || !repeated || attempt.millis() - last.millis() > REPORT_MILLIS)) {
+                reported.put(refusal.subscription(), attempt);
+                fresh.add(refusal);
+                if (!repeated) {
+                    LOG.warn("a subscriber refuses messages topic={} reason={}", name, attempt.answer());
+                }
+            }
+        }
+        if (!fresh.isEmpty()) {
+            var unused = execute(new TopicCommand.ReportAttempts(topic, fresh));
         }
     }
 }

@@ -24,9 +24,8 @@ public record TopicDuties(CompletableFuture<Fanout.Factory> fanouts, Executor ex
     public List<Duty> create(LeaderContext context, OutboxDispatcher outbox) {
         Function<Query, Reply> replica = query -> context.read(query, Reply.class)
                 .orElseThrow(() -> ProposeFailure.unknown("the replica of " + context.tablet() + " is closed"));
-        return List.of(new DeliveryDuty(
-                fanouts.thenApply(factory -> new TopicDelivery.Parts(
-                        context.tablet(), replica, context.router().get(), factory, meters)),
-                executor));
+        CompletableFuture<TopicDelivery.Parts> parts = fanouts.thenApply(factory -> new TopicDelivery.Parts(
+                context.tablet(), replica, context.router().get(), factory, meters));
+        return List.of(new DeliveryDuty(parts, executor), new SendingDuty(parts, context::logMillis, executor));
     }
 }

@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 public final class TabletCuts {
     private static final Keys.Only ONLY = new Keys.Only();
 
-    /** Resource ids that are skipped, because the old cluster may have given them out after the cut. */
+    /** Ids that are skipped, because the old cluster may have given them out after the cut. */
     private static final long IDS_SKIPPED = 1L << 24;
 
     private final List<? extends Tablet> tablets;
@@ -83,6 +83,7 @@ public final class TabletCuts {
             long first = journal(source)
                     .map(JournalRow::first)
                     .orElse(source.value() < cluster().nextResource() ? Long.MAX_VALUE : 0);
+
             owed = deliver.batch().items().stream().anyMatch(item -> item.number() < first);
         }
         if (owed) {
@@ -98,6 +99,7 @@ public final class TabletCuts {
             rewindReceivers(tablet);
         }
         resources(catalog(), CatalogTables.RESOURCES).forEach(this::checkRows);
+        tablets.forEach(TabletCuts::skipRevisions);
         ClusterRow old = cluster();
         catalog().write(tx -> {
             tx.put(
@@ -115,6 +117,14 @@ public final class TabletCuts {
             MemberRules.store(tx, new Membership(0, List.of()));
             MemberRules.store(tx, membership);
         });
+    }
+
+    /** Subscriptions and replays take their ids from the revision, and receivers may have cursors for later ones. */
+    private static void skipRevisions(Tablet tablet) {
+        for (Keys.OfResource key : resources(tablet, TopicTables.STATES)) {
+            TopicStateRow state = get(tablet, TopicTables.STATES, key).orElseThrow();
+            tablet.write(tx -> tx.put(TopicTables.STATES, key, state.withRevision(state.revision() + IDS_SKIPPED)));
+        }
     }
 
     private void dropUnnamed(Tablet tablet) {

@@ -146,6 +146,12 @@ public final class Journal {
         return new JournalSummary(name, index, row.next() - 1, row.next() - row.first(), row.bytes(), ageMillis);
     }
 
+    /** Deletes all records, and gives the next one this number. */
+    public void reset(Tx tx, long next) {
+        tx.deleteRange(JournalTables.BATCHES, key(row.first()), key(row.next()));
+        save(tx, new JournalRow(next, next, 0, Long.MAX_VALUE));
+    }
+
     private void save(Tx tx, JournalRow changed) {
         row = changed;
         tx.put(JournalTables.JOURNALS, new Keys.InResource(resource, index), changed);

@@ -1,10 +1,13 @@
 package io.sluice.node.machine.stream;
 
 import io.sluice.node.command.Command;
+import io.sluice.node.command.DeliveryItem;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.ShardBatch;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamQuery;
+import io.sluice.node.command.StreamReply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.machine.KindRules;
@@ -14,6 +17,7 @@ import io.sluice.node.model.ResourceId;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.stream.StreamTables;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -59,6 +63,18 @@ public final class StreamMachine implements KindRules, StreamCommand.Rules<Apply
     @Override
     public Reply put(StreamCommand.Put command, ApplyContext context) {
         return ShardRules.put(command, context);
+    }
+
+    /** Each item is one stored record, with the index of its shard in place of a group. */
+    @Override
+    public boolean deliver(ResourceId resource, List<DeliveryItem> items, ApplyContext context) {
+        if (ShardRules.find(context.tx(), resource).isEmpty()) {
+            return false;
+        }
+        List<ShardBatch> batches = items.stream()
+                .map(item -> new ShardBatch(Integer.parseInt(item.groupId()), 1, item.payload()))
+                .toList();
+        return ShardRules.put(new StreamCommand.Put(resource, batches), context) instanceof StreamReply.Appended;
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.model.Limits;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
-import io.sluice.node.state.View;
 import io.sluice.node.state.topic.DeduplicationRow;
 import io.sluice.node.state.topic.TopicIndexRow;
 import io.sluice.node.state.topic.TopicTables;
@@ -36,7 +35,7 @@ final class Deduplication {
         tx.put(TopicTables.DEDUPLICATION, topic.key(key), new TopicIndexRow(number));
         tx.insert(TopicTables.DEDUPLICATION_LOG, topic.key(number), new DeduplicationRow(key, context.nowMillis()));
         if (number == topic.state().deduplicationFloor()) {
-            context.due(topic.id(), dueMillis(tx, topic.key(number)));
+            topic.scheduleSweep(context);
         }
         return number;
     }
@@ -55,15 +54,8 @@ final class Deduplication {
             }
             tx.delete(TopicTables.DEDUPLICATION_LOG, topic.key(floor));
         }
-        topic.save(tx, topic.state().withDeduplicationFloor(floor));
-        context.due(topic.id(), dueMillis(tx, topic.key(floor)));
-    }
-
-    /** When to remove the oldest id: somewhat late, so that one sweep removes many. */
-    static long dueMillis(View view, Keys.InResource oldest) {
-        return view.get(TopicTables.DEDUPLICATION_LOG, oldest)
-                .map(row -> row.millis() + Limits.FIFO_MEMORY_MILLIS + Limits.FIFO_FORGET_LATE_MILLIS)
-                .orElse(Long.MAX_VALUE);
+        long reached = floor;
+        topic.update(tx, state -> state.withDeduplicationFloor(reached));
     }
 
     private Optional<DeduplicationRow> expired(long number) {

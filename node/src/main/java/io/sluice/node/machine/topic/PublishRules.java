@@ -45,6 +45,12 @@ final class PublishRules {
     }
 
     private long append(Publication message) {
+        if (topic.settings().archiveMillis() > 0) {
+            Journal archive = topic.archive(context.tx());
+            if (archive.append(context.tx(), context.nowMillis(), 1, message.payload()) == archive.first()) {
+                topic.scheduleSweep(context);
+            }
+        }
         Journal journal = topic.journal();
         return topic.state().subscriptions() == 0 && journal.isEmpty()
                 ? journal.skip(context.tx())

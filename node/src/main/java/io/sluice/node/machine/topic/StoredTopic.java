@@ -1,9 +1,13 @@
 package io.sluice.node.machine.topic;
 
 import io.sluice.node.command.RejectionCode;
+import io.sluice.node.command.Replay;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.SubscriptionVersion;
 import io.sluice.node.command.TopicSettings;
+import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.part.Journal;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
@@ -11,13 +15,20 @@ import io.sluice.node.state.View;
 import io.sluice.node.state.topic.TopicRow;
 import io.sluice.node.state.topic.TopicStateRow;
 import io.sluice.node.state.topic.TopicTables;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** The rows of a topic as a command or query found them. */
 record StoredTopic(ResourceId id, TopicRow row, TopicStateRow state, Journal journal) {
     static final Reply MISSING = new Reply.Rejected(RejectionCode.RESOURCE_MISSING);
+    static final Reply NO_SUBSCRIPTION = new Reply.Rejected(RejectionCode.SUBSCRIPTION_MISSING);
+
+    /** Lets one sweep delete a minute of the archive. */
+    private static final long TRIM_DELAY_MILLIS = 60_000;
 
     /** Also finds a deleted topic that still has messages to deliver. */
     static Optional<StoredTopic> find(View view, ResourceId id) {
@@ -52,8 +63,57 @@ record StoredTopic(ResourceId id, TopicRow row, TopicStateRow state, Journal jou
         tx.put(TopicTables.TOPICS, new Keys.OfResource(id), changed);
     }
 
-    void save(Tx tx, TopicStateRow changed) {
-        tx.put(TopicTables.STATES, new Keys.OfResource(id), changed);
+    /** Changes the counters as they are now, which may differ from {@link #state}. Returns them. */
+    TopicStateRow update(Tx tx, UnaryOperator<TopicStateRow> change) {
+        Keys.OfResource key = new Keys.OfResource(id);
+        TopicStateRow changed = change.apply(tx.get(TopicTables.STATES, key).orElseThrow());
+        tx.put(TopicTables.STATES, key, changed);
+        return changed;
+    }
+
+    /** The archive gives a message the same number as the journal does. */
+    Journal archive(View view) {
+        return new Journal(view, id, 1);
+    }
+
+    Optional<SubscriptionVersion> subscription(View view, long subscription) {
+        return view.get(TopicTables.SUBSCRIPTIONS, key(subscription));
+    }
+
+    List<Replay> replays(View view) {
+        List<Replay> replays = new ArrayList<>();
+        view.scan(TopicTables.REPLAYS, key(0), key(-1L), (key, replay) -> replays.add(replay));
+        return replays;
+    }
+
+    /** The unconfirmed subscription that expires first. */
+    Optional<Keys.Due> nextExpiry(View view) {
+        List<Keys.Due> first = new ArrayList<>();
+        view.scan(
+                TopicTables.UNCONFIRMED,
+                new Keys.Due(id, 0, 0),
+                new Keys.Due(id, Long.MAX_VALUE, 0),
+                (key, mark) -> !first.add(key));
+        return first.stream().findFirst();
+    }
+
+    /** When a sweep will next find something to delete. */
+    long dueMillis(View view) {
+        StoredTopic now = find(view, id).orElseThrow();
+        Journal archive = archive(view);
+        long forget = view.get(TopicTables.DEDUPLICATION_LOG, key(now.state.deduplicationFloor()))
+                .map(oldest -> oldest.millis() + Limits.FIFO_MEMORY_MILLIS + Limits.FIFO_FORGET_LATE_MILLIS)
+                .orElse(Long.MAX_VALUE);
+        long trim = archive.isEmpty()
+                ? Long.MAX_VALUE
+                : archive.oldestMillis() + now.settings().archiveMillis() + TRIM_DELAY_MILLIS;
+        return Math.min(
+                Math.min(forget, trim),
+                nextExpiry(view).map(Keys.Due::dueMillis).orElse(Long.MAX_VALUE));
+    }
+
+    void scheduleSweep(ApplyContext context) {
+        context.due(id, dueMillis(context.tx()));
     }
 
     Keys.InResource key(long number) {
@@ -78,6 +138,19 @@ record StoredTopic(ResourceId id, TopicRow row, TopicStateRow state, Journal jou
         tx.deleteRange(TopicTables.ENDPOINTS, key(""), afterAll);
         tx.deleteRange(TopicTables.DEDUPLICATION, key(""), afterAll);
         tx.deleteRange(TopicTables.DEDUPLICATION_LOG, key(0), key(-1L));
+        tx.deleteRange(TopicTables.UNCONFIRMED, new Keys.Due(id, 0, 0), new Keys.Due(id, Long.MAX_VALUE, 0));
+        tx.deleteRange(TopicTables.REPLAYS, key(0), key(-1L));
+        tx.deleteRange(TopicTables.ENTRIES, key(""), afterAll);
+        removeBacklogs(tx, 0, -1L);
         Journal.drop(tx, id);
+    }
+
+    /** Deletes the deliveries and attempts of a range of subscriptions. */
+    void removeBacklogs(Tx tx, long from, long end) {
+        tx.deleteRange(TopicTables.BACKLOGS, key(from), key(end));
+        tx.deleteRange(TopicTables.WAITING, new Keys.DueInLine(id, from, 0, 0), new Keys.DueInLine(id, end, 0, 0));
+        for (var table : List.of(TopicTables.OUTBOUND_MESSAGES, TopicTables.FAILED, TopicTables.ATTEMPTS)) {
+            tx.deleteRange(table, new Keys.InLine(id, from, 0), new Keys.InLine(id, end, 0));
+        }
     }
 }

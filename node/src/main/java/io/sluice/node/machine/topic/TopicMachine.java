@@ -4,6 +4,7 @@ import io.sluice.node.command.Command;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.TabletReply;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicQuery;
 import io.sluice.node.command.TopicSettings;
@@ -19,6 +20,7 @@ import io.sluice.node.state.Tx;
 import io.sluice.node.state.topic.TopicRow;
 import io.sluice.node.state.topic.TopicStateRow;
 import io.sluice.node.state.topic.TopicTables;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -46,7 +48,7 @@ public final class TopicMachine implements KindRules, TopicCommand.Rules<ApplyCo
                     TopicTables.TOPICS,
                     key,
                     new TopicRow(given.with(NamedValues.withoutEmpty(given.attributes())), command.tags()));
-            tx.put(TopicTables.STATES, key, TopicStateRow.NEW);
+            tx.put(TopicTables.STATES, key, TopicStateRow.NEW.withArchiveMillis(context.nowMillis()));
             return Reply.Done.DONE;
         }
         return StoredTopic.with(tx, command.topic(), topic -> {
@@ -68,7 +70,14 @@ public final class TopicMachine implements KindRules, TopicCommand.Rules<ApplyCo
                 return new Reply.Rejected(RejectionCode.ATTRIBUTE_INVALID, command.name());
             }
             topic.save(context.tx(), new TopicRow(after, topic.row().tags()));
-            topic.save(context.tx(), topic.state().revised(0, 0));
+            topic.update(context.tx(), state -> state.revised(0, 0, 0));
+            if ((before.archiveMillis() == 0) != (after.archiveMillis() == 0)) {
+                topic.archive(context.tx()).reset(context.tx(), topic.journal().next());
+                topic.update(context.tx(), state -> state.withArchiveMillis(context.nowMillis()));
+            }
+            if (before.archiveMillis() != after.archiveMillis()) {
+                topic.scheduleSweep(context);
+            }
             return Reply.Done.DONE;
         });
     }
@@ -85,13 +94,13 @@ public final class TopicMachine implements KindRules, TopicCommand.Rules<ApplyCo
     @Override
     public Reply subscribe(TopicCommand.Subscribe command, ApplyContext context) {
         return StoredTopic.with(
-                context.tx(), command.topic(), topic -> new SubscriptionRules(topic, context.tx()).subscribe(command));
+                context.tx(), command.topic(), topic -> new SubscriptionRules(topic, context).subscribe(command));
     }
 
     @Override
     public Reply configureSubscription(TopicCommand.ConfigureSubscription command, ApplyContext context) {
         return StoredTopic.with(
-                context.tx(), command.topic(), topic -> new SubscriptionRules(topic, context.tx()).configure(command));
+                context.tx(), command.topic(), topic -> new SubscriptionRules(topic, context).configure(command));
     }
 
     @Override
@@ -99,7 +108,82 @@ public final class TopicMachine implements KindRules, TopicCommand.Rules<ApplyCo
         return StoredTopic.with(
                 context.tx(),
                 command.topic(),
-                topic -> new SubscriptionRules(topic, context.tx()).unsubscribe(command.subscription()));
+                topic -> new SubscriptionRules(topic, context).unsubscribe(command.subscription()));
+    }
+
+    @Override
+    public Reply replacePolicy(TopicCommand.ReplacePolicy command, ApplyContext context) {
+        return StoredTopic.with(context.tx(), command.topic(), topic -> {
+            if (!topic.settings().attribute(TopicSettings.POLICY).equals(command.expected())) {
+                return new Reply.Rejected(RejectionCode.POLICY_CHANGED);
+            }
+            return command.replacement().equals(command.expected())
+                    ? new Reply.Rejected(RejectionCode.POLICY_UNCHANGED)
+                    : configure(
+                            new TopicCommand.Configure(topic.id(), TopicSettings.POLICY, command.replacement()),
+                            context);
+        });
+    }
+
+    @Override
+    public Reply confirmSubscription(TopicCommand.ConfirmSubscription command, ApplyContext context) {
+        return StoredTopic.with(
+                context.tx(), command.topic(), topic -> new SubscriptionRules(topic, context).confirm(command));
+    }
+
+    @Override
+    public Reply deactivate(TopicCommand.Deactivate command, ApplyContext context) {
+        return StoredTopic.with(
+                context.tx(),
+                command.topic(),
+                topic -> new SubscriptionRules(topic, context).deactivate(command.subscription()));
+    }
+
+    @Override
+    public Reply advanceReplay(TopicCommand.AdvanceReplay command, ApplyContext context) {
+        return StoredTopic.with(
+                context.tx(), command.topic(), topic -> new SubscriptionRules(topic, context).advanceReplay(command));
+    }
+
+    @Override
+    public Reply sendDirect(TopicCommand.SendDirect command, ApplyContext context) {
+        return StoredTopic.with(
+                context.tx(), command.topic(), topic -> new OutboundRules(topic, context).sendDirect(command));
+    }
+
+    @Override
+    public Reply redeliver(TopicCommand.Redeliver command, ApplyContext context) {
+        return StoredTopic.with(
+                context.tx(),
+                command.topic(),
+                topic -> topic.subscription(context.tx(), command.subscription())
+                        .map(found -> new Backlog(topic, found.id(), context)
+                                .redeliver(command.sinceMillis(), command.after()))
+                        .orElse(StoredTopic.NO_SUBSCRIPTION));
+    }
+
+    @Override
+    public Reply changeEntries(TopicCommand.ChangeEntries command, ApplyContext context) {
+        return StoredTopic.with(
+                context.tx(), command.topic(), topic -> AccountEntries.change(topic, command, context.tx()));
+    }
+
+    @Override
+    public Reply enqueue(TopicCommand.Enqueue command, ApplyContext context) {
+        return new TabletReply.Accepted(StoredTopic.find(context.tx(), command.topic())
+                .map(topic -> new OutboundRules(topic, context).enqueue(command))
+                .orElse(List.of()));
+    }
+
+    @Override
+    public Reply reportAttempts(TopicCommand.ReportAttempts command, ApplyContext context) {
+        StoredTopic.find(context.tx(), command.topic()).ifPresent(topic -> {
+            command.reports().forEach(new OutboundRules(topic, context)::report);
+            if (topic.state().deleted()) {
+                drop(topic.id(), context);
+            }
+        });
+        return Reply.Done.DONE;
     }
 
     @Override
@@ -130,30 +214,48 @@ public final class TopicMachine implements KindRules, TopicCommand.Rules<ApplyCo
     @Override
     public void drop(ResourceId resource, ApplyContext context) {
         StoredTopic.find(context.tx(), resource).ifPresent(topic -> {
-            if (topic.journal().isEmpty()) {
+            if (topic.journal().isEmpty() && topic.state().outbound() == 0) {
                 topic.remove(context.tx());
                 context.gone(resource);
             } else {
-                topic.save(context.tx(), topic.state().asDeleted());
+                topic.update(context.tx(), state -> state.withDeleted(true));
             }
         });
     }
 
     @Override
     public void sweep(ResourceId resource, ApplyContext context) {
-        StoredTopic.find(context.tx(), resource).ifPresent(topic -> new Deduplication(topic, context).forgetExpired());
+        StoredTopic.find(context.tx(), resource).ifPresent(topic -> {
+            new Deduplication(topic, context).forgetExpired();
+            new SubscriptionRules(topic, context).expireUnconfirmed();
+            topic.archive(context.tx())
+                    .trim(
+                            context.tx(),
+                            message -> message.millis()
+                                    < context.nowMillis() - topic.settings().archiveMillis());
+            topic.scheduleSweep(context);
+            if (topic.state().deleted()) {
+                drop(resource, context);
+            }
+        });
     }
 
     @Override
     public void hints(ReadContext context, Consumer<Effect> consumer) {
         StoredTopic.scan(context.view(), topic -> {
-            if (!topic.journal().isEmpty()) {
+            if (!topic.journal().isEmpty() || !topic.replays(context.view()).isEmpty()) {
                 consumer.accept(new Effect.Undelivered(topic.id()));
             }
-            if (topic.settings().isFifo()) {
-                long floor = topic.state().deduplicationFloor();
-                consumer.accept(new Effect.Due(topic.id(), Deduplication.dueMillis(context.view(), topic.key(floor))));
+            long dueMillis = topic.dueMillis(context.view());
+            if (dueMillis != Long.MAX_VALUE) {
+                consumer.accept(new Effect.Due(topic.id(), dueMillis));
             }
+            context.view().scan(TopicTables.BACKLOGS, topic.key(0), topic.key(-1L), (key, backlog) -> {
+                if (backlog.waiting() > 0) {
+                    consumer.accept(new Effect.Outbound(topic.id(), key.number()));
+                }
+                return true;
+            });
             return true;
         });
     }

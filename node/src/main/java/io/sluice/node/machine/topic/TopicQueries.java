@@ -1,17 +1,19 @@
 package io.sluice.node.machine.topic;
 
 import io.sluice.node.command.JournalSummary;
-import io.sluice.node.command.RejectionCode;
+import io.sluice.node.command.Replay;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.SubscriptionVersion;
 import io.sluice.node.command.TopicQuery;
 import io.sluice.node.command.TopicReply;
 import io.sluice.node.machine.ReadContext;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.ResourceId;
 import io.sluice.node.state.View;
 import io.sluice.node.state.topic.TopicTables;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Answers the queries of topics. */
@@ -24,8 +26,12 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
                 topic -> new TopicReply.Described(
                         topic.settings(),
                         topic.row().tags(),
-                        topic.state().subscriptions(),
-                        topic.journal().next() - topic.journal().first()));
+                        topic.state().subscriptions() - topic.state().unconfirmed(),
+                        topic.state().unconfirmed(),
+                        topic.journal().next() - topic.journal().first(),
+                        Math.max(
+                                topic.state().archiveMillis(),
+                                context.nowMillis() - topic.settings().archiveMillis())));
     }
 
     @Override
@@ -34,9 +40,9 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
         return StoredTopic.with(
                 view,
                 query.topic(),
-                topic -> view.get(TopicTables.SUBSCRIPTIONS, topic.key(query.subscription()))
-                        .<Reply>map(found -> new TopicReply.Subscriptions(List.of(found), false))
-                        .orElse(new Reply.Rejected(RejectionCode.SUBSCRIPTION_MISSING)));
+                topic -> topic.subscription(view, query.subscription())
+                        .map(found -> new BacklogQueries(topic, found, view).status())
+                        .orElse(StoredTopic.NO_SUBSCRIPTION));
     }
 
     @Override
@@ -44,8 +50,8 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
         return StoredTopic.with(context.view(), query.topic(), topic -> {
             List<SubscriptionVersion> found = new ArrayList<>();
             context.view().scan(TopicTables.SUBSCRIPTIONS, topic.key(query.after() + 1), topic.key(-1L), (key, row) -> {
-                found.add(
-                        new SubscriptionVersion(row.id(), row.subscriber(), new TreeMap<>(), row.from(), row.until()));
+                found.add(new SubscriptionVersion(row.id(), row.subscriber(), new TreeMap<>(), row.from(), row.until())
+                        .with(SubscriptionVersion.EXPIRY, row.attribute(SubscriptionVersion.EXPIRY)));
                 return found.size() <= query.countMax();
             });
             boolean more = found.size() > query.countMax();
@@ -57,7 +63,9 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
     public Reply undelivered(TopicQuery.Undelivered query, ReadContext context) {
         return StoredTopic.find(context.view(), query.topic())
                 .<Reply>map(topic -> new TopicReply.Undelivered(
-                        topic.state().revision(), topic.journal().read(query.from(), Limits.DELIVERY_ROUND_MAX)))
+                        topic.state().revision(),
+                        topic.journal().read(query.from(), Limits.DELIVERY_ROUND_MAX),
+                        runningReplays(topic, context.view())))
                 .orElse(StoredTopic.MISSING);
     }
 
@@ -82,10 +90,70 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
     @Override
     public Reply statistics(TopicQuery.Statistics query, ReadContext context) {
         List<JournalSummary> journals = new ArrayList<>();
+        long[] outbound = {0};
         StoredTopic.scan(context.view(), topic -> {
+            outbound[0] += topic.state().outbound();
             journals.add(topic.journal().summary(topic.settings().name(), context.nowMillis()));
             return journals.size() < query.countMax();
         });
-        return new TopicReply.Statistics(journals);
+        return new TopicReply.Statistics(journals, outbound[0]);
+    }
+
+    private static List<Replay> runningReplays(StoredTopic topic, View view) {
+        return topic.replays(view).stream()
+                .filter(replay -> !topic.state().deleted()
+                        && topic.subscription(view, replay.subscription())
+                                .orElseThrow()
+                                .isConfirmed())
+                .toList();
+    }
+
+    @Override
+    public Reply archived(TopicQuery.Archived query, ReadContext context) {
+        return StoredTopic.with(
+                context.view(),
+                query.topic(),
+                topic -> new TopicReply.Undelivered(
+                        topic.state().revision(),
+                        topic.archive(context.view()).read(query.from(), Limits.DELIVERY_ROUND_MAX),
+                        List.of()));
+    }
+
+    @Override
+    public Reply dueDeliveries(TopicQuery.DueDeliveries query, ReadContext context) {
+        return backlog(query.topic(), query.subscription(), context.view())
+                .map(backlog -> backlog.due(query, context.nowMillis()))
+                .orElse(StoredTopic.NO_SUBSCRIPTION);
+    }
+
+    @Override
+    public Reply listAttempts(TopicQuery.ListAttempts query, ReadContext context) {
+        return backlog(query.topic(), query.subscription(), context.view())
+                .map(backlog -> backlog.attempts(query.after()))
+                .orElse(StoredTopic.NO_SUBSCRIPTION);
+    }
+
+    @Override
+    public Reply getEntries(TopicQuery.GetEntries query, ReadContext context) {
+        return StoredTopic.with(
+                context.view(),
+                query.topic(),
+                topic -> new TopicReply.Entries(
+                        query.keys().stream()
+                                .map(key -> AccountEntries.get(topic, key, context.view()))
+                                .toList(),
+                        false));
+    }
+
+    @Override
+    public Reply listEntries(TopicQuery.ListEntries query, ReadContext context) {
+        return StoredTopic.with(
+                context.view(), query.topic(), topic -> AccountEntries.list(topic, query, context.view()));
+    }
+
+    private static Optional<BacklogQueries> backlog(ResourceId id, long subscription, View view) {
+        return StoredTopic.find(view, id)
+                .flatMap(topic ->
+                        topic.subscription(view, subscription).map(found -> new BacklogQueries(topic, found, view)));
     }
 }

@@ -1,28 +1,63 @@
 package io.sluice.node.state.topic;
 
 /**
- * Counters of a topic.
+ * The counters of a topic.
  *
- * @param revision rises with each change of attributes or subscriptions
- * @param subscriptions number of current subscriptions
- * @param filters how many of them have a filter policy
- * @param deduplicationFloor number of the oldest message whose deduplication id is stored
- * @param deleted whether the topic only remains to deliver its last messages
+ * @param revision grows with each change of attributes or subscriptions
+ * @param subscriptions including the unconfirmed ones
+ * @param unconfirmed subscriptions that wait for their confirmation
+ * @param filters subscriptions with a filter policy
+ * @param deduplicationFloor number of the oldest message whose deduplication id is kept
+ * @param outbound deliveries that wait for outside endpoints
+ * @param archiveMillis log time at which the archive was switched on
+ * @param deleted whether it only delivers what it has acknowledged
  */
-public record TopicStateRow(long revision, int subscriptions, int filters, long deduplicationFloor, boolean deleted) {
-    public static final TopicStateRow NEW = new TopicStateRow(1, 0, 0, 1, false);
+public record TopicStateRow(
+        long revision,
+        int subscriptions,
+        int unconfirmed,
+        int filters,
+        long deduplicationFloor,
+        long outbound,
+        long archiveMillis,
+        boolean deleted) {
 
-    /** The next revision, with these changes to the counts. */
-    public TopicStateRow revised(int moreSubscriptions, int moreFilters) {
+    public static final TopicStateRow NEW = new TopicStateRow(1, 0, 0, 0, 1, 0, 0, false);
+
+    public TopicStateRow revised(int moreSubscriptions, int moreUnconfirmed, int moreFilters) {
         return new TopicStateRow(
-                revision + 1, subscriptions + moreSubscriptions, filters + moreFilters, deduplicationFloor, deleted);
+                revision + 1,
+                subscriptions + moreSubscriptions,
+                unconfirmed + moreUnconfirmed,
+                filters + moreFilters,
+                deduplicationFloor,
+                outbound,
+                archiveMillis,
+                deleted);
     }
 
-    public TopicStateRow withDeduplicationFloor(long floor) {
-        return new TopicStateRow(revision, subscriptions, filters, floor, deleted);
+    public TopicStateRow withDeduplicationFloor(long changed) {
+        return new TopicStateRow(
+                revision, subscriptions, unconfirmed, filters, changed, outbound, archiveMillis, deleted);
     }
 
-    public TopicStateRow asDeleted() {
-        return new TopicStateRow(revision, subscriptions, filters, deduplicationFloor, true);
+    public TopicStateRow withOutbound(long changed) {
+        return new TopicStateRow(
+                revision, subscriptions, unconfirmed, filters, deduplicationFloor, changed, archiveMillis, deleted);
+    }
+
+    public TopicStateRow withArchiveMillis(long changed) {
+        return new TopicStateRow(
+                revision, subscriptions, unconfirmed, filters, deduplicationFloor, outbound, changed, deleted);
+    }
+
+    public TopicStateRow withDeleted(boolean changed) {
+        return new TopicStateRow(
+                revision, subscriptions, unconfirmed, filters, deduplicationFloor, outbound, archiveMillis, changed);
+    }
+
+    public TopicStateRow withRevision(long changed) {
+        return new TopicStateRow(
+                changed, subscriptions, unconfirmed, filters, deduplicationFloor, outbound, archiveMillis, deleted);
     }
 }

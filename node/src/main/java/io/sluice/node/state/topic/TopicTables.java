@@ -1,9 +1,16 @@
 package io.sluice.node.state.topic;
 
+import io.sluice.node.command.AccountEntry;
+import io.sluice.node.command.DeliveryAttempt;
+import io.sluice.node.command.JournalBatch;
+import io.sluice.node.command.OutboundDelivery;
+import io.sluice.node.command.Replay;
 import io.sluice.node.command.SubscriptionVersion;
+import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
+import io.sluice.node.state.journal.JournalTables;
 import java.util.List;
 
 /** The tables of topics. */
@@ -36,8 +43,54 @@ public final class TopicTables {
     public static final Table<Keys.InResource, DeduplicationRow> DEDUPLICATION_LOG =
             new Table<>(TableId.TOPIC_DEDUPLICATION_LOG, Keys.IN_RESOURCE, TopicRowsCodec.DEDUPLICATION);
 
-    public static final List<Table<?, ?>> ALL =
-            List.of(TOPICS, STATES, SUBSCRIPTIONS, FORMER_SUBSCRIPTIONS, ENDPOINTS, DEDUPLICATION, DEDUPLICATION_LOG);
+    /** Unconfirmed subscriptions by the time at which they expire. */
+    public static final Table<Keys.Due, EmptyRow> UNCONFIRMED =
+            new Table<>(TableId.UNCONFIRMED_SUBSCRIPTIONS, Keys.DUE, EmptyRow.CODEC);
+
+    /** By subscription. */
+    public static final Table<Keys.InResource, Replay> REPLAYS =
+            new Table<>(TableId.REPLAYS, Keys.IN_RESOURCE, TopicRowsCodec.REPLAY);
+
+    /** By subscription. */
+    public static final Table<Keys.InResource, BacklogRow> BACKLOGS =
+            new Table<>(TableId.BACKLOGS, Keys.IN_RESOURCE, TopicRowsCodec.BACKLOG);
+
+    /** The payloads of waiting and failed deliveries, by subscription and delivery. */
+    public static final Table<Keys.InLine, JournalBatch> OUTBOUND_MESSAGES =
+            new Table<>(TableId.OUTBOUND_MESSAGES, Keys.IN_LINE, JournalTables.BATCHES.rows());
+
+    /** By subscription, due time and delivery. */
+    public static final Table<Keys.DueInLine, OutboundDelivery> WAITING =
+            new Table<>(TableId.WAITING_DELIVERIES, Keys.DUE_IN_LINE, TopicRowsCodec.DELIVERY);
+
+    /** By subscription and delivery. */
+    public static final Table<Keys.InLine, OutboundDelivery> FAILED =
+            new Table<>(TableId.FAILED_DELIVERIES, Keys.IN_LINE, TopicRowsCodec.DELIVERY);
+
+    /** The newest attempts, by subscription and position. */
+    public static final Table<Keys.InLine, DeliveryAttempt> ATTEMPTS =
+            new Table<>(TableId.DELIVERY_ATTEMPTS, Keys.IN_LINE, TopicRowsCodec.ATTEMPT);
+
+    /** The entries of an account's hidden topic. */
+    public static final Table<Keys.TextIn, AccountEntry> ENTRIES =
+            new Table<>(TableId.ACCOUNT_ENTRIES, Keys.TEXT_IN, TopicRowsCodec.ENTRY);
+
+    public static final List<Table<?, ?>> ALL = List.of(
+            TOPICS,
+            STATES,
+            SUBSCRIPTIONS,
+            FORMER_SUBSCRIPTIONS,
+            ENDPOINTS,
+            DEDUPLICATION,
+            DEDUPLICATION_LOG,
+            UNCONFIRMED,
+            REPLAYS,
+            BACKLOGS,
+            OUTBOUND_MESSAGES,
+            WAITING,
+            FAILED,
+            ATTEMPTS,
+            ENTRIES);
 
     private TopicTables() {}
 }

@@ -106,7 +106,7 @@ final class TopicLimitsTest {
 
     private Reply subscribe(String queue, String filter) {
         return apply(new TopicCommand.Subscribe(
-                TOPIC, new Subscriber("0", "", "sqs", queue), new TreeMap<>(Map.of("FilterPolicy", filter))));
+                TOPIC, new Subscriber("0", "", "sqs", queue, ""), new TreeMap<>(Map.of("FilterPolicy", filter))));
     }
 
     private Reply apply(Command command) {

@@ -1,0 +1,56 @@
+package io.sluice.node.app;
+
+import io.sluice.node.app.config.ProviderSettings;
+import io.sluice.node.app.tls.TrustedAuthorities;
+import io.sluice.node.cluster.Members;
+import io.sluice.node.edge.file.SavedText;
+import io.sluice.node.edge.out.AddressGuard;
+import io.sluice.node.edge.out.ProviderClients;
+import io.sluice.node.edge.out.ProviderConfig;
+import io.sluice.node.edge.out.Urls;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Creates the clients through which topics reach the outside. */
+final class ProviderSetup {
+    private static final int PASSWORD_BYTES_MAX = 8192;
+    private static final long MEMBERS_MILLIS = 5_000;
+
+    private ProviderSetup() {}
+
+    static ProviderClients open(ProviderSettings settings, Members members, PeriodicTasks tasks) throws StartException {
+        AddressGuard guard = new AddressGuard(settings.allowedNetworks());
+        Runnable follow =
+                () -> guard.protect(members.all().stream().map(members::address).toList());
+        follow.run();
+        tasks.every(MEMBERS_MILLIS, "member-addresses", follow);
+        try {
+            return new ProviderClients(
+                    new ProviderConfig(
+                            settings.timeout(),
+                            settings.caFile().isEmpty()
+                                    ? Optional.empty()
+                                    : Optional.of(TrustedAuthorities.systemAnd(Path.of(settings.caFile()))),
+                            login(settings.smtpUrl(), settings.smtpPasswordFile()),
+                            settings.mailFrom(),
+                            login(settings.smsUrl(), settings.smsPasswordFile()),
+                            settings.smsSender(),
+                            new ProviderConfig.PushUrls(
+                                    settings.fcmUrl(),
+                                    settings.fcmTokenUrl(),
+                                    settings.apnsUrl(),
+                                    settings.apnsSandboxUrl())),
+                    guard);
+        } catch (IOException e) {
+            throw new StartException(ExitCode.CONFIG, "topics: " + e.getMessage(), e);
+        }
+    }
+
+    private static Optional<ProviderConfig.Login> login(String url, String passwordFile) throws IOException {
+        String password = passwordFile.isEmpty()
+                ? ""
+                : SavedText.read(Path.of(passwordFile), PASSWORD_BYTES_MAX).strip();
+        return Urls.parse(url).map(parsed -> new ProviderConfig.Login(parsed, password));
+    }
+}

@@ -1,0 +1,70 @@
+package io.sluice.node.app.config;
+
+import io.sluice.node.edge.access.AddressRange;
+import io.sluice.node.edge.out.Mailer;
+import io.sluice.node.edge.out.Sms;
+import io.sluice.node.edge.out.Urls;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Where deliveries of topics may go, and the providers of email, SMS and push. {@code deploy/config/node.yaml} explains
+ * each.
+ */
+public record ProviderSettings(
+        List<String> allowedNetworks,
+        String caFile,
+        Duration timeout,
+        String smtpUrl,
+        String smtpPasswordFile,
+        String mailFrom,
+        String smsUrl,
+        String smsPasswordFile,
+        String smsSender,
+        String fcmUrl,
+        String fcmTokenUrl,
+        String apnsUrl,
+        String apnsSandboxUrl)
+        implements Section {
+    public ProviderSettings {
+        allowedNetworks = List.copyOf(allowedNetworks);
+        allowedNetworks.forEach(range ->
+                RangeCheck.holds(AddressRange.isRange(range), "allowedNetworks", range + " is no address or range"));
+        RangeCheck.range("timeout", timeout, "1s", "1m");
+        RangeCheck.holds(Mailer.isAddress(mailFrom), "mailFrom", "must be an email address");
+        RangeCheck.text("smsSender", smsSender, Sms.SENDER, "a number, or up to 11 letters and digits");
+        url("smtpUrl", smtpUrl, "smtp", "smtp+starttls", "smtps");
+        url("smsUrl", smsUrl, "smpp", "http", "https");
+        url("fcmUrl", fcmUrl, "http", "https");
+        url("fcmTokenUrl", fcmTokenUrl, "http", "https");
+        url("apnsUrl", apnsUrl, "http", "https");
+        url("apnsSandboxUrl", apnsSandboxUrl, "http", "https");
+    }
+
+    static ProviderSettings defaults() {
+        return new ProviderSettings(
+                List.of(),
+                "",
+                Duration.ofSeconds(15),
+                "",
+                "",
+                "no-reply@localhost",
+                "",
+                "",
+                "Sluice",
+                "",
+                "https://oauth2.googleapis.com/token",
+                "",
+                "");
+    }
+
+    private static void url(String key, String value, String... schemes) {
+        RangeCheck.holds(
+                value.isEmpty()
+                        || Urls.parse(value)
+                                .filter(url -> List.of(schemes).contains(url.getScheme()))
+                                .isPresent(),
+                key,
+                "must be a URL with one of the schemes " + String.join(", ", schemes));
+    }
+}

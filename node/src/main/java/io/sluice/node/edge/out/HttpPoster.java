@@ -1,0 +1,150 @@
+package io.sluice.node.edge.out;
+
+import com.linecorp.armeria.client.ClientFactory;
+import com.linecorp.armeria.client.ClientFactoryBuilder;
+import com.linecorp.armeria.client.ClientFactoryOptions;
+import com.linecorp.armeria.client.ResponseTimeoutMode;
+import com.linecorp.armeria.client.WebClient;
+import com.linecorp.armeria.common.HttpData;
+import com.linecorp.armeria.common.HttpMethod;
+import com.linecorp.armeria.common.HttpObject;
+import com.linecorp.armeria.common.RequestHeaders;
+import com.linecorp.armeria.common.RequestHeadersBuilder;
+import com.linecorp.armeria.common.ResponseHeaders;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
+import java.io.ByteArrayOutputStream;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.reactivestreams.Subscriber;
+import org.reactivestreams.Subscription;
+
+/** Posts over HTTP. Follows no redirect, uses no proxy, and reads only the beginning of an answer. */
+public final class HttpPoster implements AutoCloseable {
+    private static final int ANSWER_BYTES_MAX = 4096;
+    private static final int RETRY_AFTER_SECONDS_MAX = 3600;
+
+    /** Below the five seconds after which common servers close an idle connection. */
+    private static final long IDLE_MILLIS = 4_000;
+
+    private final ClientFactory factory;
+    private final WebClient client;
+
+    HttpPoster(ClientFactoryBuilder builder, ProviderConfig config) {
+        config.trust().ifPresent(trust -> builder.tlsCustomizer(tls -> tls.trustManager(trust)));
+        this.factory =
+                builder.useHttp2Preface(true).connectTimeout(config.timeout()).build();
+        this.client = WebClient.builder()
+                .factory(factory)
+                .responseTimeout(config.timeout())
+                .responseTimeoutMode(ResponseTimeoutMode.FROM_START)
+                .writeTimeout(config.timeout())
+                .maxResponseLength(0)
+                .build();
+    }
+
+    /** Connections for subscribers' URLs. The check is at the connect, after any name was resolved. */
+    static ClientFactoryBuilder guardedBy(AddressGuard guard) {
+        return ClientFactory.builder()
+                .preferHttp1(true)
+                .idleTimeoutMillis(IDLE_MILLIS)
+                .option(
+                        ClientFactoryOptions.CHANNEL_PIPELINE_CUSTOMIZER,
+                        pipeline -> pipeline.addLast(new ChannelOutboundHandlerAdapter() {
+                            @Override
+                            public void connect(
+                                    ChannelHandlerContext context,
+                                    SocketAddress remote,
+                                    SocketAddress local,
+                                    ChannelPromise promise) {
+                                var unused = remote instanceof InetSocketAddress target && guard.allows(target)
+                                        ? context.connect(remote, local, promise)
+                                        : promise.setFailure(new AddressGuard.Blocked());
+                            }
+                        }));
+    }
+
+    /** A user and password in the URL are sent as basic authentication. */
+    public CompletableFuture<Answer> post(URI url, Map<String, String> headers, byte[] body) {
+        Reader reader = new Reader();
+        try {
+            String scheme = url.getScheme().equals("http") ? "h1c" : url.getScheme();
+            String target = scheme + "://"
+                    + url.getRawAuthority().substring(url.getRawAuthority().indexOf('@') + 1)
+                    + (url.getRawPath().isEmpty() ? "/" : url.getRawPath())
+                    + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery());
+            RequestHeadersBuilder request = RequestHeaders.builder(HttpMethod.POST, target);
+            headers.forEach(request::set);
+            if (url.getUserInfo() != null) {
+                request.set(
+                        "authorization",
+                        "Basic "
+                                + Base64.getEncoder()
+                                        .encodeToString(url.getUserInfo().getBytes(StandardCharsets.UTF_8)));
+            }
+            client.execute(request.build(), body).subscribe(reader);
+        } catch (IllegalArgumentException e) {
+            reader.onError(e);
+        }
+        return reader.answer;
+    }
+
+    @Override
+    public void close() {
+        var unused = factory.closeAsync();
+    }
+
+    /** The status decides, even if the body never ends. */
+    private static final class Reader implements Subscriber<HttpObject> {
+        final CompletableFuture<Answer> answer = new CompletableFuture<>();
+        private final ByteArrayOutputStream body = new ByteArrayOutputStream();
+        private Runnable cancel = () -> {};
+        private int status;
+        private long pauseMillis;
+
+        @Override
+        public void onSubscribe(Subscription subscription) {
+            cancel = subscription::cancel;
+            subscription.request(Long.MAX_VALUE);
+        }
+
+        @Override
+        public void onNext(HttpObject part) {
+            if (part instanceof ResponseHeaders headers && !headers.status().isInformational()) {
+                status = headers.status().code();
+                pauseMillis = 1000L * Math.min(RETRY_AFTER_SECONDS_MAX, headers.getInt("retry-after", 0));
+            } else if (part instanceof HttpData data) {
+                body.write(data.array(), 0, Math.min(data.length(), ANSWER_BYTES_MAX - body.size()));
+                if (body.size() == ANSWER_BYTES_MAX) {
+                    cancel.run();
+                    onComplete();
+                }
+            }
+        }
+
+        @Override
+        public void onError(Throwable thrown) {
+            if (status == 0) {
+                answer.complete(Answer.failed(thrown));
+            } else {
+                onComplete();
+            }
+        }
+
+        @Override
+        public void onComplete() {
+            Answer.Verdict verdict = switch (status / 100) {
+                case 2 -> Answer.Verdict.DELIVERED;
+                case 3, 4 -> status == 429 ? Answer.Verdict.TEMPORARY : Answer.Verdict.REFUSED;
+                default -> Answer.Verdict.TEMPORARY;
+            };
+            answer.complete(new Answer(verdict, status, body.toString(StandardCharsets.UTF_8), pauseMillis));
+        }
+    }
+}

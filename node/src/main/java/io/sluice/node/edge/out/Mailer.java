@@ -1,0 +1,119 @@
+package io.sluice.node.edge.out;
+
+import com.google.common.base.Throwables;
+import jakarta.mail.Message;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeMessage;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
+import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
+import org.eclipse.angus.mail.smtp.SMTPTransport;
+
+/** Sends email by SMTP, on a connection of its own for each. Blocks. */
+public final class Mailer {
+    private static final Pattern ADDRESS = Pattern.compile(
+            "(?=.{3,254}$)[\\w#$&'*+/=?^`{|}~-]+(\\.[\\w#$&'*+/=?^`{|}~-]+)*@[A-Za-z0-9-]+(\\.[A-Za-z0-9-]+)*");
+    private static final String CHARSET = "UTF-8";
+
+    private final ProviderConfig.Login server;
+    private final String from;
+    private final Session session;
+
+    /** A text for one address. */
+    public record Mail(String to, String senderName, String subject, String text) {}
+
+    Mailer(ProviderConfig.Login server, ProviderConfig config) {
+        this.server = server;
+        this.from = config.mailFrom();
+        Properties properties = new Properties();
+        String scheme = server.url().getScheme();
+        List.of("connectiontimeout", "timeout", "writetimeout")
+                .forEach(name -> properties.setProperty(
+                        "mail.smtp." + name, Long.toString(config.timeout().toMillis())));
+        properties.setProperty("mail.from", from);
+        properties.setProperty("mail.smtp.localhost", from.substring(from.indexOf('@') + 1));
+        properties.setProperty("mail.smtp.ssl.enable", Boolean.toString(scheme.equals("smtps")));
+        properties.setProperty("mail.smtp.starttls.required", Boolean.toString(scheme.endsWith("starttls")));
+        config.trust()
+                .ifPresent(trust -> properties.put(
+                        "mail.smtp.ssl.socketFactory", trusting(trust).getSocketFactory()));
+        this.session = Session.getInstance(properties);
+    }
+
+    /** Whether a text is one plain address, without a name, a route or a comment. */
+    public static boolean isAddress(String text) {
+        return ADDRESS.matcher(text).matches();
+    }
+
+    Answer send(Mail mail) {
+        try (SMTPTransport transport = new SMTPTransport(session, null)) {
+            MimeMessage message = new MimeMessage(session);
+            message.setFrom(new InternetAddress(from, mail.senderName(), CHARSET));
+            message.setRecipient(Message.RecipientType.TO, new InternetAddress(mail.to()));
+            message.setHeader("Subject", header(mail.subject()));
+            message.setHeader("Auto-Submitted", "auto-generated");
+            message.setText(mail.text(), CHARSET);
+            message.saveChanges();
+            boolean anonymous = server.user().isEmpty();
+            transport.connect(
+                    server.url().getHost(),
+                    server.url().getPort(),
+                    anonymous ? null : server.user(),
+                    anonymous ? null : server.password());
+            transport.sendMessage(message, message.getAllRecipients());
+            return Answer.of(
+                    Answer.Verdict.DELIVERED, transport.getLastReturnCode(), transport.getLastServerResponse());
+        } catch (MessagingException | IOException e) {
+            return failed(e);
+        }
+    }
+
+    /** Encodes all but plain ASCII, including text that only looks encoded (RFC 2047). */
+    private static String header(String text) {
+        if (text.matches("[!-~]([ -~]*[!-~])?") && !text.contains("=?")) {
+            return text;
+        }
+        return Pattern.compile("(?s).{1,10}")
+                .matcher(text)
+                .results()
+                .map(part -> "=?UTF-8?B?"
+                        + Base64.getEncoder().encodeToString(part.group().getBytes(StandardCharsets.UTF_8)) + "?=")
+                .collect(Collectors.joining("\r\n "));
+    }
+
+    private static Answer failed(Exception thrown) {
+        for (Throwable cause : Throwables.getCausalChain(thrown)) {
+            int code = cause instanceof SMTPAddressFailedException address
+                    ? address.getReturnCode()
+                    : cause instanceof SMTPSendFailedException send ? send.getReturnCode() : 0;
+            if (code > 0) {
+                return Answer.of(
+                        code / 100 == 5 ? Answer.Verdict.REFUSED : Answer.Verdict.TEMPORARY,
+                        code,
+                        String.valueOf(cause.getMessage()));
+            }
+        }
+        return Answer.failed(thrown);
+    }
+
+    private static SSLContext trusting(TrustManager trust) {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, new TrustManager[] {trust}, null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java has TLS", e);
+        }
+    }
+}

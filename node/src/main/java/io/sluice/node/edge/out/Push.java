@@ -1,0 +1,34 @@
+package io.sluice.node.edge.out;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Map;
+
+/**
+ * A notification for one device.
+ *
+ * @param application the attributes of its platform application, with the credential in the clear
+ * @param payload JSON as the platform wants it; for FCM the member {@code message} without the token
+ * @param headers further headers for APNs
+ */
+public record Push(
+        String platform,
+        Map<String, String> application,
+        String deviceToken,
+        ObjectNode payload,
+        Map<String, String> headers) {
+    public static final String CREDENTIAL = "PlatformCredential";
+    public static final String PRINCIPAL = "PlatformPrincipal";
+
+    public static boolean isApple(String platform) {
+        return platform.startsWith("APNS") || platform.startsWith("MACOS");
+    }
+
+    String attribute(String name) {
+        return application.getOrDefault(name, "");
+    }
+
+    @Override
+    public String toString() {
+        return "To: " + platform + " " + deviceToken + "\n\n" + payload;
+    }
+}

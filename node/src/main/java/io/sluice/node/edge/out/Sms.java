@@ -1,0 +1,9 @@
+package io.sluice.node.edge.out;
+
+/** A text for one phone number in E.164 form. */
+public record Sms(String id, String to, String from, String text) {
+    /** What may be given as the sender. */
+    public static final String SENDER = "\\+?[0-9]{1,15}|[A-Za-z0-9-]{1,11}";
+
+    public static final int CHARS_MAX = 1600;
+}

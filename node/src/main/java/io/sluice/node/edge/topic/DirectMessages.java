@@ -1,0 +1,99 @@
+package io.sluice.node.edge.topic;
+
+import io.sluice.api.v1.PublishRequest;
+import io.sluice.api.v1.PublishResponse;
+import io.sluice.node.command.AccountEntry;
+import io.sluice.node.command.Bytes;
+import io.sluice.node.command.Publication;
+import io.sluice.node.command.TopicCommand;
+import io.sluice.node.command.TopicReply;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.ApiOperation;
+import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.out.Sms;
+import io.sluice.node.edge.resource.Payloads;
+import io.sluice.record.v1.NotificationRecord;
+import io.sluice.record.v1.PayloadRecord;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Publishes to a phone number or a device, without a topic. Such messages are stored and retried like all others. */
+record DirectMessages(TopicRouting routing) {
+    private static final int BYTES_MAX = 256 * 1024;
+
+    static boolean isDirect(PublishRequest request) {
+        return !request.getPhoneNumber().isEmpty() || request.getTargetArn().contains(":endpoint/");
+    }
+
+    CompletableFuture<PublishResponse> publish(ApiCall call, PublishRequest request, Publication message) {
+        TopicErrors.require(message.sizeBytes() <= BYTES_MAX, "Message too long");
+        PayloadRecord payload = Payloads.parse(message.payload());
+        CompletableFuture<String> sent = request.getPhoneNumber().isEmpty()
+                ? push(call, request.getRequestId(), request.getTargetArn(), payload)
+                : text(
+                        call,
+                        request.getRequestId(),
+                        request.getPhoneNumber(),
+                        MessageStructure.resolve(payload, PhoneNumbers.PROTOCOL));
+        return sent.thenApply(
+                id -> PublishResponse.newBuilder().setMessageId(id).build());
+    }
+
+    CompletableFuture<String> text(ApiCall call, String requestId, String phone, PayloadRecord payload) {
+        TopicErrors.require(
+                PhoneNumbers.isValid(phone), "PhoneNumber Reason: " + phone + " is not valid to publish to");
+        TopicErrors.require(payload.getBody().toStringUtf8().length() <= Sms.CHARS_MAX, "Message too long");
+        return routing.account(call, "*")
+                .thenCompose(account -> send(call, requestId, account, PhoneNumbers.PROTOCOL, phone, payload));
+    }
+
+    private CompletableFuture<String> push(ApiCall call, String requestId, String arn, PayloadRecord given) {
+        PlatformArn device = PlatformArn.device(routing.arns(), call, arn, "TargetArn");
+        PayloadRecord payload = MessageStructure.resolve(given, device.platform());
+        TopicErrors.require(
+                PushPayloads.of(device.platform(), payload).isPresent(),
+                "Message Reason: Invalid notification for protocol " + device.platform()
+                        + ": Notification is malformed");
+        return routing.account(call, device.application().key())
+                .thenCompose(account -> account.read(
+                                device.key(), device.application().key())
+                        .thenAccept(DirectMessages::requireEnabled)
+                        .thenCompose(enabled ->
+                                send(call, requestId, account, PlatformArn.PROTOCOL, device.key(), payload)));
+    }
+
+    private static void requireEnabled(List<AccountEntry> deviceAndApplication) {
+        TopicErrors.require(
+                deviceAndApplication.get(0).exists(),
+                "TargetArn Reason: No endpoint found for the target arn specified");
+        if (!PlatformArn.isEnabled(deviceAndApplication.get(1))) {
+            throw new ApiFailure(ErrorShape.PLATFORM_APPLICATION_DISABLED, "Platform application is disabled");
+        }
+        if (!PlatformArn.isEnabled(deviceAndApplication.get(0))) {
+            throw new ApiFailure(ErrorShape.ENDPOINT_DISABLED, "Endpoint is disabled");
+        }
+    }
+
+    private CompletableFuture<String> send(
+            ApiCall call,
+            String requestId,
+            Account account,
+            String protocol,
+            String destination,
+            PayloadRecord payload) {
+        Bytes addressed = new Bytes(payload.toByteArray())
+                .concat(Payloads.suffix(NotificationRecord.newBuilder()
+                        .setDestination(destination)
+                        .build()));
+        return account.open()
+                .thenCompose(home -> routing.change(
+                                call,
+                                home,
+                                requestId,
+                                ApiOperation.PUBLISH,
+                                new TopicCommand.SendDirect(home.id(), protocol, addressed))
+                        .thenApply(reply -> ((TopicReply.Published) reply).numbers())
+                        .thenApply(numbers -> OutboundMessage.idOf(home.id(), numbers.get(0), numbers.get(1))));
+    }
+}

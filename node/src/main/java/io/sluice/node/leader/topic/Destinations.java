@@ -1,0 +1,199 @@
+package io.sluice.node.leader.topic;
+
+import com.google.common.collect.Lists;
+import io.sluice.node.cluster.Futures;
+import io.sluice.node.cluster.Router;
+import io.sluice.node.command.Bytes;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
+import io.sluice.node.command.Command;
+import io.sluice.node.command.DeliveryBatch;
+import io.sluice.node.command.ShardPlacement;
+import io.sluice.node.command.StreamQuery;
+import io.sluice.node.command.StreamReply;
+import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.TabletReply;
+import io.sluice.node.command.TopicCommand;
+import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Brings transfers to their queues, streams and backlogs. Each has a cursor that skips what it has, so a transfer may
+ * be repeated.
+ *
+ * @param home the topic's tablet
+ * @param replay the id of the replay that the messages belong to; 0 for live ones
+ */
+record Destinations(Router router, TabletId home, ResourceId topic, Fanout fanout, long replay) {
+    private static final long CALL_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** Resources that are looked up at once. */
+    private static final int LOOKUPS_MAX = 500;
+
+    /** A transfer and its resource, which is absent if it is refused. Only a stream has shards. */
+    private record Resolved(
+            Transfer transfer, Optional<CatalogReply.Placed> placed, List<ShardPlacement> shards, boolean allowed) {
+        Transfer.Refusal refusal() {
+            ResourceName name = transfer.resource().orElseThrow();
+            return new Transfer.Refusal(
+                    transfer,
+                    "the " + name.kind().name().toLowerCase(Locale.ROOT) + " " + name.name()
+                            + (allowed ? " does not exist" : " does not allow this topic to send to it"));
+        }
+    }
+
+    /** Completes with the refusals. This node's catalog may be stale, so only the leader's causes one. */
+    CompletableFuture<List<Transfer.Refusal>> deliver(List<Transfer> transfers) {
+        List<Transfer> inside = transfers.stream()
+                .filter(transfer -> transfer.resource().isPresent())
+                .toList();
+        List<Transfer.Refusal> refused = new ArrayList<>();
+        return Futures.inOrder(
+                        Lists.partition(inside, LOOKUPS_MAX),
+                        chunk -> attempt(chunk, name -> CompletableFuture.completedFuture(router.known(name)))
+                                .thenCompose(left -> attempt(
+                                        left.stream()
+                                                .map(Transfer.Refusal::transfer)
+                                                .toList(),
+                                        this::locateAtLeader))
+                                .thenAccept(refused::addAll))
+                .thenCombine(
+                        enqueue(transfers.stream()
+                                .filter(transfer -> transfer.resource().isEmpty())
+                                .toList()),
+                        (done, full) ->
+                                Stream.concat(refused.stream(), full.stream()).toList());
+    }
+
+    private CompletableFuture<List<Transfer.Refusal>> enqueue(List<Transfer> transfers) {
+        DeliveryBatches batches = new DeliveryBatches(topic);
+        Set<Long> full = ConcurrentHashMap.newKeySet();
+        transfers.forEach(one ->
+                batches.add(topic, one.route().subscription().id(), one.route().suffix(), false, one.items()));
+        return sendTo(home, batches, batch -> new TopicCommand.Enqueue(topic, replay, batch), full)
+                .thenApply(sent -> transfers.stream()
+                        .filter(one -> full.contains(one.route().subscription().id()))
+                        .map(one -> new Transfer.Refusal(one, "too many deliveries wait for the endpoint"))
+                        .toList());
+    }
+
+    private CompletableFuture<Optional<CatalogReply.Placed>> locateAtLeader(ResourceName name) {
+        return router.query(TabletId.CATALOG, new CatalogQuery.Locate(name), System.nanoTime() + CALL_NANOS)
+                .thenApply(
+                        reply -> reply instanceof CatalogReply.Placed placed ? Optional.of(placed) : Optional.empty());
+    }
+
+    private CompletableFuture<List<Transfer.Refusal>> attempt(
+            List<Transfer> transfers, Function<ResourceName, CompletableFuture<Optional<CatalogReply.Placed>>> locate) {
+        return Futures.map(
+                        transfers,
+                        transfer -> locate.apply(transfer.resource().orElseThrow())
+                                .thenCompose(found -> found.map(placed -> resolve(transfer, placed))
+                                        .orElseGet(() -> CompletableFuture.completedFuture(missing(transfer)))))
+                .thenCompose(this::send);
+    }
+
+    private CompletableFuture<Resolved> resolve(Transfer transfer, CatalogReply.Placed placed) {
+        ResourceName name = transfer.resource().orElseThrow();
+        return fanout.isAllowed(transfer.route(), name, placed).thenCompose(allowed -> {
+            if (!allowed || name.kind() != ResourceKind.STREAM) {
+                return CompletableFuture.completedFuture(
+                        new Resolved(transfer, allowed ? Optional.of(placed) : Optional.empty(), List.of(), allowed));
+            }
+            return router.query(
+                            TabletId.CATALOG,
+                            new StreamQuery.Describe(placed.resource(), true),
+                            System.nanoTime() + CALL_NANOS)
+                    .thenApply(reply -> reply instanceof StreamReply.Described stream
+                            ? new Resolved(transfer, Optional.of(placed), stream.shards(), true)
+                            : missing(transfer));
+        });
+    }
+
+    /** Whether another account's resource exists is not told. */
+    private static Resolved missing(Transfer transfer) {
+        return new Resolved(
+                transfer,
+                Optional.empty(),
+                List.of(),
+                transfer.resource()
+                        .orElseThrow()
+                        .account()
+                        .equals(transfer.route().subscription().subscriber().owner()));
+    }
+
+    private CompletableFuture<List<Transfer.Refusal>> send(List<Resolved> transfers) {
+        SortedMap<TabletId, DeliveryBatches> byTablet = new TreeMap<>();
+        transfers.forEach(one -> one.placed()
+                .ifPresent(placed -> pack(
+                        one, placed, tablet -> byTablet.computeIfAbsent(tablet, any -> new DeliveryBatches(topic)))));
+        Set<Long> missing = ConcurrentHashMap.newKeySet();
+        return Futures.each(
+                        byTablet.entrySet(),
+                        tablet -> sendTo(tablet.getKey(), tablet.getValue(), TabletCommand.Deliver::new, missing))
+                .thenApply(sent -> transfers.stream()
+                        .filter(one -> one.placed()
+                                .filter(placed ->
+                                        !missing.contains(placed.resource().value()))
+                                .isEmpty())
+                        .map(Resolved::refusal)
+                        .toList());
+    }
+
+    private void pack(Resolved one, CatalogReply.Placed placed, Function<TabletId, DeliveryBatches> batches) {
+        Transfer transfer = one.transfer();
+        Fanout.Route route = transfer.route();
+        if (one.shards().isEmpty()) {
+            batches.apply(placed.tablet())
+                    .add(placed.resource(), cursor(transfer), route.suffix(), route.grouped(), transfer.items());
+            return;
+        }
+        transfer.messages().stream()
+                .map(message -> message.record(route, one.shards()))
+                .collect(Collectors.groupingBy(item ->
+                        one.shards().get(Integer.parseInt(item.groupId())).tablet()))
+                .forEach((tablet, items) ->
+                        batches.apply(tablet).add(placed.resource(), cursor(transfer), Bytes.EMPTY, true, items));
+    }
+
+    /**
+     * A resource has one subscription to a topic at a time, but may take the dead letters of many. Replays have
+     * negative cursors of their own.
+     */
+    private long cursor(Transfer transfer) {
+        if (replay != 0) {
+            return -2 * replay - (transfer.deadLetters() ? 1 : 0);
+        }
+        return transfer.deadLetters() ? transfer.route().subscription().id() : 0;
+    }
+
+    private CompletableFuture<Void> sendTo(
+            TabletId tablet, DeliveryBatches batches, Function<DeliveryBatch, Command> command, Set<Long> refused) {
+        return Futures.inOrder(
+                batches.finish(),
+                batch -> router.execute(
+                                tablet,
+                                RequestId.NONE,
+                                command.apply(batch),
+                                System.nanoTime() + CALL_NANOS,
+                                OptionalLong.empty())
+                        .thenAccept(reply -> refused.addAll(((TabletReply.Accepted) reply).refused())));
+    }
+}

@@ -1,0 +1,21 @@
+package io.sluice.node.leader.topic;
+
+import io.sluice.node.command.DeliveryAttempt;
+import io.sluice.node.command.JournalBatch;
+import io.sluice.node.command.OutboundDelivery;
+import java.util.concurrent.CompletableFuture;
+
+/** Sends to the outside endpoint of one subscription version, by its delivery policy. */
+public interface Sender {
+    /** Most attempts in a second. */
+    int rate();
+
+    /**
+     * Makes one attempt; after the last one it passes the message to the dead-letter queue. Fails only if the attempt
+     * is to be repeated without being counted.
+     */
+    CompletableFuture<Sent> send(OutboundDelivery delivery, JournalBatch message, long nowMillis);
+
+    /** An attempt, and the pause before the next if there is one. */
+    record Sent(DeliveryAttempt attempt, long pauseMillis, boolean deadLettered) {}
+}

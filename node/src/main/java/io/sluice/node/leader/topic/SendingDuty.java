@@ -1,0 +1,240 @@
+package io.sluice.node.leader.topic;
+
+import com.google.common.collect.Lists;
+import com.google.common.util.concurrent.MoreExecutors;
+import io.sluice.node.command.AttemptReport;
+import io.sluice.node.command.DeliveryKind;
+import io.sluice.node.command.JournalBatch;
+import io.sluice.node.command.OutboundDelivery;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.SubscriptionVersion;
+import io.sluice.node.command.TopicCommand;
+import io.sluice.node.command.TopicQuery;
+import io.sluice.node.command.TopicReply;
+import io.sluice.node.command.TopicSettings;
+import io.sluice.node.leader.Duty;
+import io.sluice.node.machine.Effect;
+import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends the waiting deliveries of a tablet to their outside endpoints, and logs the attempts of each tick together.
+ * What is not logged when the leader changes is sent again. All state belongs to one sequential executor.
+ */
+public final class SendingDuty implements Duty {
+    private static final Logger LOG = LoggerFactory.getLogger(SendingDuty.class);
+    private static final long TICK_MILLIS = 100;
+    private static final long IDLE_MILLIS = 30_000;
+    private static final long RETRY_MILLIS = 1_000;
+    private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** Reports in one command; an answer has up to 12 KiB. */
+    private static final int REPORTS_MAX = 64;
+
+    /** What all endpoints of one protocol may have on their way: 1,000 small requests, or fewer large ones. */
+    private static final long BUDGET_BYTES = 16 << 20;
+
+    private static final int REQUEST_BYTES_MIN = 16 << 10;
+
+    private final CompletableFuture<TopicDelivery.Parts> parts;
+    private final LongSupplier logMillis;
+    private final Executor serial;
+
+    /** Least recently served first, so that a used-up budget is shared in turns. */
+    private final Map<Effect.Outbound, Endpoint> endpoints = new LinkedHashMap<>();
+
+    private final Map<String, Long> usedBytes = new HashMap<>();
+    private final Map<ResourceId, List<AttemptReport>> reports = new TreeMap<>();
+    private volatile boolean ended;
+
+    private static final class Endpoint {
+        final Effect.Outbound id;
+        final EndpointWindow window = new EndpointWindow();
+
+        @Nullable
+        Compiled compiled;
+
+        long dueMillis;
+
+        Endpoint(Effect.Outbound id) {
+            this.id = id;
+        }
+    }
+
+    private record Compiled(TopicSettings topic, SubscriptionVersion subscription, Sender sender) {
+        String protocol() {
+            return subscription.subscriber().protocol();
+        }
+    }
+
+    public SendingDuty(CompletableFuture<TopicDelivery.Parts> parts, LongSupplier logMillis, Executor executor) {
+        this.parts = parts;
+        this.logMillis = logMillis;
+        this.serial = MoreExecutors.newSequentialExecutor(executor);
+    }
+
+    @Override
+    public void notice(Effect effect) {
+        if (effect instanceof Effect.Outbound id) {
+            later(() -> {
+                Endpoint endpoint = endpoints.computeIfAbsent(id, Endpoint::new);
+                endpoint.dueMillis = 0;
+                serve(endpoint);
+            });
+        }
+    }
+
+    @Override
+    public long tickMillis() {
+        return TICK_MILLIS;
+    }
+
+    @Override
+    public void tick() {
+        later(() -> {
+            reports.forEach((topic, all) -> Lists.partition(all, REPORTS_MAX).forEach(some -> log(topic, some)));
+            reports.clear();
+            long idleMillis = logMillis.getAsLong() - IDLE_MILLIS;
+            endpoints
+                    .values()
+                    .removeIf(endpoint ->
+                            endpoint.dueMillis == Long.MAX_VALUE && endpoint.window.isIdleSince(idleMillis));
+            List.copyOf(endpoints.values()).forEach(this::serve);
+        });
+    }
+
+    @Override
+    public void end() {
+        ended = true;
+    }
+
+    private void serve(Endpoint endpoint) {
+        long nowMillis = logMillis.getAsLong();
+        Compiled known = endpoint.compiled;
+        if (!parts.isDone()
+                || endpoint.dueMillis > nowMillis
+                || (known != null && usedBytes.getOrDefault(known.protocol(), 0L) >= BUDGET_BYTES)) {
+            return;
+        }
+        // The first read only learns the protocol and the rate.
+        int room = known == null ? 0 : endpoint.window.room(known.sender().rate(), nowMillis, TICK_MILLIS);
+        if (known != null && room <= 0) {
+            return;
+        }
+        Reply read = parts.join()
+                .replica()
+                .apply(new TopicQuery.DueDeliveries(
+                        endpoint.id.resource(), endpoint.id.subscription(), endpoint.window.unrecorded(), room));
+        if (!(read instanceof TopicReply.DueDeliveries due)) {
+            endpoint.dueMillis = Long.MAX_VALUE;
+            return;
+        }
+        if (known == null
+                || !known.topic().equals(due.topic())
+                || !known.subscription().equals(due.subscription())) {
+            endpoint.compiled = new Compiled(
+                    due.topic(),
+                    due.subscription(),
+                    parts.join()
+                            .fanouts()
+                            .sender(parts.join().tablet(), endpoint.id.resource(), due.topic(), due.subscription()));
+            serve(endpoint);
+            return;
+        }
+        endpoint.dueMillis = due.nextMillis();
+        endpoints.remove(endpoint.id);
+        endpoints.put(endpoint.id, endpoint);
+        for (int i = 0; i < due.deliveries().size(); i++) {
+            send(endpoint, known, due.deliveries().get(i), due.messages().get(i), nowMillis);
+        }
+    }
+
+    private void send(
+            Endpoint endpoint, Compiled compiled, OutboundDelivery delivery, JournalBatch message, long nowMillis) {
+        long cost = Math.max(REQUEST_BYTES_MIN, delivery.bytes());
+        usedBytes.merge(compiled.protocol(), cost, Long::sum);
+        endpoint.window.began(delivery, compiled.sender().rate());
+        var unused = CompletableFuture.allOf()
+                .thenCompose(now -> compiled.sender().send(delivery, message, nowMillis))
+                .whenComplete((sent, thrown) -> later(() -> {
+                    boolean wasUsedUp = usedBytes.merge(compiled.protocol(), -cost, Long::sum) + cost >= BUDGET_BYTES;
+                    endpoint.window.ended(
+                            delivery, thrown == null && sent.attempt().outcome().isSuccess());
+                    if (thrown != null) {
+                        LOG.info(
+                                "cannot complete a delivery, will retry topic={}: {}",
+                                compiled.topic().name(),
+                                thrown.toString());
+                        endpoint.window.recorded(delivery.number());
+                        endpoint.dueMillis = logMillis.getAsLong() + RETRY_MILLIS;
+                        return;
+                    }
+                    if (delivery.kind() == DeliveryKind.NOTIFICATION) {
+                        parts.join().meters().count(sent);
+                    }
+                    pending(endpoint.id.resource())
+                            .add(new AttemptReport(
+                                    endpoint.id.subscription(),
+                                    delivery.number(),
+                                    delivery.dueMillis(),
+                                    logMillis.getAsLong() + sent.pauseMillis(),
+                                    sent.attempt()));
+                    if (!wasUsedUp) {
+                        serve(endpoint);
+                    }
+                }));
+    }
+
+    private void log(ResourceId topic, List<AttemptReport> some) {
+        var unused = parts.join()
+                .router()
+                .execute(
+                        parts.join().tablet(),
+                        RequestId.NONE,
+                        new TopicCommand.ReportAttempts(topic, some),
+                        System.nanoTime() + REPORT_NANOS,
+                        OptionalLong.empty())
+                .whenComplete((done, thrown) -> later(() -> {
+                    if (thrown != null) {
+                        pending(topic).addAll(some);
+                        return;
+                    }
+                    for (AttemptReport report : some) {
+                        Endpoint endpoint = Objects.requireNonNull(
+                                endpoints.get(new Effect.Outbound(topic, report.subscription())));
+                        endpoint.window.recorded(report.number());
+                        // The delivery may wait again, and was skipped until now.
+                        endpoint.dueMillis = 0;
+                    }
+                }));
+    }
+
+    private List<AttemptReport> pending(ResourceId topic) {
+        return reports.computeIfAbsent(topic, any -> new ArrayList<>());
+    }
+
+    private void later(Runnable task) {
+        if (!ended) {
+            serial.execute(() -> {
+                if (!ended) {
+                    task.run();
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package io.sluice.node.leader.topic;
+
+import io.sluice.node.command.DeliveryItem;
+import io.sluice.node.model.ResourceName;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The messages that one route brings to one place.
+ *
+ * @param resource a queue or a stream; empty for the backlog of an outside endpoint
+ */
+record Transfer(
+        Fanout.Route route, Optional<ResourceName> resource, boolean deadLetters, List<Fanout.Message> messages) {
+    /** A transfer that was refused for good. */
+    record Refusal(Transfer transfer, String reason) {}
+
+    List<DeliveryItem> items() {
+        return messages.stream().map(message -> message.item(route)).toList();
+    }
+}

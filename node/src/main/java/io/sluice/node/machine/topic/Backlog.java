@@ -1,0 +1,185 @@
+package io.sluice.node.machine.topic;
+
+import io.sluice.node.command.AttemptOutcome;
+import io.sluice.node.command.AttemptReport;
+import io.sluice.node.command.Bytes;
+import io.sluice.node.command.DeliveryAttempt;
+import io.sluice.node.command.DeliveryItem;
+import io.sluice.node.command.DeliveryKind;
+import io.sluice.node.command.JournalBatch;
+import io.sluice.node.command.OutboundDelivery;
+import io.sluice.node.command.RejectionCode;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.TopicReply;
+import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.model.Limits;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.Tx;
+import io.sluice.node.state.topic.BacklogRow;
+import io.sluice.node.state.topic.TopicTables;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Changes the waiting deliveries, the failed ones and the listed attempts of one subscription. */
+final class Backlog {
+    private static final int BYTES_MIN = 1024;
+
+    private final StoredTopic topic;
+    private final long subscription;
+    private final ApplyContext context;
+    private final Tx tx;
+    private BacklogRow row;
+
+    Backlog(StoredTopic topic, long subscription, ApplyContext context) {
+        this.topic = topic;
+        this.subscription = subscription;
+        this.context = context;
+        this.tx = context.tx();
+        this.row = tx.get(TopicTables.BACKLOGS, topic.key(subscription)).orElse(BacklogRow.EMPTY);
+    }
+
+    boolean isFull() {
+        return row.waitingBytes() >= Limits.OUTBOUND_BYTES_MAX;
+    }
+
+    /** Adds the items that it has not taken before; false if there are some and it is full. */
+    boolean take(long replay, List<DeliveryItem> items, Bytes suffix) {
+        if (replay > row.replay()) {
+            save(row.withReplay(replay).withNextReplayed(0));
+        }
+        long next = replay == 0 ? row.nextLive() : replay == row.replay() ? row.nextReplayed() : Long.MAX_VALUE;
+        List<DeliveryItem> fresh =
+                items.stream().filter(item -> item.number() >= next).toList();
+        if (fresh.isEmpty() || isFull()) {
+            return fresh.isEmpty();
+        }
+        fresh.forEach(item -> add(DeliveryKind.NOTIFICATION, item.payload().concat(suffix)));
+        long after = fresh.get(fresh.size() - 1).number() + 1;
+        save(replay == 0 ? row.withNextLive(after) : row.withNextReplayed(after));
+        return true;
+    }
+
+    /** Adds a delivery that is due now, and returns its number. */
+    long add(DeliveryKind kind, Bytes payload) {
+        long number = row.lastNumber() + 1;
+        tx.insert(
+                TopicTables.OUTBOUND_MESSAGES, key(number), new JournalBatch(number, 1, context.nowMillis(), payload));
+        row = row.withLastNumber(number);
+        schedule(new OutboundDelivery(number, kind, context.nowMillis(), 0, Math.max(BYTES_MIN, payload.size())));
+        return number;
+    }
+
+    /** Ignores a report that is not for the next attempt of a waiting delivery, so reports may be repeated. */
+    void report(AttemptReport report) {
+        DeliveryAttempt attempt = report.attempt();
+        if (report.number() == 0) {
+            list(attempt);
+            return;
+        }
+        Keys.DueInLine key = new Keys.DueInLine(topic.id(), subscription, report.dueMillis(), report.number());
+        tx.get(TopicTables.WAITING, key)
+                .filter(waiting -> waiting.attempts() + 1 == attempt.attempt())
+                .ifPresent(waiting -> {
+                    tx.delete(TopicTables.WAITING, key);
+                    count(-1, 0, waiting);
+                    list(attempt);
+                    if (attempt.outcome() == AttemptOutcome.RETRYING) {
+                        schedule(waiting.scheduled(report.retryMillis(), attempt.attempt()));
+                    } else if (attempt.outcome() == AttemptOutcome.FAILED
+                            && waiting.kind() == DeliveryKind.NOTIFICATION) {
+                        keepFailed(waiting.scheduled(context.nowMillis(), attempt.attempt()));
+                    } else {
+                        tx.delete(TopicTables.OUTBOUND_MESSAGES, key(waiting.number()));
+                    }
+                });
+    }
+
+    Reply redeliver(long sinceMillis, long after) {
+        if (isFull()) {
+            return new Reply.Rejected(RejectionCode.BACKLOG_FULL);
+        }
+        List<OutboundDelivery> page = failed(after, Limits.PAGE_MAX);
+        List<OutboundDelivery> chosen = page.stream()
+                .filter(failed -> failed.dueMillis() >= sinceMillis)
+                .toList();
+        for (OutboundDelivery failed : chosen) {
+            forget(failed);
+            schedule(failed.scheduled(context.nowMillis(), 0));
+        }
+        return new TopicReply.Redelivered(
+                chosen.size(),
+                page.size() < Limits.PAGE_MAX ? 0 : page.get(page.size() - 1).number());
+    }
+
+    void remove() {
+        if (!row.equals(BacklogRow.EMPTY)) {
+            topic.removeBacklogs(tx, subscription, subscription + 1);
+            topic.update(tx, state -> state.withOutbound(state.outbound() - row.waiting()));
+        }
+    }
+
+    /** Drops everything, including the messages that are published and not yet taken. */
+    void clear() {
+        remove();
+        save(BacklogRow.EMPTY
+                .withLastNumber(row.lastNumber())
+                .withNextLive(topic.journal().next()));
+    }
+
+    private void schedule(OutboundDelivery delivery) {
+        tx.put(
+                TopicTables.WAITING,
+                new Keys.DueInLine(topic.id(), subscription, delivery.dueMillis(), delivery.number()),
+                delivery);
+        count(1, 0, delivery);
+        context.outbound(topic.id(), subscription);
+    }
+
+    private void keepFailed(OutboundDelivery delivery) {
+        tx.put(TopicTables.FAILED, key(delivery.number()), delivery);
+        count(0, 1, delivery);
+        while (row.failedBytes() > Limits.FAILED_BYTES_MAX) {
+            OutboundDelivery oldest = failed(0, 1).get(0);
+            forget(oldest);
+            tx.delete(TopicTables.OUTBOUND_MESSAGES, key(oldest.number()));
+        }
+    }
+
+    private void forget(OutboundDelivery failed) {
+        tx.delete(TopicTables.FAILED, key(failed.number()));
+        count(0, -1, failed);
+    }
+
+    private List<OutboundDelivery> failed(long after, int countMax) {
+        List<OutboundDelivery> found = new ArrayList<>();
+        tx.scan(
+                TopicTables.FAILED,
+                key(after + 1),
+                key(-1L),
+                (key, failed) -> found.add(failed) && found.size() < countMax);
+        return found;
+    }
+
+    private void list(DeliveryAttempt attempt) {
+        long position = row.lastAttempt() + 1;
+        tx.insert(TopicTables.ATTEMPTS, key(position), attempt);
+        if (position > Limits.LISTED_ATTEMPTS_MAX) {
+            tx.delete(TopicTables.ATTEMPTS, key(position - Limits.LISTED_ATTEMPTS_MAX));
+        }
+        save(row.withLastAttempt(position));
+    }
+
+    private void count(int toWaiting, int toFailed, OutboundDelivery delivery) {
+        save(row.counted(toWaiting, toFailed, delivery.bytes()));
+        topic.update(tx, state -> state.withOutbound(state.outbound() + toWaiting));
+    }
+
+    private void save(BacklogRow changed) {
+        row = changed;
+        tx.put(TopicTables.BACKLOGS, topic.key(subscription), changed);
+    }
+
+    private Keys.InLine key(long number) {
+        return new Keys.InLine(topic.id(), subscription, number);
+    }
+}

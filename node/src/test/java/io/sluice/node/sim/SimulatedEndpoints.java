@@ -1,0 +1,120 @@
+package io.sluice.node.sim;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.node.edge.keys.SecretSeal;
+import io.sluice.node.edge.out.Answer;
+import io.sluice.node.edge.out.Mailer;
+import io.sluice.node.edge.out.Providers;
+import io.sluice.node.edge.out.Push;
+import io.sluice.node.edge.out.Sms;
+import io.sluice.node.edge.resource.JsonObjects;
+import io.sluice.node.edge.topic.DeliveryParts;
+import io.sluice.node.edge.topic.EnvelopeSigner;
+import io.sluice.node.edge.topic.TopicFanouts;
+import io.sluice.node.leader.topic.Fanout;
+import java.io.ByteArrayInputStream;
+import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.security.Signature;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * HTTP endpoints in simulated time. The host of a URL says how it behaves: good, flaky or dead. Each checks the
+ * signature.
+ */
+final class SimulatedEndpoints implements Providers {
+    static final int TIMEOUT_MILLIS = 2_000;
+
+    private static final EnvelopeSigner SIGNER = new EnvelopeSigner(() -> Optional.of("00"));
+
+    /** By host and text, when a notification was first accepted. */
+    final Map<String, Long> acceptedMillis = new TreeMap<>();
+
+    final Set<String> forged = new TreeSet<>();
+
+    private final SimulatedRouter router;
+
+    SimulatedEndpoints(SimulatedRouter router) {
+        this.router = router;
+    }
+
+    Fanout.Factory fanouts() {
+        return new TopicFanouts(new DeliveryParts(
+                router, "us-east-1", "", SIGNER, Optional.empty(), this, SecretSeal.none(), router.tasks::nowMillis));
+    }
+
+    @Override
+    public CompletableFuture<Answer> post(URI url, Map<String, String> headers, byte[] body) {
+        JsonNode envelope = JsonObjects.parseValue(new String(body, UTF_8));
+        String key = url.getHost() + " " + envelope.path("Message").asText();
+        boolean dead = url.getHost().equals("dead");
+        boolean accepts = url.getHost().equals("good") || (!dead && router.random.percent(40));
+        if (!isSigned(envelope)) {
+            forged.add(key);
+        }
+        if (accepts && !envelope.has("Token")) {
+            acceptedMillis.putIfAbsent(key, router.tasks.nowMillis());
+        }
+        CompletableFuture<Answer> answer = new CompletableFuture<>();
+        router.tasks.after(
+                dead ? TIMEOUT_MILLIS : router.random.below(20),
+                () -> answer.complete(Answer.of(accepts ? Answer.Verdict.DELIVERED : Answer.Verdict.TEMPORARY, 0, "")));
+        return answer;
+    }
+
+    private static boolean isSigned(JsonNode envelope) {
+        try {
+            Certificate certificate = CertificateFactory.getInstance("X.509")
+                    .generateCertificate(new ByteArrayInputStream(
+                            SIGNER.certificate().orElseThrow().getBytes(UTF_8)));
+            Signature signature = Signature.getInstance("SHA1withRSA");
+            signature.initVerify(certificate);
+            signature.update(Stream.of("Message", "MessageId", "SubscribeURL", "Timestamp", "Token", "TopicArn", "Type")
+                    .filter(envelope::has)
+                    .map(name -> name + "\n" + envelope.get(name).asText() + "\n")
+                    .collect(Collectors.joining())
+                    .getBytes(UTF_8));
+            return signature.verify(
+                    Base64.getDecoder().decode(envelope.path("Signature").asText()));
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public boolean mayPost(URI url) {
+        return true;
+    }
+
+    @Override
+    public CompletableFuture<Answer> send(Mailer.Mail mail) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletableFuture<Answer> send(Sms sms) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletableFuture<Answer> send(Push notification) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public String smsSender() {
+        return "";
+    }
+}
