@@ -71,7 +71,10 @@ final class UpgradeTest {
         assertNoNewKinds(newer);
         assertThat(things.described()).isEqualTo(stored);
 
-        assertThat(operator.attempt("cluster finalize").output()).contains("n2 runs an earlier release");
+        assertThat(operator.attempt("cluster finalize --endpoints "
+                                + cluster.endpoint(newer).address())
+                        .output())
+                .contains("n2 runs an earlier release");
         run("all-newer-and-back", () -> {
             cluster.nodes().stream().skip(1).forEach(this::upgrade);
             assertThat(operator.run("status")).contains("sluice cluster finalize");

@@ -42,7 +42,9 @@ public final class FanoutLoad implements AutoCloseable {
     /** Runs in the background until its time is over or {@link #stop} is called. Closing it closes the target. */
     public static FanoutLoad start(FanoutTarget target, FanoutOptions options) {
         FanoutLoad load = new FanoutLoad(target, options);
-        target.pollers(load::received).forEach(poller -> load.pollers.add(thread(() -> load.poll(poller))));
+        if (!target.readsAfterwards()) {
+            load.startReaders();
+        }
         IntStream.range(0, options.senders()).forEach(sender -> load.senders.add(thread(() -> load.send(sender))));
         return load;
     }
@@ -67,6 +69,9 @@ public final class FanoutLoad implements AutoCloseable {
                     progress.line(System.nanoTime() - meter.window().fromNanos() < 0 ? "warmup" : "measure");
                 }
             }
+        }
+        if (target.readsAfterwards()) {
+            startReaders();
         }
         for (int second = 0; second < options.drainSeconds() && fatal == null && ledger.lost() > 0; second++) {
             TimeUnit.SECONDS.sleep(1);
@@ -99,6 +104,10 @@ public final class FanoutLoad implements AutoCloseable {
         sending = false;
         reading = false;
         target.close();
+    }
+
+    private void startReaders() {
+        target.pollers(this::received).forEach(poller -> pollers.add(thread(() -> poll(poller))));
     }
 
     private void send(int sender) {

@@ -11,6 +11,11 @@ public interface FanoutTarget extends AutoCloseable {
     /** Messages by which the readers may fall behind before senders without a rate wait. */
     int lagMax();
 
+    /** Whether the readers begin only when the senders have ended. */
+    default boolean readsAfterwards() {
+        return false;
+    }
+
     /** Returns when the messages, numbered from {@code first} within their sender, are acknowledged. */
     void send(int sender, long first, List<byte[]> bodies);
 

@@ -36,7 +36,7 @@ public final class TopicTarget implements FanoutTarget {
     public record Shape(int queues, int receivers, Delivery delivery, boolean fifo) {
         public Shape {
             FanoutOptions.range("queues", queues, 1, 1_000);
-            FanoutOptions.range("receivers", receivers, 1, 1_000 / queues);
+            FanoutOptions.range("receivers", receivers, 0, 1_000 / queues);
         }
     }
 
@@ -81,21 +81,30 @@ public final class TopicTarget implements FanoutTarget {
 
     @Override
     public List<Runnable> pollers(Sink sink) {
+        if (shape.receivers() == 0) {
+            return IntStream.range(0, queues.size())
+                    .<Runnable>mapToObj(reader -> new PushedReader(
+                            client.queues(),
+                            queues.get(reader),
+                            List.of(RECEIVES),
+                            messages -> pass(reader, messages, sink)))
+                    .toList();
+        }
         return IntStream.range(0, queues.size() * shape.receivers())
                 .<Runnable>mapToObj(i -> () -> poll(i % queues.size(), sink))
                 .toList();
+    }
+
+    /** Whether the topic is further behind with its deliveries than readers may be. */
+    boolean isBehind() {
+        return client.topics().describe(topic).undelivered() > LAG_MAX;
     }
 
     private void poll(int reader, Sink sink) {
         String queue = queues.get(reader);
         List<ReceivedMessage> messages = client.queues().receive(queue, POLL);
         if (!messages.isEmpty()) {
-            int partition = shape.fifo() ? 0 : Sink.UNORDERED;
-            sink.accept(
-                    reader,
-                    partition,
-                    messages.stream().map(this::body).toList(),
-                    index -> !"1".equals(messages.get(index).systemAttributes().get(RECEIVES)));
+            pass(reader, messages, sink);
             // A message that is not deleted comes again, marked as a redelivery.
             client.queues()
                     .deleteBatch(
@@ -105,6 +114,14 @@ public final class TopicTarget implements FanoutTarget {
     }
 
     /** The bodies of a load need no escapes in JSON. */
+    private void pass(int reader, List<ReceivedMessage> messages, Sink sink) {
+        sink.accept(
+                reader,
+                shape.fifo() ? 0 : Sink.UNORDERED,
+                messages.stream().map(this::body).toList(),
+                index -> !"1".equals(messages.get(index).systemAttributes().get(RECEIVES)));
+    }
+
     private String body(ReceivedMessage message) {
         String text = message.body();
         if (shape.delivery() == Delivery.RAW) {

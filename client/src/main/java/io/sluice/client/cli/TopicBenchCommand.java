@@ -1,9 +1,9 @@
 package io.sluice.client.cli;
 
 import io.sluice.client.bench.TopicTarget;
+import io.sluice.client.bench.UnreadTopicTarget;
 import io.sluice.client.bench.WebhookTarget;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -14,7 +14,6 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = "Publishes to a temporary topic, and receives and deletes from its queues.")
 final class TopicBenchCommand implements Callable<Integer> {
-    private static final int RECEIVERS = 96;
 
     @Mixin
     private Cluster cluster;
@@ -31,8 +30,8 @@ final class TopicBenchCommand implements Callable<Integer> {
     @Option(names = "--queues", defaultValue = "1", description = "Subscribed queues, 1 to 1000 (default: 1).")
     private int queues;
 
-    @Option(names = "--receivers", description = "Receivers of each queue (default: 96 for all queues together).")
-    private @Nullable Integer receivers;
+    @Option(names = "--receivers", description = "Long polls on each queue (default: none, but a Consume stream).")
+    private int receivers;
 
     @Option(
             names = "--delivery",
@@ -42,6 +41,11 @@ final class TopicBenchCommand implements Callable<Integer> {
 
     @Option(names = "--fifo", description = "Use a FIFO topic and FIFO queues, with one group per sender.")
     private boolean fifo;
+
+    @Option(
+            names = "--read-afterwards",
+            description = "Measure only publishing and delivery; raise --drain-secs for reading the queues.")
+    private boolean readAfterwards;
 
     @Option(
             names = "--webhooks",
@@ -65,8 +69,14 @@ final class TopicBenchCommand implements Callable<Integer> {
             return bench.run(
                     cluster, senders, batch, client -> new WebhookTarget(client, listen, webhooks, deadWebhooks));
         }
-        int each = receivers == null ? Math.max(1, RECEIVERS / Math.max(1, queues)) : receivers;
-        TopicTarget.Shape shape = new TopicTarget.Shape(queues, each, delivery, fifo);
-        return bench.run(cluster, senders, batch, client -> new TopicTarget(client, shape));
+
+        TopicTarget.Shape shape = new TopicTarget.Shape(queues, receivers, delivery, fifo);
+        return bench.run(
+                cluster,
+                senders,
+                batch,
+                client -> readAfterwards
+                        ? new UnreadTopicTarget(new TopicTarget(client, shape))
+                        : new TopicTarget(client, shape));
     }
 }

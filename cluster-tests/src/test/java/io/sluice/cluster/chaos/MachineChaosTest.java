@@ -182,12 +182,14 @@ final class MachineChaosTest {
 
     @Test
     void fault10StalledDisk() throws Exception {
-        run(
-                "stall",
-                load -> disk(leader(load)).whileStalled(() -> {
-                    load.runFor(FAULT);
-                    FaultRun.awaitProgress(load);
-                }));
+        run("stall", load -> {
+            NodeProcess node = leader(load);
+            disk(node).whileStalled(() -> {
+                load.runFor(FAULT);
+                FaultRun.awaitProgress(load);
+            });
+            assertThat(node.log()).content().contains("giving up the leadership");
+        });
     }
 
     @Test

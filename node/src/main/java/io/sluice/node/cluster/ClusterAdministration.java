@@ -234,8 +234,10 @@ public final class ClusterAdministration implements Administration {
         List<ReplicaStatus> replicas = new ArrayList<>();
         int format = 0;
         for (NodeId node : members.all()) {
-            Optional<ReplicaReport> report =
-                    Optional.ofNullable(statuses.get(node)).flatMap(status -> report(status, tablet.tablet()));
+            // The replicas of a joining node are no copies to rely on yet.
+            Optional<ReplicaReport> report = Optional.ofNullable(statuses.get(node))
+                    .filter(status -> members.voters().contains(node))
+                    .flatMap(status -> report(status, tablet.tablet()));
             ReplicaReport known = report.orElseGet(ReplicaReport::getDefaultInstance);
             long lag = report.isPresent() ? Math.max(0, commit - known.getAppliedIndex()) : 0;
             // A lagging replica may not have applied the entry that raises the format.

@@ -16,4 +16,14 @@ public record DeliveryTarget(ResourceId resource, long cursor, Bytes suffix, boo
     public DeliveryTarget {
         items = List.copyOf(items);
     }
+
+    /** Replays have negative cursors of their own, one for the subscriber and one for its dead letters. */
+    public static long replayCursor(long replay, boolean deadLetters) {
+        return -2 * replay - (deadLetters ? 1 : 0);
+    }
+
+    /** The id of the replay that this is part of; 0 for live messages. */
+    public long replay() {
+        return Math.max(0, -cursor / 2);
+    }
 }

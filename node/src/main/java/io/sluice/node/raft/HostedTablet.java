@@ -26,11 +26,16 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A replica on this node with all its components. */
 final class HostedTablet implements Proposer.ProposalTarget, TabletStateMachine.Hooks {
+    private static final Logger LOG = LoggerFactory.getLogger(HostedTablet.class);
+
     private final TabletId tablet;
     private final RaftGroupId group;
     private final RaftParts parts;
@@ -43,6 +48,7 @@ final class HostedTablet implements Proposer.ProposalTarget, TabletStateMachine.
     private final ReplicaStore store;
     private final Installer installer;
     private final LogRetention retention;
+    private final LogStall logStall = new LogStall();
     private final Standstill standstill = new Standstill();
     private final TabletNotifier notifier;
     private final TabletStateMachine stateMachine;
@@ -299,8 +305,15 @@ final class HostedTablet implements Proposer.ProposalTarget, TabletStateMachine.
     }
 
     /** Checks whether a running replica makes progress. */
-    void checkForStandstill(RaftServer.Division division) {
+    void checkForStandstill(RaftServer.Division division) throws IOException {
         standstill.check(division, stateMachine.applied().index(), installer.isInstalling());
+        RaftLog log = division.getRaftLog();
+        if (logStall.check(log.getNextIndex() - 1, log.getFlushIndex())
+                && division.getInfo().isLeader()
+                && division.getRaftConf().getCurrentPeers().size() > 2) {
+            LOG.warn("the disk takes no writes, giving up the leadership tablet={}", tablet);
+            submit.stepDown(division);
+        }
     }
 
     /**

@@ -9,6 +9,7 @@ import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 
 /**
@@ -18,6 +19,8 @@ import org.apache.ratis.server.RaftServer;
 final class LogSubmit {
     private static final RaftClientRequest.Type BARRIER = RaftClientRequest.readRequestType(false, false, true);
     private static final Message NOTHING = Message.valueOf("DUMMY");
+
+    private static final long STEP_DOWN_MILLIS = 1_000;
 
     private final ClientId clientId;
     private final AtomicLong callIds;
@@ -42,6 +45,21 @@ final class LogSubmit {
      */
     CompletableFuture<RaftClientReply> barrier(RaftServer server, RaftGroupId group) throws IOException {
         return submit(server, group, NOTHING, BARRIER);
+    }
+
+    /**
+     * Asks a leader to become a follower, which needs no write. If that fails, the caller finds it leading and asks
+     * again.
+     */
+    void stepDown(RaftServer.Division division) throws IOException {
+        var unused = division.getRaftServer()
+                .transferLeadershipAsync(new TransferLeadershipRequest(
+                        clientId,
+                        division.getId(),
+                        division.getMemberId().getGroupId(),
+                        nextCallId(),
+                        null,
+                        STEP_DOWN_MILLIS));
     }
 
     ClientId clientId() {

@@ -91,7 +91,7 @@ final class ReplicaWatchdog {
         }
     }
 
-    private void check(HostedTablet hosted, long nowNanos) {
+    private void check(HostedTablet hosted, long nowNanos) throws IOException {
         RaftServer.Division division = hosted.stateMachine().division();
         if (division == null) {
             return;

@@ -15,6 +15,7 @@ import io.sluice.client.ClientConfig;
 import io.sluice.client.MemberClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.Transports;
+import io.sluice.client.transport.CallFailure;
 import io.sluice.client.transport.CallSpec;
 import io.sluice.client.transport.Transport;
 import java.time.Duration;
@@ -98,6 +99,10 @@ final class SourceNode implements AutoCloseable {
         try {
             return transport.call(method, request, new CallSpec("", time, time)).join();
         } catch (CompletionException e) {
+            if (e.getCause() instanceof CallFailure.Rejected rejected
+                    && rejected.code().startsWith("AccessDenied")) {
+                throw new SluiceException.Rejected(rejected.code(), String.valueOf(rejected.getMessage()));
+            }
             throw new SluiceException.Unavailable(
                     nodeId + ": " + Objects.requireNonNullElse(e.getCause(), e).getMessage());
         }

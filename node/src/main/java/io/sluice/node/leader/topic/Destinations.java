@@ -8,6 +8,7 @@ import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.DeliveryBatch;
+import io.sluice.node.command.DeliveryTarget;
 import io.sluice.node.command.ShardPlacement;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
@@ -174,12 +175,11 @@ record Destinations(Router router, TabletId home, ResourceId topic, Fanout fanou
     }
 
     /**
-     * A resource has one subscription to a topic at a time, but may take the dead letters of many. Replays have
-     * negative cursors of their own.
+     * A resource has one subscription to a topic at a time, but may take the dead letters of many.
      */
     private long cursor(Transfer transfer) {
         if (replay != 0) {
-            return -2 * replay - (transfer.deadLetters() ? 1 : 0);
+            return DeliveryTarget.replayCursor(replay, transfer.deadLetters());
         }
         return transfer.deadLetters() ? transfer.route().subscription().id() : 0;
     }

@@ -1,5 +1,6 @@
 package io.sluice.node.leader.topic;
 
+import io.sluice.node.cluster.Futures;
 import io.sluice.node.cluster.Router;
 import io.sluice.node.command.AttemptReport;
 import io.sluice.node.command.Command;
@@ -14,7 +15,9 @@ import io.sluice.node.command.TopicReply;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +39,7 @@ public final class TopicDelivery {
     private static final long ADVANCE_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long REPORT_MILLIS = 10_000;
     private static final int REPORTS_MAX = 1_000;
+    private static final int ADVANCING_MAX = 8;
 
     private final Parts parts;
     private final ResourceId topic;
@@ -45,7 +49,7 @@ public final class TopicDelivery {
     private long revision;
     private String name = "";
     private long next;
-    private CompletableFuture<Reply> advancing = CompletableFuture.completedFuture(Reply.Done.DONE);
+    private final Deque<CompletableFuture<Reply>> advancing = new ArrayDeque<>();
 
     /**
      * What the deliveries of one tablet share.
@@ -69,7 +73,7 @@ public final class TopicDelivery {
         Reply read = parts.replica().apply(new TopicQuery.Undelivered(topic, next));
         if (!(read instanceof TopicReply.Undelivered work)
                 || (work.messages().isEmpty() && work.replays().isEmpty())) {
-            return advancing.thenApply(advanced -> false);
+            return Futures.each(advancing, advance -> advance).thenApply(advanced -> false);
         }
         Fanout compiled = fanout;
         if (compiled == null || revision != work.revision()) {
@@ -98,11 +102,12 @@ public final class TopicDelivery {
     private CompletableFuture<Boolean> deliver(Fanout compiled, List<JournalBatch> messages) {
         DeliveryRound round =
                 DeliveryRound.live(new Destinations(parts.router(), parts.tablet(), topic, compiled, 0), messages);
-        // The previous round's messages are removed while this round runs.
-        return round.run(parts.meters()).thenCombine(advancing, (refused, advanced) -> {
+        // Earlier rounds are trimmed meanwhile. That may take longer than a round, because it waits behind publishes.
+        CompletableFuture<?> room = advancing.size() < ADVANCING_MAX ? CompletableFuture.allOf() : advancing.remove();
+        return round.run(parts.meters()).thenCombine(room, (refused, advanced) -> {
             report(refused);
             next = round.next();
-            advancing = execute(new TopicCommand.Advance(topic, next));
+            advancing.add(execute(new TopicCommand.Advance(topic, next)));
             return true;
         });
     }

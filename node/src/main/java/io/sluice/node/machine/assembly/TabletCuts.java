@@ -84,7 +84,14 @@ public final class TabletCuts {
                     .map(JournalRow::first)
                     .orElse(source.value() < cluster().nextResource() ? Long.MAX_VALUE : 0);
 
-            owed = deliver.batch().items().stream().anyMatch(item -> item.number() < first);
+            long revision = tablets.stream()
+                    .flatMap(tablet -> get(tablet, TopicTables.STATES, new Keys.OfResource(source)).stream())
+                    .mapToLong(TopicStateRow::revision)
+                    .max()
+                    .orElse(Long.MAX_VALUE);
+            // A replay that began after the cut brings old messages too.
+            owed = deliver.batch().targets().stream().allMatch(target -> target.replay() < revision)
+                    && deliver.batch().items().stream().anyMatch(item -> item.number() < first);
         }
         if (owed) {
             tablets.get(to.value()).apply(command);

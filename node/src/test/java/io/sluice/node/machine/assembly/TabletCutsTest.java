@@ -78,15 +78,18 @@ final class TabletCutsTest {
             Outbox.settle(tx, RECEIVER, 2);
         });
         for (long number = 1; number <= 2; number++) {
-            cuts.completeDelivery(RECEIVER, deliver(number));
+            cuts.completeDelivery(RECEIVER, deliver(number, 0));
             cuts.completeDelivery(RECEIVER, new TabletCommand.Accept(SENDER, number, List.of(moved())));
         }
-        assertThat(messages()).as("the first of each, and not the second").isEqualTo(2);
+        cuts.completeDelivery(RECEIVER, deliver(1, DeliveryTarget.replayCursor(1, false)));
+        assertThat(messages())
+                .as("the first of each, and neither the second nor a later replay")
+                .isEqualTo(2);
     }
 
     @Test
     void aReceiverThatIsAheadTakesTheSendersNextMessages() {
-        List<Command> first = List.of(deliver(1), new TabletCommand.Accept(SENDER, 1, List.of(moved())));
+        List<Command> first = List.of(deliver(1, 0), new TabletCommand.Accept(SENDER, 1, List.of(moved())));
         first.forEach(receiver::apply);
         refound();
         first.forEach(receiver::apply);
@@ -134,11 +137,11 @@ final class TabletCutsTest {
         receiver.apply(new QueueCommand.Create(id, "q", new TreeMap<>(), new TreeMap<>()));
     }
 
-    private static Command deliver(long number) {
+    private static Command deliver(long number, long cursor) {
         return new TabletCommand.Deliver(new DeliveryBatch(
                 TOPIC,
                 List.of(new DeliveryItem(number, Bytes.EMPTY, "")),
-                List.of(new DeliveryTarget(QUEUE, 0, Bytes.EMPTY, false, List.of(0)))));
+                List.of(new DeliveryTarget(QUEUE, cursor, Bytes.EMPTY, false, List.of(0)))));
     }
 
     private static OutboxMessage moved() {
