@@ -11,6 +11,7 @@ import io.sluice.cluster.harness.ClusterPlan;
 import io.sluice.cluster.harness.Commands;
 import io.sluice.cluster.harness.Ports;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -64,7 +65,7 @@ final class OutsideServers implements AutoCloseable {
                 "-out",
                 certificate.toString());
         https = Server.builder()
-                .https(new InetSocketAddress(HOST, 0))
+                .https(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .tls(TlsKeyPair.of(key.toFile(), certificate.toFile()))
                 .requestTimeoutMillis(0)
                 .service(

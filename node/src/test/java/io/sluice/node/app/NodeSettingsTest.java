@@ -45,7 +45,7 @@ class NodeSettingsTest {
 
     @Test
     void everyMemberIsAPeerAtItsRaftPort() {
-        assertThat(raft().peers())
+        assertThat(raft().peers().get())
                 .isEqualTo(Map.of(
                         new NodeId("n1"), "127.0.0.1:4568",
                         new NodeId("n2"), "127.0.0.1:4578",

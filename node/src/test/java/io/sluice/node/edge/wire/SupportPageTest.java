@@ -95,7 +95,9 @@ final class SupportPageTest {
                 missing.add(name);
             }
         });
-        return section + "\nNot supported, and refused by name: " + String.join(", ", missing) + ".\n";
+        return missing.isEmpty()
+                ? section.toString()
+                : section + "\nNot supported, and refused by name: " + String.join(", ", missing) + ".\n";
     }
 
     private String row(Operation operation, JsonNode differences) {
