@@ -11,6 +11,7 @@ import io.sluice.node.edge.AccessMode;
 import io.sluice.node.edge.EdgeConfig;
 import io.sluice.node.edge.queue.Pauses;
 import io.sluice.node.model.NodeId;
+import io.sluice.node.model.PeerId;
 import io.sluice.node.raft.RaftConfig;
 import io.sluice.node.raft.RaftLimits;
 import io.sluice.node.storage.StoreConfig;
@@ -45,11 +46,11 @@ class NodeSettingsTest {
 
     @Test
     void everyMemberIsAPeerAtItsRaftPort() {
-        assertThat(raft().peers().get())
+        assertThat(raft().peers().get().addresses())
                 .isEqualTo(Map.of(
-                        new NodeId("n1"), "127.0.0.1:4568",
-                        new NodeId("n2"), "127.0.0.1:4578",
-                        new NodeId("n3"), "127.0.0.1:4588"));
+                        new PeerId(new NodeId("n1"), ""), "127.0.0.1:4568",
+                        new PeerId(new NodeId("n2"), ""), "127.0.0.1:4578",
+                        new PeerId(new NodeId("n3"), ""), "127.0.0.1:4588"));
         assertThat(raft().bindHost()).isEqualTo("127.0.0.1");
     }
 
