@@ -16,6 +16,8 @@ public final class TopicTarget implements FanoutTarget {
     private static final String ENVELOPE_BODY = "\"Message\" : \"";
     private static final String RECEIVES = "ApproximateReceiveCount";
     private static final int LAG_MAX = 2_000;
+    private static final int STREAMS = 20;
+    private static final int STREAMS_PER_QUEUE_MAX = 6;
 
     private static final ReceiveOptions POLL =
             new ReceiveOptions(10, Duration.ofSeconds(1), null, List.of(RECEIVES), List.of());
@@ -82,7 +84,10 @@ public final class TopicTarget implements FanoutTarget {
     @Override
     public List<Runnable> pollers(Sink sink) {
         if (shape.receivers() == 0) {
-            return IntStream.range(0, queues.size())
+            // A stream leases one batch per commit, so a busy queue needs several.
+            int streams = Math.max(1, Math.min(STREAMS_PER_QUEUE_MAX, STREAMS / queues.size()));
+            return IntStream.range(0, queues.size() * streams)
+                    .map(i -> i % queues.size())
                     .<Runnable>mapToObj(reader -> new PushedReader(
                             client.queues(),
                             queues.get(reader),

@@ -30,7 +30,7 @@ final class TopicBenchCommand implements Callable<Integer> {
     @Option(names = "--queues", defaultValue = "1", description = "Subscribed queues, 1 to 1000 (default: 1).")
     private int queues;
 
-    @Option(names = "--receivers", description = "Long polls on each queue (default: none, but a Consume stream).")
+    @Option(names = "--receivers", description = "Long polls on each queue (default: none, but Consume streams).")
     private int receivers;
 
     @Option(
