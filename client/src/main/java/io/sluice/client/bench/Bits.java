@@ -5,13 +5,13 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of numbers from 0 to {@link #NUMBERS_MAX}, exclusive, with one bit each. It grows by half a megabyte for every
- * four million numbers. Thread-safe.
+ * A set of numbers from 0 to {@link #NUMBERS_MAX}, exclusive, with one bit each. It grows in steps of 32 KiB, so
+ * that a thousand readers can have their own. Thread-safe.
  */
 final class Bits {
-    private static final int CHUNK_WORDS = 1 << 16;
-    private static final int CHUNK_SHIFT = 22;
-    private static final int CHUNKS_MAX = 1 << 10;
+    private static final int CHUNK_WORDS = 1 << 12;
+    private static final int CHUNK_SHIFT = 18;
+    private static final int CHUNKS_MAX = 1 << 14;
 
     /** Exclusive upper bound of the numbers. */
     static final long NUMBERS_MAX = (long) CHUNKS_MAX << CHUNK_SHIFT;
@@ -43,7 +43,7 @@ final class Bits {
             for (int word = 0; chunk != null && word < CHUNK_WORDS; word++) {
                 long mine = chunk.get(word);
                 if (mine != 0) {
-                    count += Long.bitCount(mine & ~other.word(((long) i << 16) + word));
+                    count += Long.bitCount(mine & ~other.word((long) i * CHUNK_WORDS + word));
                 }
             }
         }
@@ -51,7 +51,7 @@ final class Bits {
     }
 
     private long word(long position) {
-        @Nullable AtomicLongArray chunk = chunks.get(Math.toIntExact(position >>> 16));
+        @Nullable AtomicLongArray chunk = chunks.get(Math.toIntExact(position / CHUNK_WORDS));
         return chunk == null ? 0 : chunk.get((int) position & (CHUNK_WORDS - 1));
     }
 
