@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -90,6 +91,7 @@ final class UpgradeTest {
         assertThat(formats(cluster.node(2))).containsOnly(FIRST);
         run("finalized", () -> {
             upgrade(newer);
+            killWhileFinalizing();
             operator.run("cluster finalize");
         });
         int newest = newestUnderstood(newer);
@@ -196,5 +198,18 @@ final class UpgradeTest {
         node.start();
         cluster.awaitLed();
         assertThat(cluster.awaitConverged()).isEmpty();
+    }
+
+    private void killWhileFinalizing() {
+        NodeProcess leader = cluster.catalogLeader();
+        var finalizing = CompletableFuture.runAsync(() -> operator.attempt("cluster finalize"));
+        await("the first raised format")
+                .atMost(Cluster.HEALTHY_WITHIN)
+                .pollInterval(Duration.ofMillis(1))
+                .ignoreExceptions()
+                .until(() -> !formats(leader).equals(Set.of(FIRST)));
+        leader.kill();
+        operator.awaitSettled();
+        finalizing.join();
     }
 }

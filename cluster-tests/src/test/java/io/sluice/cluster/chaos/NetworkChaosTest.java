@@ -1,5 +1,7 @@
 package io.sluice.cluster.chaos;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.FaultRun;
 import io.sluice.cluster.harness.MixedLoad;
@@ -53,8 +55,15 @@ final class NetworkChaosTest {
     }
 
     @Test
-    void fault05LostPacketsAndResets(Cluster cluster, TestNetwork network) throws Exception {
+    void fault05BadLinks(Cluster cluster, TestNetwork network) throws Exception {
         MixedLoad.run(cluster, "packets", load -> {
+            network.duplicateAndReorder(20);
+            load.runFor(FAULT.multipliedBy(2));
+            assertThat(network.counter("TcpExtTCPOFOQueue")).as("out of order").isGreaterThan(20);
+            assertThat(network.counter("TcpExtTCPDSACKOldSent"))
+                    .as("duplicates")
+                    .isGreaterThan(20);
+            network.heal();
             network.lose(20);
             load.runFor(FAULT);
             network.reset(10);

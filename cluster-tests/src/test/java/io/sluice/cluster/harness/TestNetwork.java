@@ -132,6 +132,32 @@ public final class TestNetwork implements AutoCloseable {
                 host, "iifname eth0 meta l4proto tcp numgen random mod 1000 < " + perMille + " reject with tcp reset"));
     }
 
+    /** Sends this share of all packets twice, and as many through a slow queue, where later ones overtake them. */
+    public void duplicateAndReorder(int percent) {
+        String chosen = "oifname eth0 numgen random mod 100 < " + percent;
+        for (Host host : hosts) {
+            String tc = "tc -n " + host.name();
+            Commands.run((tc + " qdisc replace dev eth0 root handle 1: htb").split(" "));
+            Commands.run(
+                    (tc + " class replace dev eth0 parent 1: classid 1:2 htb rate 64kbit quantum 1500").split(" "));
+            inform(
+                    host,
+                    "add table ip faults\n"
+                            + "add chain ip faults leaving { type filter hook output priority 0 ; }\n"
+                            + "add rule ip faults leaving " + chosen + " dup to ip daddr\n"
+                            + "add rule ip faults leaving " + chosen + " meta priority set 1:2\n");
+        }
+    }
+
+    /** Returns one of the kernel's network counters, summed over all hosts. */
+    public long counter(String name) {
+        return hosts.stream()
+                .map(host -> Commands.attempt("ip", "netns", "exec", host.name(), "nstat", "-asz", name)
+                        .output())
+                .mapToLong(output -> Long.parseLong(output.replaceFirst("(?s).*" + name + " +(\\d+).*", "$1")))
+                .sum();
+    }
+
     private void addRule(Host host, String rule) {
         inform(
                 host,
@@ -142,7 +168,9 @@ public final class TestNetwork implements AutoCloseable {
 
     /** Makes all links whole. */
     public void heal() {
-        hosts.forEach(host -> inform(host, "add table inet faults\ndelete table inet faults\n"));
+        hosts.forEach(host -> inform(
+                host,
+                "add table inet faults\ndelete table inet faults\nadd table ip faults\ndelete table ip faults\n"));
     }
 
     private void inform(Host host, String rules) {
