@@ -31,10 +31,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Messages that wait take no heap: more of them than the heap could hold are sent, kept and consumed. */
 @Tag("cluster")
 final class BacklogTest {
-    private static final int HEAP_MEGABYTES = 128;
+    /** Half is the old generation, which must hold a busy node's 75 MB, most of it Ratis's cache of the log. */
+    private static final int HEAP_MEGABYTES = 192;
 
-    /** Their bodies alone would take two thirds of the heap, and a node that does nothing does not leave as much. */
-    private static final int MESSAGES = 150_000;
+    /** Their bodies alone would take over two thirds of the heap, and a busy node does not leave as much. */
+    private static final int MESSAGES = 240_000;
 
     private static final int BODY_CHARS = 600;
     private static final int BATCH = 10;
@@ -45,7 +46,7 @@ final class BacklogTest {
             () -> ClusterPlan.ofThree().withHeap(HEAP_MEGABYTES).optimized());
 
     @Test
-    @Timeout(300)
+    @Timeout(600)
     void aBacklogLargerThanTheHeapIsKeptAndConsumed() throws Exception {
         sendAndConsume(CLUSTER.get(), "backlog", MESSAGES);
     }

@@ -99,6 +99,10 @@ final class MetricsTest {
     void alertsAndDashboardsAskForWhatIsThere() throws Exception {
         Cluster cluster = CLUSTER.get();
         var unused = cluster.createQueue("metrics-asked", Map.of());
+        try (SluiceClient client = cluster.client()) {
+            client.topics().publish(client.topics().createTopic("metrics-asked"), TopicMessage.of("body"));
+            client.streams().createStream("metrics-asked", 1);
+        }
         Set<String> asked = new TreeSet<>(asked(DEPLOY.resolve("prometheus/alerts.yaml")));
         asked.addAll(asked(DEPLOY.resolve("grafana/sluice.json")));
 
