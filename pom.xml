@@ -50,6 +50,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <cel.version>0.14.0</cel.version>
     <jctools.version>4.0.7</jctools.version>
+    <eventstream.version>1.0.1</eventstream.version>
     <angus.mail.version>2.0.5</angus.mail.version>
     <jsmpp.version>3.0.2</jsmpp.version>
     <guava.version>33.8.0-jre</guava.version>
@@ -231,6 +232,11 @@
         <groupId>dev.cel</groupId>
         <artifactId>runtime</artifactId>
         <version>${cel.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.eventstream</groupId>
+        <artifactId>eventstream</artifactId>
+        <version>${eventstream.version}</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.angus</groupId>

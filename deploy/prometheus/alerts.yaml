@@ -157,3 +157,19 @@ groups:
         annotations:
           summary: "{{ $value }} deliveries wait for HTTP, email, SMS or push endpoints"
           runbook: deploy/runbooks/SluiceEndpointsBehind.md
+
+      - alert: SluiceStreamReaderBehind
+        expr: max(sluice_stream_read_lag_seconds_max{job="sluice"}) > 43200
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "a reader of a stream is {{ $value }} seconds behind"
+          runbook: deploy/runbooks/SluiceStreamReaderBehind.md
+
+      - alert: SluiceSegmentDamaged
+        expr: increase(sluice_segment_repairs_total{job="sluice"}[1h]) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} found damaged records of streams; outcome: {{ $labels.outcome }}"
+          runbook: deploy/runbooks/SluiceSegmentDamaged.md

@@ -84,7 +84,8 @@ def run(clients, service, case):
         names.update({name: at(answer, path) for name, path in step.get("save", {}).items()})
     answer = call(clients, service, case["request"], names)
     expect = fill(case["expect"], names)
-    assert "follow" not in expect, "following an iterator to its end is not implemented"
+    while iterator := answer.get(expect.get("follow")):
+        answer = call(clients, service, {**case["request"], "input": {"ShardIterator": iterator}}, names)
     assert ("error" in answer) == ("error" in expect), answer
     wanted = {"error": expect["error"]} if "error" in expect else expect.get("output", expect.get("contains"))
     assert matches(wanted, answer, "output" in expect, expect.get("exactBody")), f"{answer} is not {wanted}"

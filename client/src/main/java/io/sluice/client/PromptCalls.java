@@ -41,8 +41,12 @@ final class PromptCalls {
 
     /** Calls any node, which may take this much longer than usual. */
     <Q, R> R work(MethodDescriptor<Q, R> method, Q request, Duration work) {
+        return work(method, request, "", work);
+    }
+
+    <Q, R> R work(MethodDescriptor<Q, R> method, Q request, String leaderKey, Duration work) {
         return new Pending<R, R>(
-                        transport.call(method, request, new CallSpec("", config.callTimeout(), work)),
+                        transport.call(method, request, new CallSpec(leaderKey, config.callTimeout(), work)),
                         Function.identity())
                 .await();
     }

@@ -1,12 +1,15 @@
 package io.sluice.client;
 
+import io.sluice.api.v1.ChildShard;
 import io.sluice.api.v1.GetRecordsRequest;
 import io.sluice.api.v1.GetRecordsResponse;
 import io.sluice.api.v1.GetShardIteratorResponse;
 import io.sluice.api.v1.StreamServiceGrpc;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Reads one shard in order. A failed poll does not move the position. Not thread-safe. */
 public final class ShardReader {
@@ -16,6 +19,8 @@ public final class ShardReader {
     private final String leaderKey;
     private StartPosition position;
     private String iterator;
+    private Map<String, List<String>> children = Map.of();
+    private long lag;
 
     ShardReader(PromptCalls calls, String stream, String shardId, StartPosition position) {
         this.calls = calls;
@@ -32,15 +37,42 @@ public final class ShardReader {
      * none: that could skip records, so the poll fails.
      */
     public List<StreamRecord> poll(int recordsMax) {
+        return poll(recordsMax, Duration.ZERO);
+    }
+
+    /** The same, but waits up to a second for a first record. The result may lack the newest records. */
+    public List<StreamRecord> poll(int recordsMax, Duration wait) {
+        if (hasEnded()) {
+            return List.of();
+        }
         try {
-            return read(recordsMax);
+            return read(recordsMax, wait);
         } catch (SluiceException.Rejected rejected) {
             if (!rejected.code().equals("ExpiredIteratorException") || !position.isFixed()) {
                 throw rejected;
             }
             iterator = seek();
-            return read(recordsMax);
+            return read(recordsMax, wait);
         }
+    }
+
+    public String shardId() {
+        return shardId;
+    }
+
+    /** Whether the shard was split or merged, and all its records have been read. */
+    public boolean hasEnded() {
+        return !children.isEmpty();
+    }
+
+    /** The shards that continue one that has ended, each with all its parents. */
+    public Map<String, List<String>> children() {
+        return children;
+    }
+
+    /** The number of records that the last poll left unread. */
+    public long lag() {
+        return lag;
     }
 
     private String seek() {
@@ -51,10 +83,17 @@ public final class ShardReader {
                 GetShardIteratorResponse::getShardIterator);
     }
 
-    private List<StreamRecord> read(int recordsMax) {
-        var request = GetRecordsRequest.newBuilder().setShardIterator(iterator).setLimit(recordsMax);
+    private List<StreamRecord> read(int recordsMax, Duration wait) {
+        var request = GetRecordsRequest.newBuilder()
+                .setShardIterator(iterator)
+                .setLimit(recordsMax)
+                .setWaitMillis(Math.toIntExact(wait.toMillis()));
         GetRecordsResponse response =
-                calls.await(StreamServiceGrpc.getGetRecordsMethod(), request.build(), leaderKey, Function.identity());
+                calls.work(StreamServiceGrpc.getGetRecordsMethod(), request.build(), leaderKey, wait);
+        lag = response.getRecordsBehindLatest();
+        children = response.getChildShardsList().stream()
+                .collect(Collectors.toUnmodifiableMap(
+                        ChildShard::getShardId, child -> List.copyOf(child.getParentShardsList())));
         iterator = response.getNextShardIterator();
         if (response.getRecordsCount() > 0) {
             position = StartPosition.after(

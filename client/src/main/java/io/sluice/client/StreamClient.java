@@ -7,22 +7,32 @@ import io.sluice.api.v1.CreateStreamRequest;
 import io.sluice.api.v1.DecreaseStreamRetentionPeriodRequest;
 import io.sluice.api.v1.DeleteStreamRequest;
 import io.sluice.api.v1.DescribeStreamSummaryRequest;
+import io.sluice.api.v1.DiagnoseStreamRequest;
 import io.sluice.api.v1.IncreaseStreamRetentionPeriodRequest;
 import io.sluice.api.v1.ListShardsRequest;
 import io.sluice.api.v1.ListShardsResponse;
 import io.sluice.api.v1.ListStreamsRequest;
 import io.sluice.api.v1.ListStreamsResponse;
 import io.sluice.api.v1.ListTagsForStreamRequest;
+import io.sluice.api.v1.MergeShardsRequest;
 import io.sluice.api.v1.PutRecordsRequest;
 import io.sluice.api.v1.PutRecordsRequestEntry;
+import io.sluice.api.v1.PutRecordsResultEntry;
 import io.sluice.api.v1.RemoveTagsFromStreamRequest;
+import io.sluice.api.v1.SplitShardRequest;
+import io.sluice.api.v1.StreamModeDetails;
 import io.sluice.api.v1.StreamServiceGrpc;
 import io.sluice.api.v1.StreamTag;
+import io.sluice.api.v1.UpdateMaxRecordSizeRequest;
+import io.sluice.api.v1.UpdateShardCountRequest;
+import io.sluice.api.v1.UpdateStreamModeRequest;
+import io.sluice.api.v1.UpdateStreamOptionsRequest;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -32,6 +42,9 @@ import java.util.stream.Collectors;
  * Streams by name. Calls fail over to other nodes, take effect once, and throw {@link SluiceException}. Thread-safe.
  */
 public final class StreamClient {
+    private static final int BUFFER_BYTES = 32 << 20;
+    private static final Duration DIAGNOSIS_MAX = Duration.ofSeconds(30);
+
     private final PromptCalls calls;
     private final Executor callbacks;
 
@@ -54,6 +67,7 @@ public final class StreamClient {
         call(StreamServiceGrpc.getCreateStreamMethod(), request.build());
     }
 
+    /** Fails if the stream has registered consumers. */
     public void deleteStream(String stream) {
         var request = DeleteStreamRequest.newBuilder().setStreamName(stream).setRequestId(calls.requestId());
         call(StreamServiceGrpc.getDeleteStreamMethod(), request.build());
@@ -81,9 +95,14 @@ public final class StreamClient {
                 found.getStreamStatus(),
                 found.getOpenShardCount(),
                 Duration.ofHours(found.getRetentionPeriodHours()),
-                Instant.ofEpochMilli(found.getStreamCreationTimestamp()));
+                Instant.ofEpochMilli(found.getStreamCreationTimestamp()),
+                found.getStreamModeDetails().getStreamMode().equals("ON_DEMAND"),
+                found.getMaxRecordSizeInKiB(),
+                found.getRateLimits(),
+                found.getPermanentIterators());
     }
 
+    /** The open shards, and the closed ones whose records have not expired. */
     public List<ShardInfo> shards(String stream) {
         var request = ListShardsRequest.newBuilder().setStreamName(stream);
         return Pages.all(
@@ -92,20 +111,22 @@ public final class StreamClient {
                                 request.setNextToken(token).build()),
                         ListShardsResponse::getNextToken)
                 .flatMap(page -> page.getShardsList().stream())
-                .map(shard -> new ShardInfo(
-                        shard.getShardId(),
-                        new BigInteger(shard.getHashKeyRange().getStartingHashKey()),
-                        new BigInteger(shard.getHashKeyRange().getEndingHashKey())))
+                .map(ShardInfo::of)
                 .toList();
     }
 
-    /** Whole hours from one day to 365 days. Records that a shorter period expires do not come back. */
+    /**
+     * Whole hours from one day to 365 days, or {@link StreamInfo#UNLIMITED}. Records that a shorter period expires do
+     * not come back.
+     */
     public void setRetention(String stream, Duration retention) {
         int hours = (int) retention.toHours();
         if (!retention.equals(Duration.ofHours(hours))) {
             throw new IllegalArgumentException("a retention period is 24 to 8760 whole hours, not " + retention);
         }
-        if (retention.compareTo(describe(stream).retention()) >= 0) {
+        if (retention.equals(StreamInfo.UNLIMITED)) {
+            update(stream, UpdateStreamOptionsRequest.newBuilder().setUnlimitedRetention(true));
+        } else if (retention.compareTo(describe(stream).retention()) >= 0) {
             var request = IncreaseStreamRetentionPeriodRequest.newBuilder()
                     .setStreamName(stream)
                     .setRetentionPeriodHours(hours)
@@ -118,6 +139,86 @@ public final class StreamClient {
                     .setRequestId(calls.requestId());
             call(StreamServiceGrpc.getDecreaseStreamRetentionPeriodMethod(), request.build());
         }
+    }
+
+    /** Replaces a shard with two, the second of which begins at a hash key. */
+    public void split(String stream, String shardId, BigInteger hashKey) {
+        var request = SplitShardRequest.newBuilder()
+                .setStreamName(stream)
+                .setShardToSplit(shardId)
+                .setNewStartingHashKey(hashKey.toString())
+                .setRequestId(calls.requestId());
+        call(StreamServiceGrpc.getSplitShardMethod(), request.build());
+    }
+
+    /** Replaces two adjacent shards with one. */
+    public void merge(String stream, String lowerShardId, String upperShardId) {
+        var request = MergeShardsRequest.newBuilder()
+                .setStreamName(stream)
+                .setShardToMerge(lowerShardId)
+                .setAdjacentShardToMerge(upperShardId)
+                .setRequestId(calls.requestId());
+        call(StreamServiceGrpc.getMergeShardsMethod(), request.build());
+    }
+
+    /** Gives the stream shards of equal width, from half to twice as many as it has. */
+    public void reshard(String stream, int shards) {
+        var request = UpdateShardCountRequest.newBuilder()
+                .setStreamName(stream)
+                .setTargetShardCount(shards)
+                .setScalingType("UNIFORM_SCALING")
+                .setRequestId(calls.requestId());
+        call(StreamServiceGrpc.getUpdateShardCountMethod(), request.build());
+    }
+
+    /** Whether shards split and merge by themselves. */
+    public void setOnDemand(String stream, boolean onDemand) {
+        var request = UpdateStreamModeRequest.newBuilder()
+                .setStreamArn(describe(stream).arn())
+                .setStreamModeDetails(
+                        StreamModeDetails.newBuilder().setStreamMode(onDemand ? "ON_DEMAND" : "PROVISIONED"))
+                .setRequestId(calls.requestId());
+        call(StreamServiceGrpc.getUpdateStreamModeMethod(), request.build());
+    }
+
+    /** From 1,024 to 10,240. */
+    public void setRecordKibMax(String stream, int kib) {
+        var request = UpdateMaxRecordSizeRequest.newBuilder()
+                .setStreamArn(describe(stream).arn())
+                .setMaxRecordSizeInKiB(kib)
+                .setRequestId(calls.requestId());
+        call(StreamServiceGrpc.getUpdateMaxRecordSizeMethod(), request.build());
+    }
+
+    /** Whether shards have the write and read limits of Kinesis. */
+    public void setRateLimits(String stream, boolean on) {
+        update(stream, UpdateStreamOptionsRequest.newBuilder().setRateLimits(on));
+    }
+
+    /** Whether iterators stay valid after five minutes. */
+    public void setPermanentIterators(String stream, boolean on) {
+        update(stream, UpdateStreamOptionsRequest.newBuilder().setPermanentIterators(on));
+    }
+
+    /** The load of each open shard during the last second to day. */
+    public List<ShardReport> diagnose(String stream, Duration window) {
+        var request = DiagnoseStreamRequest.newBuilder().setStreamName(stream).setWindowSeconds((int)
+                Math.min(Integer.MAX_VALUE, window.toSeconds()));
+        return calls
+                .work(StreamServiceGrpc.getDiagnoseStreamMethod(), request.build(), DIAGNOSIS_MAX)
+                .getShardsList()
+                .stream()
+                .map(shard -> new ShardReport(
+                        shard.getShardId(),
+                        shard.getRecordsPerSecond(),
+                        shard.getBytesPerSecond(),
+                        shard.getHot(),
+                        shard.getHottestKey(),
+                        shard.getHottestKeyShare(),
+                        Optional.of(shard.getSplitHashKey())
+                                .filter(key -> !key.isEmpty())
+                                .map(BigInteger::new)))
+                .toList();
     }
 
     public void tag(String stream, Map<String, String> tags) {
@@ -149,7 +250,7 @@ public final class StreamClient {
 
     /**
      * Puts 1 to 500 records of together 10 MiB, and returns their ids in the same order. Records of one shard keep
-     * their order. If the call times out, some of them may be stored.
+     * their order. If the call times out or meets a rate limit, some of them may be stored.
      */
     public List<RecordId> putAll(String stream, List<OutgoingRecord> records) {
         return putting(stream, records).await();
@@ -163,7 +264,52 @@ public final class StreamClient {
         return new ShardReader(calls, stream, shardId, position);
     }
 
+    /** Reads all shards from the oldest record, the latest, or a time. */
+    public StreamReader read(String stream, StartPosition position) {
+        return new StreamReader(shards(stream), position, (shardId, from) -> read(stream, shardId, from));
+    }
+
+    /** A producer with a buffer of 32 MiB. */
+    public StreamProducer producer(String stream) {
+        return producer(stream, BUFFER_BYTES);
+    }
+
+    public StreamProducer producer(String stream, int bufferBytes) {
+        return new StreamProducer(
+                shards(stream),
+                bufferBytes,
+                (shardId, records) -> calls.call(
+                                StreamServiceGrpc.getPutRecordsMethod(),
+                                request(stream, records),
+                                stream + " " + shardId,
+                                Function.identity())
+                        .future(callbacks));
+    }
+
+    private void update(String stream, UpdateStreamOptionsRequest.Builder request) {
+        call(
+                StreamServiceGrpc.getUpdateStreamOptionsMethod(),
+                request.setStreamName(stream).setRequestId(calls.requestId()).build());
+    }
+
     private Pending<?, List<RecordId>> putting(String stream, List<OutgoingRecord> records) {
+        return calls.call(
+                StreamServiceGrpc.getPutRecordsMethod(),
+                request(stream, records),
+                "",
+                response -> response.getRecordsList().stream()
+                        .map(StreamClient::stored)
+                        .toList());
+    }
+
+    private static RecordId stored(PutRecordsResultEntry result) {
+        if (!result.getErrorCode().isEmpty()) {
+            throw new SluiceException.Rejected(result.getErrorCode(), result.getErrorMessage());
+        }
+        return new RecordId(result.getShardId(), result.getSequenceNumber());
+    }
+
+    private PutRecordsRequest request(String stream, List<OutgoingRecord> records) {
         var request = PutRecordsRequest.newBuilder().setStreamName(stream).setRequestId(calls.requestId());
         for (OutgoingRecord record : records) {
             request.addRecords(PutRecordsRequestEntry.newBuilder()
@@ -171,13 +317,7 @@ public final class StreamClient {
                     .setData(UnsafeByteOperations.unsafeWrap(record.data()))
                     .setExplicitHashKey(record.explicitHashKey()));
         }
-        return calls.call(
-                StreamServiceGrpc.getPutRecordsMethod(),
-                request.build(),
-                "",
-                response -> response.getRecordsList().stream()
-                        .map(result -> new RecordId(result.getShardId(), result.getSequenceNumber()))
-                        .toList());
+        return request.build();
     }
 
     private <Q, R> R call(MethodDescriptor<Q, R> method, Q request) {

@@ -4,4 +4,17 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** The settings of a stream; its status is ACTIVE or UPDATING. */
-public record StreamInfo(String name, String arn, String status, int shards, Duration retention, Instant created) {}
+public record StreamInfo(
+        String name,
+        String arn,
+        String status,
+        int shards,
+        Duration retention,
+        Instant created,
+        boolean onDemand,
+        int recordKibMax,
+        boolean rateLimits,
+        boolean permanentIterators) {
+    /** The retention period of a stream that keeps its records for ever. */
+    public static final Duration UNLIMITED = Duration.ofHours(Integer.MAX_VALUE);
+}

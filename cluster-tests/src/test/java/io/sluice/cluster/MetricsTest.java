@@ -100,7 +100,13 @@ final class MetricsTest {
     @Test
     void alertsAndDashboardsAskForWhatIsThere() throws Exception {
         Cluster cluster = CLUSTER.get();
-        var unused = cluster.createQueue("metrics-asked", Map.of());
+        var unused = cluster.endpoints()
+                .get(0)
+                .queues()
+                .sendMessage(SendMessageRequest.newBuilder()
+                        .setQueueUrl(cluster.createQueue("metrics-asked", Map.of()))
+                        .setMessageBody("body")
+                        .build());
         try (SluiceClient client = cluster.client()) {
             client.topics().publish(client.topics().createTopic("metrics-asked"), TopicMessage.of("body"));
             client.streams().createStream("metrics-asked", 1);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.sluice.api.v1.ListShardsRequest;
+import io.sluice.api.v1.PutRecordRequest;
+import io.sluice.api.v1.PutRecordResponse;
 import io.sluice.api.v1.PutRecordsRequest;
 import io.sluice.api.v1.PutRecordsResponse;
 import io.sluice.api.v1.Shard;
@@ -30,6 +32,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -190,6 +193,47 @@ final class StreamsTest {
 
         assertThat(readAll("strict", StartPosition.oldest(), 10)).isEmpty();
         assertThat(streams.listStreams()).contains("strict").doesNotContain("never");
+    }
+
+    @Test
+    void aRecordOfTenMebibytesIsStoredOnceAlthoughItsRetryFollowsASplit() {
+        streams.createStream("huge", 1);
+        streams.setRecordKibMax("huge", 10_240);
+        byte[] data = new byte[10 << 20];
+        new Random(1).nextBytes(data);
+        var request = PutRecordRequest.newBuilder()
+                .setStreamName("huge")
+                .setPartitionKey("k")
+                .setData(ByteString.copyFrom(data))
+                .setRequestId("repeated")
+                .build();
+        PutRecordResponse first = stub(CLUSTER.get().endpoints().get(0)).putRecord(request);
+        streams.reshard("huge", 2);
+        assertThat(stub(CLUSTER.get().endpoints().get(1)).putRecord(request)).isEqualTo(first);
+        assertThat(readAll("huge", StartPosition.oldest(), 10))
+                .map(StreamRecord::data)
+                .containsExactly(ByteBuffer.wrap(data));
+        streams.deleteStream("huge");
+    }
+
+    @Test
+    void theAdvisedSplitHalvesTheLoad() {
+        streams.createStream("advised", 1);
+        List<OutgoingRecord> records = IntStream.range(0, 400)
+                .mapToObj(i -> OutgoingRecord.of("k" + i, ""))
+                .toList();
+        streams.putAll("advised", records);
+        Optional<BigInteger> advice = Awaitility.await()
+                .atMost(Cluster.HEALTHY_WITHIN)
+                .until(
+                        () -> streams.diagnose("advised", Duration.ofHours(1))
+                                .get(0)
+                                .splitAt(),
+                        Optional::isPresent);
+        streams.split("advised", FIRST_SHARD, advice.orElseThrow());
+        assertThat(streams.putAll("advised", records))
+                .filteredOn(id -> id.shardId().endsWith("1"))
+                .hasSize(200);
     }
 
     private List<StreamRecord> readAll(String stream, StartPosition position, int pageMax) {

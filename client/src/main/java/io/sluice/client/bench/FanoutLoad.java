@@ -28,6 +28,7 @@ public final class FanoutLoad implements AutoCloseable {
     private final List<Thread> pollers = new ArrayList<>();
     private volatile boolean sending = true;
     private volatile boolean reading = true;
+    private volatile long receivedNanos;
     private volatile @Nullable RuntimeException fatal;
 
     private FanoutLoad(FanoutTarget target, FanoutOptions options) {
@@ -70,10 +71,11 @@ public final class FanoutLoad implements AutoCloseable {
                 }
             }
         }
+        long sentNanos = System.nanoTime();
         if (target.readsAfterwards()) {
             startReaders();
         }
-        for (int second = 0; second < options.drainSeconds() && fatal == null && ledger.lost() > 0; second++) {
+        for (int second = 0; second < options.drainSeconds() && fatal == null && lacksMessages(); second++) {
             TimeUnit.SECONDS.sleep(1);
             progress.line("drain");
         }
@@ -92,7 +94,9 @@ public final class FanoutLoad implements AutoCloseable {
                 meter.acknowledged(),
                 meter.deleted(),
                 meter.acknowledgedPerSecond(),
-                meter.deletedPerSecond(),
+                target.readsAfterwards()
+                        ? (double) meter.deleted() * SECOND_NANOS / Math.max(1, receivedNanos - sentNanos)
+                        : meter.deletedPerSecond(),
                 progress.acknowledgeMillis(),
                 progress.endToEndMillis(),
                 meter.longestStallMillis(true),
@@ -151,9 +155,16 @@ public final class FanoutLoad implements AutoCloseable {
         long nowNanos = System.nanoTime();
         messages.stream().filter(bodies::ours).forEach(body -> meter.receivedOne(bodies.intendedNanos(body), nowNanos));
         meter.deleted(messages.size(), nowNanos);
+        if (!messages.isEmpty()) {
+            receivedNanos = nowNanos;
+        }
         if (options.verify()) {
             ledger.received(reader, partition, messages, redelivered);
         }
+    }
+
+    private boolean lacksMessages() {
+        return ledger.lost() > 0 || (target.readsAfterwards() && unread() > 0);
     }
 
     private long unread() {

@@ -4,28 +4,43 @@ import io.sluice.client.OutgoingRecord;
 import io.sluice.client.ShardInfo;
 import io.sluice.client.ShardReader;
 import io.sluice.client.SluiceClient;
+import io.sluice.client.SluiceException;
 import io.sluice.client.StartPosition;
 import io.sluice.client.StreamClient;
+import io.sluice.client.StreamProducer;
 import io.sluice.client.StreamRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** A stream whose readers each poll all shards. */
 public final class StreamTarget implements FanoutTarget {
     private static final int RECORDS_MAX = 10_000;
     private static final int LAG_MAX = 50_000;
     private static final int POLLERS_MAX = 1_000;
+    private static final Duration WAIT = Duration.ofSeconds(1);
 
     private final StreamClient streams;
     private final String stream = "bench-" + Bodies.newRun();
     private final int readers;
+    private final boolean afterwards;
+    /** Replaced after a failure. */
+    private @Nullable StreamProducer producer;
+
     private final Duration pollInterval;
 
-    /** Each reader polls each shard at most once per {@code pollInterval}. */
+    /** Each reader polls each shard at most once per {@code pollInterval}, unless it is behind. */
     public StreamTarget(SluiceClient client, int shards, int readers, Duration pollInterval) {
+        this(client, shards, readers, pollInterval, false);
+    }
+
+    public StreamTarget(SluiceClient client, int shards, int readers, Duration pollInterval, boolean afterwards) {
+        this.afterwards = afterwards;
         FanoutOptions.range("shards", shards, 1, POLLERS_MAX);
         this.streams = client.streams();
         this.readers = FanoutOptions.range("readers", readers, 1, POLLERS_MAX / shards);
@@ -40,16 +55,39 @@ public final class StreamTarget implements FanoutTarget {
 
     @Override
     public int lagMax() {
-        return LAG_MAX;
+        return afterwards ? Integer.MAX_VALUE : LAG_MAX;
+    }
+
+    @Override
+    public boolean readsAfterwards() {
+        return afterwards;
     }
 
     @Override
     public void send(int sender, long first, List<byte[]> bodies) {
-        streams.putAll(
-                stream,
-                IntStream.range(0, bodies.size())
-                        .mapToObj(i -> OutgoingRecord.of(sender + "-" + (first + i), bodies.get(i)))
-                        .toList());
+        StreamProducer used = producer();
+        var sent = used.sendAll(IntStream.range(0, bodies.size())
+                .mapToObj(i -> OutgoingRecord.of(sender + "-" + (first + i), bodies.get(i)))
+                .toList());
+        try {
+            CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new)).join();
+        } catch (CompletionException e) {
+            discard(used);
+            throw e.getCause() instanceof SluiceException cause ? cause : e;
+        }
+    }
+
+    private synchronized StreamProducer producer() {
+        if (producer == null) {
+            producer = streams.producer(stream);
+        }
+        return producer;
+    }
+
+    private synchronized void discard(StreamProducer failed) {
+        if (failed.equals(producer)) {
+            producer = null;
+        }
     }
 
     @Override
@@ -65,11 +103,13 @@ public final class StreamTarget implements FanoutTarget {
                 sink.accept(
                         reader,
                         shard,
-                        records.poll(RECORDS_MAX).stream()
+                        records.poll(RECORDS_MAX, WAIT).stream()
                                 .map(StreamRecord::text)
                                 .toList(),
                         index -> false);
-                LockSupport.parkNanos(nextNanos - System.nanoTime());
+                if (records.lag() == 0) {
+                    LockSupport.parkNanos(nextNanos - System.nanoTime());
+                }
             });
         }
         return pollers;

@@ -1,7 +1,5 @@
 package io.sluice.client.cli;
 
-import io.sluice.client.ShardInfo;
-import io.sluice.client.ShardReader;
 import io.sluice.client.StartPosition;
 import io.sluice.client.StreamRecord;
 import java.nio.charset.StandardCharsets;
@@ -13,20 +11,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code sluice stream read}. */
+/** {@code sluice stream get} and {@code tail}. */
 @Command(
-        name = "read",
+        name = "get",
         mixinStandardHelpOptions = true,
         description = {
-            "Prints the records of a stream, each shard in order, up to the newest.",
+            "Prints the records of a stream, each key in order, up to the newest.",
             "With -o json, prints one object per line. Data that is not UTF-8 is shown in base64."
         })
-final class ReadCommand implements Callable<Integer> {
+class ReadCommand implements Callable<Integer> {
     private static final int RECORDS_MAX = 10_000;
     private static final long POLL_MILLIS = 200;
 
@@ -42,30 +41,37 @@ final class ReadCommand implements Callable<Integer> {
     @Option(
             names = "--from",
             paramLabel = "POSITION",
-            description = "oldest (default), latest, an age such as 10m, a time such as 2027-01-31T08:00:00Z,"
-                    + " or with --shard at:SEQUENCE or after:SEQUENCE.")
-    private String from = "oldest";
+            description =
+                    "oldest (for get), latest (for tail), an age such as 10m, a time such as 2027-01-31T08:00:00Z,"
+                            + " or with --shard at:SEQUENCE or after:SEQUENCE.")
+    String from = "oldest";
 
     @Option(names = "--max", paramLabel = "N", description = "Stop after this many records.")
     private long remaining = Long.MAX_VALUE;
 
     @Option(names = "--follow", description = "Wait for new records until interrupted.")
-    private boolean follow;
+    boolean follow;
+
+    @Command(name = "tail", mixinStandardHelpOptions = true, description = "Prints new records until interrupted.")
+    static final class Tail extends ReadCommand {
+        Tail() {
+            from = "latest";
+            follow = true;
+        }
+    }
 
     @Override
     public Integer call() throws InterruptedException {
         StartPosition position = position();
         return cluster.run((client, out) -> {
-            List<String> shards = shard.isEmpty()
-                    ? client.streams().shards(stream).stream()
-                            .map(ShardInfo::id)
-                            .toList()
-                    : List.of(shard);
-            List<ShardReader> readers = shards.stream()
-                    .map(id -> client.streams().read(stream, id, position))
-                    .toList();
+            IntFunction<List<StreamRecord>> reader = shard.isEmpty()
+                    ? client.streams().read(stream, position)::poll
+                    : client.streams().read(stream, shard, position)::poll;
             while (remaining > 0 && !out.isClosed()) {
-                if (!pollEach(readers, out)) {
+                List<StreamRecord> records = reader.apply((int) Math.min(remaining, RECORDS_MAX));
+                records.forEach(record -> print(record, out));
+                remaining -= records.size();
+                if (records.isEmpty()) {
                     if (!follow) {
                         return;
                     }
@@ -73,17 +79,6 @@ final class ReadCommand implements Callable<Integer> {
                 }
             }
         });
-    }
-
-    private boolean pollEach(List<ShardReader> readers, Output out) {
-        long before = remaining;
-        for (int i = 0; i < readers.size() && remaining > 0; i++) {
-            for (StreamRecord record : readers.get(i).poll((int) Math.min(remaining, RECORDS_MAX))) {
-                print(record, out);
-                remaining--;
-            }
-        }
-        return remaining < before;
     }
 
     private StartPosition position() {

@@ -19,10 +19,13 @@ final class StreamBenchCommand implements Callable<Integer> {
     @Mixin
     private FanoutBench bench;
 
-    @Option(names = "--senders", defaultValue = "8", description = "Put calls in flight (default: 8).")
+    @Option(names = "--senders", defaultValue = "24", description = "Threads that share one producer (default: 24).")
     private int senders;
 
-    @Option(names = "--batch", defaultValue = "500", description = "Records per call, 1 to 500 (default: 500).")
+    @Option(
+            names = "--batch",
+            defaultValue = "500",
+            description = "Records that each sends at once, 1 to 500 (default: 500).")
     private int batch;
 
     @Option(names = "--shards", defaultValue = "12", description = "Shards of the stream (default: 12).")
@@ -33,9 +36,12 @@ final class StreamBenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--poll-ms",
-            defaultValue = "50",
-            description = "Milliseconds between two polls of a shard (default: 50).")
+            defaultValue = "100",
+            description = "Milliseconds between two polls of a shard (default: 100).")
     private int pollMillis;
+
+    @Option(names = "--read-afterwards", description = "Read only after the last put, to measure catching up.")
+    private boolean afterwards;
 
     @Override
     public Integer call() throws InterruptedException {
@@ -43,6 +49,6 @@ final class StreamBenchCommand implements Callable<Integer> {
                 cluster,
                 senders,
                 batch,
-                client -> new StreamTarget(client, shards, readers, Duration.ofMillis(pollMillis)));
+                client -> new StreamTarget(client, shards, readers, Duration.ofMillis(pollMillis), afterwards));
     }
 }

@@ -1,7 +1,6 @@
 package io.sluice.client.cli;
 
 import io.sluice.client.StreamInfo;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,9 +22,14 @@ import picocli.CommandLine.Spec;
             StreamCommands.Create.class,
             PutCommand.class,
             ReadCommand.class,
+            ReadCommand.Tail.class,
             StreamCommands.Describe.class,
-            StreamCommands.Shards.class,
-            StreamCommands.Retention.class,
+            StreamSetCommand.class,
+            ShardCommands.ListAll.class,
+            ShardCommands.Split.class,
+            ShardCommands.Merge.class,
+            ShardCommands.Reshard.class,
+            DoctorCommand.class,
             StreamCommands.Delete.class,
             StreamCommands.ListAll.class,
             StreamCommands.Tag.class,
@@ -81,61 +85,17 @@ final class StreamCommands implements Runnable {
                 StreamInfo info = client.streams().describe(stream);
                 Map<String, Object> fields = Fields.of("name", info.name(), "arn", info.arn(), "status", info.status());
                 fields.put("shards", info.shards());
-                fields.put("retention_hours", info.retention().toHours());
+                fields.put(
+                        "retention_hours",
+                        info.retention().equals(StreamInfo.UNLIMITED)
+                                ? "unlimited"
+                                : info.retention().toHours());
+                fields.put("on_demand", info.onDemand());
+                fields.put("record_kib_max", info.recordKibMax());
+                fields.put("rate_limits", info.rateLimits());
+                fields.put("permanent_iterators", info.permanentIterators());
                 fields.put("created", info.created().toString());
                 out.print(() -> fields, () -> Output.pairs("SETTING", fields));
-            });
-        }
-    }
-
-    @Command(name = "shards", mixinStandardHelpOptions = true, description = "Lists the shards of a stream.")
-    static final class Shards implements Callable<Integer> {
-        @Mixin
-        private Cluster cluster;
-
-        @Parameters(index = "0", paramLabel = "STREAM", description = "Name of the stream.")
-        private String stream;
-
-        @Override
-        public Integer call() {
-            return cluster.run((client, out) -> {
-                List<List<String>> rows = client.streams().shards(stream).stream()
-                        .map(shard -> List.of(
-                                shard.id(),
-                                shard.firstHashKey().toString(),
-                                shard.lastHashKey().toString()))
-                        .toList();
-                var objects = rows.stream()
-                        .map(row ->
-                                Fields.of("id", row.get(0), "first_hash_key", row.get(1), "last_hash_key", row.get(2)))
-                        .toList();
-                out.print(
-                        () -> Map.of("shards", objects),
-                        () -> Output.table(List.of("SHARD", "FIRST HASH KEY", "LAST HASH KEY"), rows));
-            });
-        }
-    }
-
-    @Command(
-            name = "retention",
-            mixinStandardHelpOptions = true,
-            description = "Sets how long records are kept. Older ones are gone at once.")
-    static final class Retention implements Callable<Integer> {
-        @Mixin
-        private Cluster cluster;
-
-        @Parameters(index = "0", paramLabel = "STREAM", description = "Name of the stream.")
-        private String stream;
-
-        @Parameters(index = "1", paramLabel = "PERIOD", description = "24h to 365d.")
-        private String period;
-
-        @Override
-        public Integer call() {
-            return cluster.run((client, out) -> {
-                Duration retention = Spans.parse(period);
-                client.streams().setRetention(stream, retention);
-                out.print(() -> Fields.of("name", stream, "retention_hours", retention.toHours()), () -> "set");
             });
         }
     }

@@ -3,6 +3,17 @@ package io.sluice.cluster.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
+import io.sluice.api.v1.CreateStreamRequest;
+import io.sluice.api.v1.DeleteStreamRequest;
+import io.sluice.api.v1.PutRecordRequest;
+import io.sluice.api.v1.PutResourcePolicyRequest;
+import io.sluice.api.v1.RegisterStreamConsumerRequest;
+import io.sluice.api.v1.StartingPosition;
+import io.sluice.api.v1.StreamServiceGrpc;
+import io.sluice.api.v1.SubscribeToShardRequest;
+import io.sluice.api.v1.SubscribeToShardResponse;
 import io.sluice.client.AccessCredentials;
 import io.sluice.client.OutgoingRecord;
 import io.sluice.client.ReceiveOptions;
@@ -15,10 +26,14 @@ import io.sluice.client.TopicClient;
 import io.sluice.client.TopicMessage;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
+import io.sluice.cluster.harness.Endpoint;
 import io.sluice.cluster.harness.Topics;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -34,6 +49,9 @@ final class FanoutAccessTest {
     private static final Map<String, String> RAW = Map.of("RawMessageDelivery", "true");
 
     private final Cluster cluster = CLUSTER.get();
+
+    @AutoClose
+    private final Endpoint anonymous = new Endpoint("n1", cluster.node(1).grpcPort());
 
     @Test
     void celeryBroadcastsToEveryWorker() {
@@ -160,5 +178,56 @@ final class FanoutAccessTest {
             assertThat(Topics.visit(unsubscribe + mail)).isEqualTo(200);
             assertThat(topics.subscriptionAttributes(mail)).containsEntry("PendingConfirmation", "true");
         }
+    }
+
+    @Test
+    void policiesShareAStreamAndAConsumerButNotTheirManagement() {
+        var own = streams(key(OWN, "*"));
+        var other = streams(key(OTHER, "*"));
+        String stream = "arn:aws:kinesis:us-east-1:" + OWN + ":stream/shared";
+        own.createStream(CreateStreamRequest.newBuilder()
+                .setStreamName("shared")
+                .setShardCount(1)
+                .build());
+        String consumer = own.registerStreamConsumer(RegisterStreamConsumerRequest.newBuilder()
+                        .setStreamArn(stream)
+                        .setConsumerName("c")
+                        .build())
+                .getConsumer()
+                .getConsumerArn();
+        var put = PutRecordRequest.newBuilder()
+                .setStreamArn(stream)
+                .setPartitionKey("k")
+                .build();
+        var subscribe = SubscribeToShardRequest.newBuilder()
+                .setConsumerArn(consumer)
+                .setShardId("0")
+                .setStartingPosition(StartingPosition.newBuilder().setType("TRIM_HORIZON"))
+                .build();
+        var grant = PutResourcePolicyRequest.newBuilder()
+                .setPolicy("{\"Statement\":{\"Effect\":\"Allow\",\"Principal\":{\"AWS\":\"" + OTHER
+                        + "\"},\"Action\":\"kinesis:*\"}}");
+
+        assertThatThrownBy(() -> other.putRecord(put)).hasMessageContaining("PERMISSION_DENIED");
+        own.putResourcePolicy(grant.setResourceArn(stream).build());
+        Awaitility.await().atMost(Cluster.HEALTHY_WITHIN).ignoreExceptions().untilAsserted(() -> other.putRecord(put));
+        assertThatThrownBy(() -> other.putResourcePolicy(grant.build())).hasMessageContaining("PERMISSION_DENIED");
+        assertThatThrownBy(() -> other.subscribeToShard(subscribe).next()).hasMessageContaining("PERMISSION_DENIED");
+
+        own.putResourcePolicy(grant.setResourceArn(consumer).build());
+        Iterator<SubscribeToShardResponse> events = other.subscribeToShard(subscribe);
+        assertThat(events.next().getRecordsList()).isNotEmpty();
+        own.deleteStream(DeleteStreamRequest.newBuilder()
+                .setStreamArn(stream)
+                .setEnforceConsumerDeletion(true)
+                .build());
+        assertThatThrownBy(() -> events.forEachRemaining(event -> {})).hasMessageContaining("NOT_FOUND");
+    }
+
+    private StreamServiceGrpc.StreamServiceBlockingStub streams(AccessCredentials key) {
+        Metadata headers = new Metadata();
+        headers.put(Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), "Bearer " + key.written());
+        return StreamServiceGrpc.newBlockingStub(anonymous.channel())
+                .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sluice.client.AccessCredentials;
 import io.sluice.client.DeliveryAttempt;
+import io.sluice.client.OutgoingRecord;
 import io.sluice.client.SluiceClient;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
@@ -17,14 +18,21 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.services.kinesis.KinesisAsyncClient;
 import software.amazon.awssdk.services.kinesis.KinesisClient;
+import software.amazon.awssdk.services.kinesis.model.SubscribeToShardEvent;
+import software.amazon.awssdk.services.kinesis.model.SubscribeToShardRequest;
+import software.amazon.awssdk.services.kinesis.model.SubscribeToShardResponseHandler;
 import software.amazon.awssdk.services.sns.SnsClient;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
@@ -102,7 +110,7 @@ final class FanoutClientsTest {
             kinesis.waiter().waitUntilStreamExists(request -> request.streamName(name));
             assertThat(sns.getSMSSandboxAccountStatus(request -> {}).isInSandbox())
                     .isFalse();
-            assertThatThrownBy(kinesis::describeLimits).hasMessageContaining("does not support DescribeLimits");
+            assertThat(kinesis.describeLimits().openShardCount()).isPositive();
             sns.publish(request -> request.topicArn(topic).message("before"));
             var put = kinesis.putRecord(
                     request -> request.streamName(name).partitionKey("before").data(binary));
@@ -177,7 +185,59 @@ final class FanoutClientsTest {
     void answersAsAwsDid() {
         String report = AwsClients.python("contract_cases.py").output(System.getProperty("contract.cases"), first);
         System.out.print(report);
-        assertThat(report).contains(" 0 fail");
+        assertThat(report).contains(" 0 fail, 0 need");
+    }
+
+    @Test
+    void botoManagesStreams() {
+        assertThat(AwsClients.python("kinesis_operations.py").output(first, second))
+                .contains("all held");
+    }
+
+    @Test
+    @Timeout(300)
+    void aSubscriberGoesOnAtAnotherNode() throws InterruptedException {
+        String name = "java-pushed";
+        BlockingQueue<SubscribeToShardEvent> events = new LinkedBlockingQueue<>();
+        var handler = SubscribeToShardResponseHandler.builder()
+                .subscriber(event -> events.add((SubscribeToShardEvent) event))
+                .build();
+        try (KinesisAsyncClient dying = JavaSdk.build(KinesisAsyncClient.builder(), first);
+                KinesisAsyncClient later = JavaSdk.build(KinesisAsyncClient.builder(), second);
+                SluiceClient client = cluster.client()) {
+            client.streams().createStream(name, 1);
+            client.streams().put(name, OutgoingRecord.of("before", ""));
+            String stream = client.streams().describe(name).arn();
+            String consumer = dying.registerStreamConsumer(
+                            request -> request.streamARN(stream).consumerName("c"))
+                    .join()
+                    .consumer()
+                    .consumerARN();
+            var wanted = SubscribeToShardRequest.builder().consumerARN(consumer).shardId("0");
+            var broken = dying.subscribeToShard(
+                    wanted.startingPosition(start -> start.type("TRIM_HORIZON")).build(), handler);
+            SubscribeToShardEvent seen = events.take();
+            assertThat(seen.records()).map(record -> record.partitionKey()).containsExactly("before");
+
+            cluster.node(1).kill();
+            assertThatThrownBy(broken::join).isInstanceOf(CompletionException.class);
+            client.streams().put(name, OutgoingRecord.of("after", ""));
+            later.splitShard(request ->
+                            request.streamName(name).shardToSplit("0").newStartingHashKey("9"))
+                    .join();
+            events.clear();
+            wanted.startingPosition(
+                    start -> start.type("AFTER_SEQUENCE_NUMBER").sequenceNumber(seen.continuationSequenceNumber()));
+            // The first attempt is refused if the broken subscription is younger than five seconds.
+            later.subscribeToShard(wanted.build(), handler)
+                    .exceptionallyCompose(refused -> later.subscribeToShard(wanted.build(), handler))
+                    .join();
+            assertThat(events)
+                    .flatMap(SubscribeToShardEvent::records)
+                    .map(record -> record.partitionKey())
+                    .containsExactly("after");
+            assertThat(events).flatMap(SubscribeToShardEvent::childShards).hasSize(2);
+        }
     }
 
     private void on(String event) {

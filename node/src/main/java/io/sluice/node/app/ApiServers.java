@@ -27,6 +27,9 @@ import io.sluice.node.edge.queue.message.Receipts;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.PolicyCache;
 import io.sluice.node.edge.resource.ServiceParts;
+import io.sluice.node.edge.stream.BacklogPacer;
+import io.sluice.node.edge.stream.LocalShards;
+import io.sluice.node.edge.stream.ShardScaler;
 import io.sluice.node.edge.stream.StreamEndpoint;
 import io.sluice.node.edge.topic.DeliveryParts;
 import io.sluice.node.edge.topic.EnvelopeSigner;
@@ -35,7 +38,10 @@ import io.sluice.node.edge.topic.TopicFanouts;
 import io.sluice.node.edge.wire.Proxies;
 import io.sluice.node.edge.wire.WireEndpoint;
 import io.sluice.node.edge.wire.shape.Models;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.Processors;
 import io.sluice.node.raft.ProposeFailure;
+import io.sluice.node.raft.Tablets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -89,7 +95,7 @@ final class ApiServers {
         ProviderClients providers = ProviderSetup.open(config.topics(), running.members(), tasks);
         shutdown.add("providers", providers::close);
         TopicEndpoint topics = topics(parts, edge, running, access, providers, http);
-        StreamEndpoint streams = new StreamEndpoint(parts, running.tablets()::queryStale, readers(shutdown));
+        StreamEndpoint streams = streams(parts, running, meters, tasks, shutdown);
         ApiMetrics metrics = new ApiMetrics(meters);
         EdgeServer server = new EdgeServer(
                 edge, tls, List.of(queues, topics, streams), administration(parts, running, access, shutdown), metrics);
@@ -160,6 +166,26 @@ final class ApiServers {
                 parts.clockMillis());
         running.fanouts().complete(new TopicFanouts(delivery));
         return new TopicEndpoint(parts, delivery);
+    }
+
+    private static StreamEndpoint streams(
+            ServiceParts parts,
+            ReplicationServices.Running running,
+            MeterRegistry meters,
+            PeriodicTasks tasks,
+            ShutdownSequence shutdown) {
+        Tablets tablets = running.tablets();
+        BacklogPacer pacer = new BacklogPacer(new Processors()::haveRoom);
+        tasks.every(BacklogPacer.TICK_MILLIS, "backlog-pacer", pacer::tick);
+        LocalShards local = new LocalShards(
+                tablets::queryStale, tablets::answered, running.shardWatch()::nextChange, readers(shutdown), pacer);
+        ShardScaler scaler = new ShardScaler(parts.router(), local, parts.clockMillis());
+        tasks.every(ShardScaler.ROUND_MILLIS, "shard-scaler", () -> {
+            if (tablets.leads(TabletId.CATALOG)) {
+                scaler.round().join();
+            }
+        });
+        return new StreamEndpoint(parts, local, meters);
     }
 
     private static Optional<String> secret(ReplicationServices.Running running) {

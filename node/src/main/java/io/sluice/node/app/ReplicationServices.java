@@ -19,6 +19,7 @@ import io.sluice.node.cluster.MemberDiscovery;
 import io.sluice.node.cluster.Members;
 import io.sluice.node.cluster.PeerCheckpoints;
 import io.sluice.node.cluster.PeerLinks;
+import io.sluice.node.cluster.PeerReplicas;
 import io.sluice.node.cluster.PeerServer;
 import io.sluice.node.cluster.Reachability;
 import io.sluice.node.cluster.ReplicaComparison;
@@ -38,6 +39,7 @@ import io.sluice.node.leader.KindDuties;
 import io.sluice.node.leader.Leadership;
 import io.sluice.node.leader.MemberDuty;
 import io.sluice.node.leader.queue.QueueDuties;
+import io.sluice.node.leader.stream.ShardWatch;
 import io.sluice.node.leader.stream.StreamDuties;
 import io.sluice.node.leader.topic.DeliveryMeters;
 import io.sluice.node.leader.topic.Fanout;
@@ -50,6 +52,7 @@ import io.sluice.node.raft.RaftHost;
 import io.sluice.node.raft.RaftParts;
 import io.sluice.node.raft.Tablets;
 import io.sluice.node.state.StateDigest;
+import io.sluice.node.storage.SegmentTransfer;
 import io.sluice.node.storage.StoreEngine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -96,6 +99,8 @@ final class ReplicationServices {
     /** How soon each step of a change of members follows the one before. */
     private static final long MEMBERS_MILLIS = 250;
 
+    private static final long REPAIR_MILLIS = 500;
+
     private final NodeConfig config;
     private final Members members;
     private final Optional<PeerTls> tls;
@@ -104,6 +109,7 @@ final class ReplicationServices {
     private final MeterRegistry meters;
     private final Fatal fatal;
     private final ShutdownSequence shutdown;
+    private final ShardWatch shardWatch = new ShardWatch();
     private final long beganNanos = System.nanoTime();
     private volatile Optional<Formation> formation = Optional.empty();
     private final CompletableFuture<Tablets> tabletsLater = new CompletableFuture<>();
@@ -142,6 +148,7 @@ final class ReplicationServices {
             LogEnds logEnds,
             DiskWatch disks,
             ClusterClock clock,
+            ShardWatch shardWatch,
             CompletableFuture<Fanout.Factory> fanouts) {
         /** Why this node is not ready for requests yet; empty if it is. */
         Optional<String> obstacle() {
@@ -209,22 +216,9 @@ final class ReplicationServices {
         }
         StoreEngine engine = new StoreEngine(NodeSettings.store(config.storage()));
         shutdown.add("storage", engine::close);
-        StoreMeters storeMeters = new StoreMeters(meters, engine);
-        // The queue of this executor needs no limit of its own: there are at most two tasks per term of a tablet, one
-        // per pair of tablets with outbox messages, and one per queue with due work, and none is submitted again before
-        // it has ended.
+        SegmentTransfer segments = new SegmentTransfer(engine, Machines.TABLES);
         Leadership leadership = leadership(timer);
-        RaftHost host = RaftHost.start(
-                NodeSettings.raft(config, clusterId, members, dataDir.resolve("raft"), tls),
-                new RaftParts(
-                        tablet -> Machines.create(new PayloadFilters()),
-                        RocksTabletStore.opener(engine, storeMeters),
-                        leadership,
-                        new PeerCheckpoints(links),
-                        clock::millis,
-                        meters,
-                        cause -> fatal.broken("replication failed", cause)));
-        shutdown.add("raft", host::close);
+        RaftHost host = startRaft(clusterId, segments, links, leadership, clock);
 
         CatalogCache catalog = new CatalogCache(host);
         catalogLater.complete(catalog);
@@ -232,7 +226,7 @@ final class ReplicationServices {
         joinCatalog(formation, host, members);
         ReplicaDigests digests = new ReplicaDigests((tablet, wanted) -> digest(host, tablet, wanted));
         shutdown.add("replica-digests", digests::close);
-        peers.join(host, leadership, host.copies()::withCheckpoint, digests);
+        peers.join(host, leadership, host.copies()::withCheckpoint, segments, digests);
         Router router = new TabletRouter(members, host, leadership, links, catalog, reachability, timer);
         routerLater.complete(router);
 
@@ -244,6 +238,27 @@ final class ReplicationServices {
         Started started = new Started(formation, links, timer, host, catalog, router, tasks);
         followMembers(started, reachability);
         return startDuties(started, new StatusPoll(members, links, peers), digests, clock);
+    }
+
+    private RaftHost startRaft(
+            String clusterId, SegmentTransfer segments, PeerLinks links, Leadership leadership, ClusterClock clock)
+            throws IOException {
+        SegmentRepair repair = new SegmentRepair(members, new PeerReplicas(links), meters);
+        RaftHost host = RaftHost.start(
+                NodeSettings.raft(config, clusterId, members, dataDir.resolve("raft"), tls),
+                new RaftParts(
+                        tablet -> Machines.create(new PayloadFilters()),
+                        RocksTabletStore.opener(segments.engine(), new StoreMeters(meters, segments.engine()), repair),
+                        leadership,
+                        new PeerCheckpoints(links, segments, meters),
+                        clock::millis,
+                        meters,
+                        cause -> fatal.broken("replication failed", cause)));
+        shutdown.add("raft", host::close);
+        PeriodicTasks tasks = new PeriodicTasks(LOG);
+        shutdown.add("segment-repair", tasks::close);
+        tasks.every(REPAIR_MILLIS, "segment-repair", repair::round);
+        return host;
     }
 
     private record Started(
@@ -313,6 +328,7 @@ final class ReplicationServices {
                 new LogEnds(clusterId, members, changes, status, clock),
                 disks,
                 clock,
+                shardWatch,
                 fanoutsLater);
     }
 
@@ -327,7 +343,9 @@ final class ReplicationServices {
                 .description("long polls that wait for messages on the tablets that this node leads")
                 .register(meters);
         List<KindDuties> kinds = List.of(
-                queues, new TopicDuties(fanoutsLater, delivering, DeliveryMeters.of(meters)), new StreamDuties());
+                queues,
+                new TopicDuties(fanoutsLater, delivering, DeliveryMeters.of(meters)),
+                new StreamDuties(shardWatch));
         return new Leadership(tabletsLater::join, catalogLater::join, routerLater::join, timer, leading, kinds);
     }
 

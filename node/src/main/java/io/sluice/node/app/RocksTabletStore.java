@@ -23,13 +23,17 @@ final class RocksTabletStore implements TabletStore {
     }
 
     /** Opens stores with this engine. Replicas get meters; copies that are opened to be read do not. */
-    static TabletStore.Opener opener(StoreEngine engine, StoreMeters meters) {
+    static TabletStore.Opener opener(StoreEngine engine, StoreMeters meters, SegmentRepair repair) {
         return new TabletStore.Opener() {
             @Override
             public TabletStore open(TabletId tablet, Path directory) {
                 RocksStore store = RocksStore.open(engine, directory, Machines.TABLES);
                 List<Meter> measured = meters.measure(tablet, store);
-                return new RocksTabletStore(store, () -> meters.remove(measured));
+                repair.add(tablet, store);
+                return new RocksTabletStore(store, () -> {
+                    repair.remove(store);
+                    meters.remove(measured);
+                });
             }
 
             @Override

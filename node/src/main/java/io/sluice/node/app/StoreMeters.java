@@ -56,6 +56,7 @@ final class StoreMeters {
         meters.add(bytes("memtable", tablet, store, StoreStats::memtableBytes));
         meters.add(bytes("sst", tablet, store, StoreStats::sstBytes));
         meters.add(bytes("blob", tablet, store, StoreStats::blobBytes));
+        meters.add(bytes("segment", tablet, store, StoreStats::segmentBytes));
         return meters;
     }
 
@@ -68,7 +69,7 @@ final class StoreMeters {
                 .baseUnit("bytes")
                 .tag("tablet", Integer.toString(tablet.value()))
                 .tag("where", where)
-                .description("rows of a tablet: in the heap, in write buffers, in tables, in blob files")
+                .description("rows of a tablet: in the heap, in write buffers, in tables, in blob and segment files")
                 .register(registry);
     }
 }

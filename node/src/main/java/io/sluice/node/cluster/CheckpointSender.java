@@ -8,10 +8,12 @@ import io.sluice.peer.v1.FetchCheckpointResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -24,9 +26,16 @@ final class CheckpointSender {
 
     private final ServerCallStreamObserver<FetchCheckpointResponse> responses;
     private final Semaphore ready = new Semaphore(0);
+    private final Reduction reduction;
+
+    /** Deletes the files that the receiver does not need, and tells which others it needs only from an offset. */
+    interface Reduction {
+        Map<Path, Integer> apply(Path directory) throws IOException;
+    }
 
     /** Must be created before the gRPC handler returns, because it registers the call's handlers. */
-    CheckpointSender(ServerCallStreamObserver<FetchCheckpointResponse> responses) {
+    CheckpointSender(ServerCallStreamObserver<FetchCheckpointResponse> responses, Reduction reduction) {
+        this.reduction = reduction;
         this.responses = responses;
         responses.setOnReadyHandler(ready::release);
         responses.setOnCancelHandler(ready::release);
@@ -39,8 +48,9 @@ final class CheckpointSender {
                 .setTerm(position.term())
                 .setIndex(position.index())
                 .build());
+        Map<Path, Integer> starts = reduction.apply(directory);
         for (Path file : files(directory)) {
-            sendFile(directory, file);
+            sendFile(directory, file, starts.getOrDefault(file, 0));
         }
         await();
         responses.onNext(FetchCheckpointResponse.newBuilder().setEnd(true).build());
@@ -54,11 +64,11 @@ final class CheckpointSender {
         }
     }
 
-    private void sendFile(Path directory, Path file) throws IOException {
+    private void sendFile(Path directory, Path file, long start) throws IOException {
         String name = directory.relativize(file).toString();
         CRC32C checksum = new CRC32C();
-        long offset = 0;
-        try (InputStream in = Files.newInputStream(file)) {
+        long offset = start;
+        try (InputStream in = Channels.newInputStream(Files.newByteChannel(file).position(start))) {
             byte[] buffer = new byte[PIECE_BYTES];
             boolean last = false;
             while (!last) {

@@ -32,8 +32,12 @@ final class CheckpointTransfers implements AutoCloseable {
             });
 
     /** Must be called before the gRPC handler returns; does not block. */
-    void ship(TabletId tablet, ServerCallStreamObserver<FetchCheckpointResponse> responses, Checkpoints checkpoints) {
-        CheckpointSender sender = new CheckpointSender(responses);
+    void ship(
+            TabletId tablet,
+            ServerCallStreamObserver<FetchCheckpointResponse> responses,
+            Checkpoints checkpoints,
+            CheckpointSender.Reduction reduction) {
+        CheckpointSender sender = new CheckpointSender(responses, reduction);
         try {
             threads.execute(() -> shipNow(tablet, sender, checkpoints));
         } catch (RejectedExecutionException e) {

@@ -11,6 +11,9 @@ import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.PeerTls;
 import io.sluice.node.raft.Tablets;
+import io.sluice.node.state.Keys;
+import io.sluice.node.storage.SegmentTransfer;
+import io.sluice.peer.v1.FetchCheckpointRequest;
 import io.sluice.peer.v1.FetchCheckpointResponse;
 import io.sluice.peer.v1.ForwardRequest;
 import io.sluice.peer.v1.ForwardResponse;
@@ -18,6 +21,7 @@ import io.sluice.peer.v1.ReplicaReport;
 import io.sluice.peer.v1.StatusResponse;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -79,7 +83,12 @@ public final class PeerServer implements AutoCloseable {
     }
 
     /** Starts to serve the calls that need replicas. */
-    public void join(Tablets tablets, LocalTablets local, Checkpoints checkpoints, ReplicaDigests digests) {
+    public void join(
+            Tablets tablets,
+            LocalTablets local,
+            Checkpoints checkpoints,
+            SegmentTransfer segments,
+            ReplicaDigests digests) {
         service.join(new PeerService.Joined() {
             @Override
             public StreamObserver<ForwardRequest> forward(ServerCallStreamObserver<ForwardResponse> responses) {
@@ -97,8 +106,16 @@ public final class PeerServer implements AutoCloseable {
             }
 
             @Override
-            public void sendCheckpoint(TabletId tablet, ServerCallStreamObserver<FetchCheckpointResponse> responses) {
-                checkpointTransfers.ship(tablet, responses, checkpoints);
+            public void sendCheckpoint(
+                    FetchCheckpointRequest request, ServerCallStreamObserver<FetchCheckpointResponse> responses) {
+                List<Keys.InLine> held = request.getHeldList().stream()
+                        .map(key -> Keys.IN_LINE.decode(key.toByteArray()))
+                        .toList();
+                checkpointTransfers.ship(
+                        new TabletId(request.getTablet()),
+                        responses,
+                        checkpoints,
+                        directory -> segments.reduce(directory, held));
             }
         });
         replicas = tablets;

@@ -3,6 +3,10 @@ package io.sluice.node.cluster;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.sluice.node.command.RejectionCode;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.codec.QueryCodec;
+import io.sluice.node.command.codec.ReplyCodec;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.Tablets;
@@ -15,6 +19,8 @@ import io.sluice.peer.v1.FormResponse;
 import io.sluice.peer.v1.ForwardRequest;
 import io.sluice.peer.v1.ForwardResponse;
 import io.sluice.peer.v1.PeerServiceGrpc;
+import io.sluice.peer.v1.QueryReplicaRequest;
+import io.sluice.peer.v1.QueryReplicaResponse;
 import io.sluice.peer.v1.StatusRequest;
 import io.sluice.peer.v1.StatusResponse;
 import io.sluice.peer.v1.TransferLeadRequest;
@@ -48,7 +54,8 @@ final class PeerService extends PeerServiceGrpc.PeerServiceImplBase {
             }
 
             @Override
-            public void sendCheckpoint(TabletId tablet, ServerCallStreamObserver<FetchCheckpointResponse> responses) {
+            public void sendCheckpoint(
+                    FetchCheckpointRequest request, ServerCallStreamObserver<FetchCheckpointResponse> responses) {
                 throw notYet();
             }
 
@@ -71,7 +78,8 @@ final class PeerService extends PeerServiceGrpc.PeerServiceImplBase {
         Tablets tablets();
 
         /** Sends a checkpoint without blocking the caller. */
-        void sendCheckpoint(TabletId tablet, ServerCallStreamObserver<FetchCheckpointResponse> responses);
+        void sendCheckpoint(
+                FetchCheckpointRequest request, ServerCallStreamObserver<FetchCheckpointResponse> responses);
 
         /** Digests of this node's replicas. */
         ReplicaDigests digests();
@@ -124,8 +132,7 @@ final class PeerService extends PeerServiceGrpc.PeerServiceImplBase {
 
     @Override
     public void fetchCheckpoint(FetchCheckpointRequest request, StreamObserver<FetchCheckpointResponse> responses) {
-        joined.sendCheckpoint(
-                new TabletId(request.getTablet()), (ServerCallStreamObserver<FetchCheckpointResponse>) responses);
+        joined.sendCheckpoint(request, (ServerCallStreamObserver<FetchCheckpointResponse>) responses);
     }
 
     @Override
@@ -147,5 +154,16 @@ final class PeerService extends PeerServiceGrpc.PeerServiceImplBase {
                         .asRuntimeException());
             }
         });
+    }
+
+    @Override
+    public void queryReplica(QueryReplicaRequest request, StreamObserver<QueryReplicaResponse> responses) {
+        Reply reply = joined.tablets()
+                .queryStale(new TabletId(request.getTablet()), QueryCodec.decode(request.getQuery()))
+                .orElse(new Reply.Rejected(RejectionCode.NOT_READY));
+        responses.onNext(QueryReplicaResponse.newBuilder()
+                .setReply(ReplyCodec.toRecord(reply).toByteString())
+                .build());
+        responses.onCompleted();
     }
 }

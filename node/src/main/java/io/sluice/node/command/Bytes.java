@@ -2,6 +2,7 @@ package io.sluice.node.command;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 
 /** Opaque bytes that only the {@code edge} layer interprets: a slice of an array that nobody may modify. */
@@ -71,5 +72,18 @@ public final class Bytes {
                 .put(buffer())
                 .put(suffix.buffer())
                 .array());
+    }
+
+    public static Bytes join(List<Bytes> pieces) {
+        ByteBuffer whole =
+                ByteBuffer.allocate(pieces.stream().mapToInt(Bytes::size).sum());
+        pieces.forEach(piece -> whole.put(piece.buffer()));
+        return new Bytes(whole.array());
+    }
+
+    /** Shares the array. */
+    public Bytes slice(int from, int to) {
+        Objects.checkFromToIndex(from, to, size);
+        return new Bytes(array, offset + from, to - from);
     }
 }

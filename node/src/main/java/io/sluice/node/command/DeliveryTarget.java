@@ -13,6 +13,8 @@ import java.util.List;
  * @param items ascending indexes into the items of the batch
  */
 public record DeliveryTarget(ResourceId resource, long cursor, Bytes suffix, boolean grouped, List<Integer> items) {
+    private static final long LAYOUT_STEP = 1L << 40;
+
     public DeliveryTarget {
         items = List.copyOf(items);
     }
@@ -24,6 +26,11 @@ public record DeliveryTarget(ResourceId resource, long cursor, Bytes suffix, boo
 
     /** The id of the replay that this is part of; 0 for live messages. */
     public long replay() {
-        return Math.max(0, -cursor / 2);
+        return Math.max(0, -cursor % LAYOUT_STEP / 2);
+    }
+
+    /** A stream has a cursor for each layout, because a reshard sends messages to other tablets. */
+    public static long inLayout(long cursor, int layout) {
+        return cursor + (cursor < 0 ? -layout : layout) * LAYOUT_STEP;
     }
 }

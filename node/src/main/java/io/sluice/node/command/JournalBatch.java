@@ -5,8 +5,22 @@ package io.sluice.node.command;
  *
  * @param first number of the first record
  * @param millis log time of the append
+ * @param records empty in a row whose records are stored separately
+ * @param size bytes of the records
  */
-public record JournalBatch(long first, int count, long millis, Bytes records) {
+public record JournalBatch(long first, int count, long millis, Bytes records, int size) {
+    public JournalBatch(long first, int count, long millis, Bytes records) {
+        this(first, count, millis, records, records.size());
+    }
+
+    public boolean lacksRecords() {
+        return records.size() < size;
+    }
+
+    public JournalBatch withRecords(Bytes changed) {
+        return new JournalBatch(first, count, millis, changed, size);
+    }
+
     /** The number after the last record. */
     public long next() {
         return first + count;

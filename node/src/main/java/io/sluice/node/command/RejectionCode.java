@@ -97,7 +97,22 @@ public enum RejectionCode {
     /** Another token has confirmed the subscription. */
     ALREADY_CONFIRMED(129),
     /** An entry is not as it was read. */
-    ENTRY_CHANGED(130);
+    ENTRY_CHANGED(130),
+    /** The records were routed by another layout of shards than the tablet's. */
+    LAYOUT_CHANGED(131),
+    /** The detail has the index. */
+    SHARD_MISSING(132),
+    /** The detail has the index. */
+    SHARD_CLOSED(133),
+    /** The shards cannot be split, merged or scaled like this. */
+    RESHARD_INVALID(134),
+    TOO_MANY_SHARDS(135),
+    RATE_EXCEEDED(136),
+    /** Too many large records are arriving, or the pieces of this one have expired. */
+    UPLOAD_REFUSED(137),
+    CONSUMER_MISSING(138),
+    /** This replica cannot read the records until it has repaired them. */
+    RECORDS_DAMAGED(139);
 
     private final int number;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Commands of streams. Open and Put go to the tablets of shards, all others to the catalog. */
+/** Commands of streams. Open, Put, Stage and Claim go to the tablets of shards, all others to the catalog. */
 public sealed interface StreamCommand extends Command {
     ResourceId stream();
 
@@ -35,12 +35,29 @@ public sealed interface StreamCommand extends Command {
         R open(Open command, T context);
 
         R put(Put command, T context);
+
+        R stage(Stage command, T context);
+
+        R configure(Configure command, T context);
+
+        R split(Split command, T context);
+
+        R merge(Merge command, T context);
+
+        R scale(Scale command, T context);
+
+        R register(Register command, T context);
+
+        R deregister(Deregister command, T context);
+
+        R claim(Claim command, T context);
     }
 
     /** Gives a reserved stream its settings, and places its shards. */
-    record Define(ResourceId stream, int shardCount, boolean onDemand, SortedMap<String, String> tags)
+    record Define(ResourceId stream, int shardCount, SortedMap<String, String> settings, SortedMap<String, String> tags)
             implements StreamCommand {
         public Define {
+            settings = new TreeMap<>(settings);
             tags = new TreeMap<>(tags);
         }
 
@@ -67,8 +84,12 @@ public sealed interface StreamCommand extends Command {
         }
     }
 
-    /** Adds and removes tags. */
-    record ChangeTags(ResourceId stream, SortedMap<String, String> added, List<String> removed)
+    /**
+     * Adds and removes tags.
+     *
+     * @param consumer whose tags; empty for the stream
+     */
+    record ChangeTags(ResourceId stream, String consumer, SortedMap<String, String> added, List<String> removed)
             implements StreamCommand {
         public ChangeTags {
             added = new TreeMap<>(added);
@@ -92,12 +113,21 @@ public sealed interface StreamCommand extends Command {
     /**
      * Creates the shards of a tablet or brings them to a revision. Idempotent.
      *
-     * @param shards their indexes
+     * @param shards their indexes; all others are deleted
+     * @param closed those that take no more records
      */
-    record Open(ResourceId stream, String name, long revision, long retentionMillis, List<Integer> shards)
+    record Open(
+            ResourceId stream,
+            String name,
+            long revision,
+            long retentionMillis,
+            List<Integer> shards,
+            List<Integer> closed,
+            int layout)
             implements StreamCommand {
         public Open {
             shards = List.copyOf(shards);
+            closed = List.copyOf(closed);
         }
 
         @Override
@@ -106,8 +136,14 @@ public sealed interface StreamCommand extends Command {
         }
     }
 
-    /** Appends records to shards of one tablet. */
-    record Put(ResourceId stream, List<ShardBatch> batches) implements StreamCommand {
+    /**
+     * Appends records to shards of one tablet.
+     *
+     * @param layout the layout that chose the shards
+     * @param upload whose pieces precede the bytes of the only batch; 0 for none
+     */
+    record Put(ResourceId stream, List<ShardBatch> batches, int layout, RateLimit limit, long upload)
+            implements StreamCommand {
         public Put {
             batches = List.copyOf(batches);
         }
@@ -120,6 +156,107 @@ public sealed interface StreamCommand extends Command {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.put(this, context);
+        }
+    }
+
+    /**
+     * Keeps a piece of a record that is too large for one command.
+     *
+     * @param position from 0
+     */
+    record Stage(ResourceId stream, long upload, int position, Bytes piece) implements StreamCommand {
+
+        @Override
+        public boolean addsData() {
+            return true;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.stage(this, context);
+        }
+    }
+
+    /**
+     * Changes settings. The reply has their former values.
+     *
+     * @param consumer whose policy; empty for the stream
+     * @param settings an empty value removes one
+     */
+    record Configure(ResourceId stream, String consumer, SortedMap<String, String> settings) implements StreamCommand {
+        public Configure {
+            settings = new TreeMap<>(settings);
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.configure(this, context);
+        }
+    }
+
+    /**
+     * Begins a revision in which two children replace a shard.
+     *
+     * @param hashKey the first of the upper child
+     */
+    record Split(ResourceId stream, int shard, String hashKey) implements StreamCommand {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.split(this, context);
+        }
+    }
+
+    /** Begins a revision in which one child replaces two adjacent shards. */
+    record Merge(ResourceId stream, int lower, int upper) implements StreamCommand {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.merge(this, context);
+        }
+    }
+
+    /** Begins a revision with a number of shards of equal width. */
+    record Scale(ResourceId stream, int shardCount) implements StreamCommand {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.scale(this, context);
+        }
+    }
+
+    /** Registers a consumer. */
+    record Register(ResourceId stream, String consumer, SortedMap<String, String> tags) implements StreamCommand {
+        public Register {
+            tags = new TreeMap<>(tags);
+        }
+
+        @Override
+        public boolean addsData() {
+            return true;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.register(this, context);
+        }
+    }
+
+    /** Removes a consumer. */
+    record Deregister(ResourceId stream, String consumer) implements StreamCommand {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.deregister(this, context);
+        }
+    }
+
+    /** Gives a consumer's right to read a shard to a new subscription. */
+    record Claim(ResourceId stream, int shard, String consumer, long subscription) implements StreamCommand {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.claim(this, context);
         }
     }
 }

@@ -6,38 +6,59 @@ import java.util.TreeMap;
 /**
  * Settings of a stream in the catalog.
  *
- * @param revision rises with each change that the shards must learn
- * @param confirmed whether all shards have learned this revision
+ * @param version rises with every change
+ * @param shardCount open shards
+ * @param settings by the names of stream settings
  */
 public record StreamDefinition(
         String name,
         long createdMillis,
-        boolean onDemand,
+        long version,
         int shardCount,
         int retentionHours,
-        long revision,
-        boolean confirmed,
+        StreamRevision revision,
+        SortedMap<String, String> settings,
         SortedMap<String, String> tags) {
     public StreamDefinition {
+        settings = new TreeMap<>(settings);
         tags = new TreeMap<>(tags);
     }
 
-    /** The next revision, which the shards have yet to learn. */
-    public StreamDefinition withRetention(int hours) {
-        return new StreamDefinition(name, createdMillis, onDemand, shardCount, hours, revision + 1, false, tags);
+    /** Empty if it is not set. */
+    public String get(StreamSetting setting) {
+        return settings.getOrDefault(setting.name(), "");
+    }
+
+    public boolean has(StreamSetting setting) {
+        return settings.containsKey(setting.name());
+    }
+
+    public long retentionMillis() {
+        return retentionHours * 3_600_000L;
+    }
+
+    public StreamDefinition withVersion(long changed) {
+        return new StreamDefinition(name, createdMillis, changed, shardCount, retentionHours, revision, settings, tags);
+    }
+
+    public StreamDefinition withShardCount(int changed) {
+        return new StreamDefinition(name, createdMillis, version, changed, retentionHours, revision, settings, tags);
+    }
+
+    public StreamDefinition withRetentionHours(int changed) {
+        return new StreamDefinition(name, createdMillis, version, shardCount, changed, revision, settings, tags);
+    }
+
+    public StreamDefinition withRevision(StreamRevision changed) {
+        return new StreamDefinition(name, createdMillis, version, shardCount, retentionHours, changed, settings, tags);
+    }
+
+    public StreamDefinition withSettings(SortedMap<String, String> changed) {
+        return new StreamDefinition(name, createdMillis, version, shardCount, retentionHours, revision, changed, tags);
     }
 
     public StreamDefinition withTags(SortedMap<String, String> changed) {
         return new StreamDefinition(
-                name, createdMillis, onDemand, shardCount, retentionHours, revision, confirmed, changed);
-    }
-
-    public StreamDefinition asConfirmed() {
-        return new StreamDefinition(name, createdMillis, onDemand, shardCount, retentionHours, revision, true, tags);
-    }
-
-    /** An unconfirmed copy whose revision follows this one. */
-    public StreamDefinition revisedAfter(long last) {
-        return new StreamDefinition(name, createdMillis, onDemand, shardCount, retentionHours, last + 1, false, tags);
+                name, createdMillis, version, shardCount, retentionHours, revision, settings, changed);
     }
 }

@@ -2,8 +2,9 @@ package io.sluice.node.command;
 
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
+import java.util.List;
 
-/** Queries of streams. Describe goes to the catalog, all others to the tablets of shards. */
+/** Queries of streams. Describe, Consumers and Inventory go to the catalog, all others to the tablets of shards. */
 public sealed interface StreamQuery extends Query {
     <T, R> R accept(Rules<T, R> rules, T context);
 
@@ -26,6 +27,14 @@ public sealed interface StreamQuery extends Query {
         R read(Read query, T context);
 
         R statistics(Statistics query, T context);
+
+        R consumers(Consumers query, T context);
+
+        R inventory(Inventory query, T context);
+
+        R inspect(Inspect query, T context);
+
+        R delivered(Delivered query, T context);
     }
 
     /**
@@ -70,6 +79,49 @@ public sealed interface StreamQuery extends Query {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.statistics(this, context);
+        }
+    }
+
+    /** Lists the registered consumers. */
+    record Consumers(ResourceId stream) implements StreamQuery {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.consumers(this, context);
+        }
+    }
+
+    /**
+     * Counts the shards of an account and lists its on-demand streams.
+     *
+     * @param account empty for all
+     */
+    record Inventory(String account) implements StreamQuery {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.inventory(this, context);
+        }
+    }
+
+    /** Reads the layout that a tablet accepts, and the subscriptions of one of its shards. */
+    record Inspect(ResourceId stream, int shard) implements StreamQuery {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.inspect(this, context);
+        }
+    }
+
+    /** Reads how far a topic has delivered to the shards of a tablet. */
+    record Delivered(ResourceId stream, ResourceId topic, List<Long> cursors) implements StreamQuery {
+        public Delivered {
+            cursors = List.copyOf(cursors);
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.delivered(this, context);
         }
     }
 }

@@ -87,6 +87,9 @@ public final class Leadership implements TabletListener, LocalTablets, AutoClose
             if (here != null) {
                 here.notice(effect);
             }
+            for (KindDuties kind : kinds) {
+                kind.applied(effect);
+            }
             if (effect instanceof Effect.CatalogChanged changed) {
                 catalog.get().invalidate(changed.names());
             }

@@ -24,6 +24,7 @@ public final class ApplyContext {
     private final SortedMap<TabletId, Effect> outgoing = new TreeMap<>();
     private final SortedMap<ResourceId, Effect> undelivered = new TreeMap<>();
     private final SortedMap<Keys.InResource, Effect> outbound = new TreeMap<>();
+    private final SortedMap<Keys.InResource, Effect> shards = new TreeMap<>();
     private final LocalDelivery local;
     private final List<ResourceName> changedNames = new ArrayList<>();
     private boolean catalogChanged;
@@ -75,6 +76,10 @@ public final class ApplyContext {
 
     public void outbound(ResourceId resource, long subscription) {
         outbound.put(new Keys.InResource(resource, subscription), new Effect.Outbound(resource, subscription));
+    }
+
+    public void shardChanged(ResourceId stream, int shard) {
+        shards.put(new Keys.InResource(stream, shard), new Effect.ShardChanged(stream, shard));
     }
 
     public void gone(ResourceId resource) {
@@ -145,6 +150,7 @@ public final class ApplyContext {
         effects.addAll(outgoing.values());
         effects.addAll(undelivered.values());
         effects.addAll(outbound.values());
+        effects.addAll(shards.values());
         if (catalogChanged) {
             effects.add(new Effect.CatalogChanged(List.copyOf(changedNames)));
         }

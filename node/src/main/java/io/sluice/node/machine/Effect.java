@@ -65,4 +65,7 @@ public sealed interface Effect {
 
     /** The catalog's rows changed; {@code names} are the resources that appeared or disappeared. */
     record CatalogChanged(List<ResourceName> names) implements Effect {}
+
+    /** A shard has new records or was closed. Readers wait for it on every replica. */
+    record ShardChanged(ResourceId resource, int shard) implements Effect {}
 }

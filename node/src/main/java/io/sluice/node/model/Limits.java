@@ -252,5 +252,19 @@ public final class Limits {
     /** Longest retention period of a stream. */
     public static final int RETENTION_HOURS_MAX = 8_760;
 
+    /** The retention period that stands for no limit. */
+    public static final int RETENTION_HOURS_UNLIMITED = Integer.MAX_VALUE;
+
+    /** Open shards of a stream, and closed ones whose records have not expired. */
+    public static final int SHARDS_KEPT_MAX = 10_000;
+
+    /** Registered consumers of a stream. */
+    public static final int CONSUMERS_MAX = 20;
+
+    /** What Kinesis lets a shard take each second. */
+    public static final int SHARD_BYTES_PER_SECOND = 1 << 20;
+
+    public static final int SHARD_RECORDS_PER_SECOND = 1_000;
+
     private Limits() {}
 }

@@ -15,6 +15,11 @@ public interface CheckpointSource {
      */
     LogPosition fetch(NodeId from, TabletId tablet, Path into) throws IOException;
 
+    /** The same, but may take files from a checkpoint of this node instead of fetching them. */
+    default LogPosition fetch(NodeId from, TabletId tablet, Path into, Path own) throws IOException {
+        return fetch(from, tablet, into);
+    }
+
     /** Uses a checkpoint of this node's replica while it exists. */
     interface Use<R> {
         /**

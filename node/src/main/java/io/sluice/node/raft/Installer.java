@@ -52,19 +52,23 @@ final class Installer {
     }
 
     /** Fetches a checkpoint from the leader; completes when it is ready for {@link #promote}. */
-    CompletableFuture<TermIndex> fetch(RaftPeerProto leader, Supplier<LogPosition> applied) {
+    CompletableFuture<TermIndex> fetch(RaftPeerProto leader, ReplicaStore own, Supplier<LogPosition> applied) {
         NodeId from = PeerId.parse(leader.getId().toStringUtf8()).node();
         installing = true;
-        return CompletableFuture.supplyAsync(() -> fetchNow(from, applied.get()).termIndex(), fetching)
+        return CompletableFuture.supplyAsync(
+                        () -> fetchNow(from, own, applied.get()).termIndex(), fetching)
                 .exceptionallyCompose(thrown -> failedLater(from, thrown));
     }
 
-    private LogPosition fetchNow(NodeId from, LogPosition applied) {
+    private LogPosition fetchNow(NodeId from, ReplicaStore own, LogPosition applied) {
         try {
             sealed = false;
             Path into = opened().newIncoming();
             LOG.info("fetching a snapshot tablet={} from={} applied={}", tablet, from, applied);
-            LogPosition promised = parts.checkpoints().fetch(from, tablet, into);
+            LogPosition promised = withCheckpoint(
+                    own,
+                    () -> applied,
+                    (directory, atLeast) -> parts.checkpoints().fetch(from, tablet, into, directory));
             LogPosition position = read(into);
             if (position.index() < promised.index() || position.index() < applied.index()) {
                 throw new IOException("the snapshot of " + tablet + " from " + from + " is too old: it is at "

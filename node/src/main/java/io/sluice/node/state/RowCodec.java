@@ -1,7 +1,27 @@
 package io.sluice.node.state;
 
+import io.sluice.node.command.Bytes;
+
 /** Encodes rows deterministically: equal rows have equal bytes on every replica. */
 public interface RowCodec<V> {
+    /** Stores bytes as they are. */
+    RowCodec<Bytes> BYTES = new RowCodec<>() {
+        @Override
+        public byte[] encode(Bytes row) {
+            return row.array();
+        }
+
+        @Override
+        public Bytes decode(byte[] bytes) {
+            return new Bytes(bytes);
+        }
+
+        @Override
+        public int weight(Bytes row) {
+            return 48 + row.size();
+        }
+    };
+
     byte[] encode(V row);
 
     V decode(byte[] bytes);

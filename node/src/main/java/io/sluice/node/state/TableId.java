@@ -134,7 +134,12 @@ public enum TableId {
     ACCOUNT_ENTRIES(142, false),
     STREAMS(112, false),
     SHARDS(113, false),
-    HOSTED_SHARDS(114, false);
+    HOSTED_SHARDS(114, false),
+    /** In segment files. */
+    SHARD_PAYLOADS(115, false),
+    SHARD_STATES(116, false),
+    STREAM_CONSUMERS(117, false),
+    RECORD_PIECES(118, true);
 
     private final int number;
     private final boolean packed;
@@ -156,5 +161,10 @@ public enum TableId {
      */
     public boolean isPacked() {
         return packed;
+    }
+
+    /** Whether its rows may be large. */
+    public boolean hasPayloads() {
+        return packed || this == SHARD_PAYLOADS;
     }
 }

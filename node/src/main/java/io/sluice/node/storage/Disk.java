@@ -2,6 +2,7 @@ package io.sluice.node.storage;
 
 import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
+import io.sluice.node.state.journal.JournalTables;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -46,6 +47,7 @@ final class Disk implements AutoCloseable {
     private final @Nullable TableLocation[] locations = new TableLocation[WriteBuffer.TABLE_NUMBERS];
     private final TableList list;
     private final Packs packs;
+    private final Segments segments;
     private final BlobUpkeep blobs;
     private final Reclaimer reclaimer;
     private final DiskRoom room = new DiskRoom();
@@ -61,6 +63,10 @@ final class Disk implements AutoCloseable {
         this.families = families;
         this.list = new TableList(db, families.get(0), dir);
         this.packs = new Packs(db);
+        this.segments = new Segments(
+                new SegmentIndex(db, new TableLocation(family(PACKS), TableId.SHARD_PAYLOADS.number())),
+                engine.segmentFiles(dir),
+                room);
         this.blobs = new BlobUpkeep(db, family(PACKS));
         this.reclaimer = new Reclaimer(db, family(ROWS), family(PACKS), blobs);
     }
@@ -105,7 +111,8 @@ final class Disk implements AutoCloseable {
             disk.list.requireKnown(tables);
             for (Table<?, ?> table : tables) {
                 TableId id = table.id();
-                disk.locations[id.number()] = new TableLocation(disk.family(id.isPacked() ? PACKS : ROWS), id.number());
+                disk.locations[id.number()] =
+                        new TableLocation(disk.family(id.hasPayloads() ? PACKS : ROWS), id.number());
             }
             return disk;
         } catch (RocksDBException | IOException | RuntimeException e) {
@@ -128,7 +135,9 @@ final class Disk implements AutoCloseable {
         try {
             TableLocation location = place(table);
             byte[] row = db.get(location.family(), options, location.encode(table, key));
-            return row == null ? Optional.empty() : Optional.of(table.rows().decode(row));
+            return row == null
+                    ? Optional.empty()
+                    : Optional.of(segments.resolving(table).rows().decode(row));
         } catch (RocksDBException e) {
             throw failure("cannot read table " + table.id(), e);
         }
@@ -149,7 +158,7 @@ final class Disk implements AutoCloseable {
 
     <K extends Comparable<K>, V> RowIterator<K, V> iterator(Table<K, V> table, K from, K to) {
         if (!table.id().isPacked()) {
-            return new DiskIterator<>(db, place(table), table, from, to, new ReadOptions());
+            return new DiskIterator<>(db, place(table), segments.resolving(table), from, to, new ReadOptions());
         }
         // Pack index and pack are read separately, and a spill may change them in between.
         DiskSnapshot moment = snapshot();
@@ -178,7 +187,7 @@ final class Disk implements AutoCloseable {
         <K extends Comparable<K>, V> RowIterator<K, V> iterator(Table<K, V> table, K from, K to) {
             return table.id().isPacked()
                     ? new PackIterator<>(packs, place(table), table, from, to, this::options, () -> {})
-                    : new DiskIterator<>(db, place(table), table, from, to, options());
+                    : new DiskIterator<>(db, place(table), segments.resolving(table), from, to, options());
         }
 
         private ReadOptions options() {
@@ -197,16 +206,23 @@ final class Disk implements AutoCloseable {
     long write(WriteBuffer buffer) {
         // Reserve enough for all rows, or the batch is copied each time it grows. Rows take more space on the heap than
         // on disk.
-        try (WriteBatch batch = new WriteBatch((int) Math.min(buffer.bytes(), BATCH_BYTES_RESERVED_MAX))) {
+        try (WriteBatch batch = new WriteBatch(
+                (int) Math.min(buffer.bytes() - buffer.bytes(TableId.SHARD_PAYLOADS), BATCH_BYTES_RESERVED_MAX))) {
+            Runnable written = () -> {};
             for (Layer<?, ?> layer : buffer.layers()) {
                 if (!layer.isEmpty()) {
                     list.add(layer.table(), batch);
-                    add(batch, layer);
+                    if (layer.table().id() == TableId.SHARD_PAYLOADS) {
+                        written = segments.write(buffer.of(JournalTables.PAYLOADS), batch);
+                    } else {
+                        add(batch, layer);
+                    }
                 }
             }
             long bytes = batch.getDataSize();
             // A single batch never straddles a flush, so the disk never has part of an entry.
-            room.await(() -> db.write(writes, batch));
+            write(batch);
+            written.run();
             reclaimer.note(batch);
             blobs.adjust();
             return bytes;
@@ -215,10 +231,18 @@ final class Disk implements AutoCloseable {
         }
     }
 
+    void write(WriteBatch batch) throws RocksDBException {
+        room.await(() -> db.write(writes, batch));
+    }
+
+    Segments segments() {
+        return segments;
+    }
+
     /** Returns when everything written is in fsynced files. */
     void flush() {
         try (FlushOptions options = RocksSettings.flush()) {
-            room.await(() -> db.flush(options, families));
+            segments.aroundFlush(() -> room.await(() -> db.flush(options, families)));
         } catch (RocksDBException e) {
             throw failure("cannot flush", e);
         }
@@ -227,8 +251,9 @@ final class Disk implements AutoCloseable {
     /** Frees the space of deleted rows if no other compaction does, see {@link Reclaimer}. Blocks. */
     void reclaim() {
         try {
+            segments.deleteObsolete();
             reclaimer.run();
-        } catch (RocksDBException e) {
+        } catch (RocksDBException | IOException e) {
             throw failure("cannot compact", e);
         }
     }
@@ -243,7 +268,8 @@ final class Disk implements AutoCloseable {
     void checkpoint(Path target) {
         try (Checkpoint checkpoint = Checkpoint.create(db)) {
             checkpoint.createCheckpoint(target.toString());
-        } catch (RocksDBException e) {
+            segments.linkInto(target);
+        } catch (RocksDBException | IOException e) {
             throw failure("cannot make a checkpoint at " + target, e);
         }
     }
@@ -291,7 +317,7 @@ final class Disk implements AutoCloseable {
         return location;
     }
 
-    private StoreFailure failure(String what, RocksDBException e) {
+    private StoreFailure failure(String what, Exception e) {
         return new StoreFailure(what + " in " + dir, e);
     }
 

@@ -1,5 +1,7 @@
 package io.sluice.node.storage;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.rocksdb.RocksDBException;
@@ -57,5 +59,13 @@ final class DiskRoom {
             Thread.currentThread().interrupt();
             return true;
         }
+    }
+
+    /** The failure of one of our own files, in the form that {@link #await} understands. */
+    static RocksDBException failure(Path file, IOException cause) {
+        boolean full = String.valueOf(cause.getMessage()).contains("No space left");
+        return new RocksDBException(
+                file + ": " + cause,
+                new Status(Status.Code.IOError, full ? Status.SubCode.NoSpace : Status.SubCode.None, ""));
     }
 }

@@ -1,10 +1,14 @@
 package io.sluice.node.storage;
 
+import io.sluice.node.command.Bytes;
+import io.sluice.node.state.Keys;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,6 +18,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
 
 /**
  * Stores the rows of one tablet. Entries change a write buffer of typed objects on the heap. When it exceeds its limit
@@ -69,6 +74,12 @@ public final class RocksStore implements AutoCloseable {
     public static RocksStore open(StoreEngine engine, Path dir, List<Table<?, ?>> tables) {
         List<Table<?, ?>> copy = List.copyOf(tables);
         RocksStore store = new RocksStore(engine, copy, Disk.open(engine, dir, copy));
+        try {
+            store.disk.segments().recover();
+        } catch (IOException | RocksDBException e) {
+            store.close();
+            throw new StoreFailure("cannot open the segment files in " + dir, e);
+        }
         engine.tend(store.upkeep);
         return store;
     }
@@ -116,7 +127,7 @@ public final class RocksStore implements AutoCloseable {
      * the write buffer; closing waits for it. The view is valid only during the call.
      */
     public <R> R scan(Function<View, R> read) {
-        return held(closeLock.readLock(), () -> {
+        return pinned(() -> {
             try (SnapshotView rows = held(lock.readLock(), () -> diskLayer.snapshot(active.copy()))) {
                 return read.apply(rows);
             }
@@ -136,9 +147,10 @@ public final class RocksStore implements AutoCloseable {
      * written meanwhile. The parent directory must exist, the directory itself must not.
      */
     public void checkpoint(Path dir) {
-        alive(() -> {
+        pinned(() -> {
             spill();
             disk.checkpoint(dir);
+            return dir;
         });
     }
 
@@ -147,10 +159,30 @@ public final class RocksStore implements AutoCloseable {
         alive(disk::reclaim);
     }
 
+    /** Checks a little more of the segment files, and returns damaged rows. For one thread only. */
+    public List<Keys.InLine> scrub(long nowNanos) {
+        return pinned(() -> disk.segments().scrubber().step(nowNanos));
+    }
+
+    /** Repairs rows from copies of other replicas, and returns how many of them fitted. */
+    public int repair(Map<Keys.InLine, Bytes> copies) {
+        return pinned(() -> {
+            try {
+                return disk.segments().scrubber().repair(copies);
+            } catch (IOException | RocksDBException e) {
+                throw new StoreFailure("cannot repair a segment file", e);
+            }
+        });
+    }
+
     /** Approximate size in memory and on disk in bytes. */
     public long approximateBytes() {
         StoreStats stats = stats();
-        return stats.overlayBytes() + stats.memtableBytes() + stats.sstBytes() + stats.blobBytes();
+        return stats.overlayBytes()
+                + stats.memtableBytes()
+                + stats.sstBytes()
+                + stats.blobBytes()
+                + stats.segmentBytes();
     }
 
     /** Statistics for metrics. Does not wait for entries. */
@@ -161,6 +193,7 @@ public final class RocksStore implements AutoCloseable {
                     disk.property("rocksdb.cur-size-all-mem-tables"),
                     disk.property("rocksdb.live-sst-files-size"),
                     disk.property("rocksdb.live-blob-file-size"),
+                    disk.segments().bytes(),
                     spills.get(),
                     spillBytes.get(),
                     spillNanos.get(),
@@ -250,6 +283,10 @@ public final class RocksStore implements AutoCloseable {
         if (broken == null) {
             broken = cause;
         }
+    }
+
+    private <R> R pinned(Supplier<R> action) {
+        return held(closeLock.readLock(), () -> disk.segments().pinned(action));
     }
 
     private void alive(Runnable action) {

@@ -1,11 +1,13 @@
 package io.sluice.node.storage;
 
 import io.sluice.node.model.Invariant;
+import java.nio.file.Path;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
@@ -27,6 +29,7 @@ public final class StoreEngine implements AutoCloseable {
     public static final int STORES_MAX = 1024;
 
     private final StoreConfig config;
+    private final Function<Path, SegmentFiles> segmentFiles;
     private final Cache cache;
     private final WriteBufferManager buffers;
     private final RateLimiter limiter;
@@ -40,6 +43,11 @@ public final class StoreEngine implements AutoCloseable {
     private final AtomicInteger openStores = new AtomicInteger();
 
     public StoreEngine(StoreConfig config) {
+        this(config, SegmentFiles::new);
+    }
+
+    StoreEngine(StoreConfig config, Function<Path, SegmentFiles> segmentFiles) {
+        this.segmentFiles = segmentFiles;
         this.config = config;
         NativeLibrary.load();
         cache = RocksSettings.cache(config);
@@ -91,6 +99,10 @@ public final class StoreEngine implements AutoCloseable {
 
     DBOptions databaseOptions() {
         return RocksSettings.database(config, buffers, limiter, statistics).setSstFileManager(files);
+    }
+
+    SegmentFiles segmentFiles(Path dir) {
+        return segmentFiles.apply(dir);
     }
 
     ColumnFamilyOptions familyOptions(boolean packs) {

@@ -23,13 +23,13 @@ public final class StoreFiles {
         }
     }
 
-    /** Copies a store. Files that RocksDB never changes become hard links if both are on one file system. */
+    /** Copies a store. Files that never change become hard links if both are on one file system. */
     public static void copy(Path store, Path target) throws IOException {
         Files.createDirectories(target);
         boolean links = Files.getFileStore(store).equals(Files.getFileStore(target));
         for (Path file : list(store)) {
             String name = file.getFileName().toString();
-            if (links && (name.endsWith(".sst") || name.endsWith(".blob"))) {
+            if (links && (name.endsWith(".sst") || name.endsWith(".blob") || name.endsWith(SegmentFiles.SUFFIX))) {
                 Files.createLink(target.resolve(name), file);
             } else {
                 Files.copy(file, target.resolve(name));

@@ -17,6 +17,7 @@ public record StoreStats(
         long memtableBytes,
         long sstBytes,
         long blobBytes,
+        long segmentBytes,
         long spills,
         long spillBytes,
         long spillNanos,

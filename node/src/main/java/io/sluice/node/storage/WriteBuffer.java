@@ -2,6 +2,7 @@ package io.sluice.node.storage;
 
 import io.sluice.node.model.Invariant;
 import io.sluice.node.state.Table;
+import io.sluice.node.state.TableId;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,11 @@ final class WriteBuffer {
         }
         Invariant.check(bytes >= 0, "the size of the write buffer is not negative");
         return bytes;
+    }
+
+    long bytes(TableId table) {
+        Layer<?, ?> layer = byTable[table.number()];
+        return layer == null ? 0 : layer.bytes();
     }
 
     boolean isEmpty() {

@@ -10,6 +10,7 @@ import io.sluice.peer.v1.FetchCheckpointResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ final class CheckpointTransfersTest {
             IntStream.rangeClosed(0, CheckpointTransfers.AT_ONCE + CheckpointTransfers.WAITING_MAX)
                     .forEach(i -> {
                         asked.add(new Asked());
-                        checkpoints.ship(TABLET, asked.get(i), slow);
+                        checkpoints.ship(TABLET, asked.get(i), slow, directory -> Map.of());
                     });
 
             Asked last = asked.remove(asked.size() - 1);

@@ -28,6 +28,9 @@ record EffectResults(Function<ResourceId, String> names, LongFunction<String> ti
         if (effect instanceof Effect.Unconfirmed change) {
             return "take over " + names.apply(change.resource()) + " at " + time.apply(change.millis());
         }
+        if (effect instanceof Effect.ShardChanged changed) {
+            return "wake the readers of shard " + changed.shard();
+        }
         if (effect instanceof Effect.Undelivered undelivered) {
             return "deliver " + names.apply(undelivered.resource());
         }

@@ -9,6 +9,7 @@ import io.sluice.node.command.DeliveryItem;
 import io.sluice.node.command.DeliveryTarget;
 import io.sluice.node.command.Publication;
 import io.sluice.node.command.Query;
+import io.sluice.node.command.RateLimit;
 import io.sluice.node.command.ShardBatch;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamQuery;
@@ -20,9 +21,12 @@ import io.sluice.node.command.TopicQuery;
 import io.sluice.node.command.TopicSettings;
 import io.sluice.node.model.ResourceId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The verbs of scripts for a topic or stream named {@code t}. Each letter of a put is one record. */
 record JournalActions(Function<String, ResourceId> ids) {
@@ -62,21 +66,52 @@ record JournalActions(Function<String, ResourceId> ids) {
                     case "publish" -> publish(line);
                     case "advance" -> new TopicCommand.Advance(id(), line.number("next", 0));
                     case "deliver" -> deliver(line);
-                    case "stream-define" ->
-                        new StreamCommand.Define(id(), line.number("shards", 1), false, line.tags());
-                    case "stream-retention" ->
-                        new StreamCommand.ChangeRetention(id(), line.number("hours", 0), line.has("increase"));
-                    case "stream-confirm" -> new StreamCommand.Confirm(id(), line.number("revision", 0));
-                    case "shards-open" ->
-                        new StreamCommand.Open(
-                                id(),
-                                "t",
-                                line.number("revision", 0),
-                                line.millis("retention").orElseThrow(),
-                                List.of(0, 1));
-                    case "put" -> put(line);
-                    default -> null;
+                    default -> streamCommand(line);
                 });
+    }
+
+    private @Nullable Command streamCommand(ScriptLine line) {
+        String consumer = line.find("consumer").orElse("");
+        return switch (line.verb()) {
+            case "stream-define" ->
+                new StreamCommand.Define(id(), line.number("shards", 1), new TreeMap<>(), line.tags());
+            case "stream-retention" ->
+                new StreamCommand.ChangeRetention(id(), line.number("hours", 0), line.has("increase"));
+            case "stream-confirm" -> new StreamCommand.Confirm(id(), line.number("revision", 0));
+            case "stream-set" ->
+                new StreamCommand.Configure(
+                        id(),
+                        consumer,
+                        new TreeMap<>(
+                                Map.of(line.text("name"), line.find("value").orElse(""))));
+            case "split" -> new StreamCommand.Split(id(), line.number("shard", 0), line.text("key"));
+            case "merge" -> new StreamCommand.Merge(id(), line.number("lower", 0), line.number("upper", 0));
+            case "scale" -> new StreamCommand.Scale(id(), line.number("shards", 0));
+            case "register" -> new StreamCommand.Register(id(), consumer, line.tags());
+            case "deregister" -> new StreamCommand.Deregister(id(), consumer);
+            case "shard-claim" -> new StreamCommand.Claim(id(), 0, consumer, line.number("id", 0));
+            case "stage" ->
+                new StreamCommand.Stage(
+                        id(),
+                        line.number("upload", 0),
+                        line.number("position", 0),
+                        ScriptLine.bytes(line.text("piece")));
+            case "shards-open" ->
+                new StreamCommand.Open(
+                        id(),
+                        "t",
+                        line.number("revision", 0),
+                        line.millis("retention").orElseThrow(),
+                        indexes(line, "shards", List.of(0, 1)),
+                        indexes(line, "closed", List.of()),
+                        line.number("layout", 0));
+            case "put" -> put(line);
+            default -> null;
+        };
+    }
+
+    private static List<Integer> indexes(ScriptLine line, String name, List<Integer> otherwise) {
+        return line.has(name) ? line.list(name).stream().map(Integer::valueOf).toList() : otherwise;
     }
 
     Optional<Query> query(ScriptLine line) {
@@ -90,6 +125,7 @@ record JournalActions(Function<String, ResourceId> ids) {
                     case "attempts" -> new TopicQuery.ListAttempts(id(), line.number("id", 0), 0);
                     case "routes" -> new TopicQuery.Routes(id());
                     case "stream-describe" -> new StreamQuery.Describe(id(), true);
+                    case "consumers" -> new StreamQuery.Consumers(id());
                     case "seek" ->
                         new StreamQuery.Seek(
                                 id(),
@@ -146,8 +182,13 @@ record JournalActions(Function<String, ResourceId> ids) {
                 line.list("records").stream()
                         .map(batch -> batch.split(":"))
                         .map(parts -> new ShardBatch(
-                                Integer.parseInt(parts[0]), parts[1].length(), ScriptLine.bytes(parts[1])))
-                        .toList());
+                                Integer.parseInt(parts[0]),
+                                line.number("count", parts[1].length()),
+                                ScriptLine.bytes(parts[1])))
+                        .toList(),
+                line.number("layout", 0),
+                RateLimit.valueOf(line.find("limit").orElse("NONE")),
+                line.number("upload", 0));
     }
 
     private ResourceId id() {

@@ -1,6 +1,7 @@
 package io.sluice.node.golden;
 
 import io.sluice.node.command.JournalBatch;
+import io.sluice.node.command.RegisteredConsumer;
 import io.sluice.node.command.StreamDefinition;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.command.SubscriptionVersion;
@@ -20,11 +21,13 @@ record JournalResults(LongFunction<String> time) implements TopicReply.Visitor<S
     @Override
     public String described(StreamReply.Described reply) {
         StreamDefinition stream = reply.definition();
-        return "revision " + stream.revision() + (stream.confirmed() ? "" : " unconfirmed") + ", "
+        return "revision " + stream.revision().number() + (stream.revision().confirmed() ? "" : " unconfirmed") + ", "
                 + stream.retentionHours() + " hours"
                 + lines(
                         reply.shards(),
-                        shard -> shard.tablet() + " " + shard.firstHashKey() + " to " + shard.lastHashKey());
+                        shard -> shard.tablet() + " " + shard.firstHashKey() + " to " + shard.lastHashKey()
+                                + (shard.parents().isEmpty() ? "" : ", " + shard.index() + " from " + shard.parents())
+                                + (shard.isOpenIn(stream.revision().layout()) ? "" : ", not open"));
     }
 
     @Override
@@ -78,7 +81,7 @@ record JournalResults(LongFunction<String> time) implements TopicReply.Visitor<S
 
     @Override
     public String batches(StreamReply.Batches reply) {
-        return "next is " + reply.next() + lines(reply.batches(), this::batch);
+        return "next is " + reply.next() + (reply.closed() ? ", closed" : "") + lines(reply.batches(), this::batch);
     }
 
     @Override
@@ -111,6 +114,37 @@ record JournalResults(LongFunction<String> time) implements TopicReply.Visitor<S
     @Override
     public String entries(TopicReply.Entries reply) {
         return reply.toString();
+    }
+
+    @Override
+    public String consumers(StreamReply.Consumers reply) {
+        return "consumers "
+                + reply.consumers().stream().map(RegisteredConsumer::name).toList();
+    }
+
+    @Override
+    public String inventory(StreamReply.Inventory reply) {
+        return reply.toString();
+    }
+
+    @Override
+    public String inspected(StreamReply.Inspected reply) {
+        return "subscriptions " + reply.subscriptions();
+    }
+
+    @Override
+    public String delivered(StreamReply.Delivered reply) {
+        return reply.toString();
+    }
+
+    @Override
+    public String resharding(StreamReply.Resharding reply) {
+        return "resharding " + reply.shardsBefore();
+    }
+
+    @Override
+    public String configured(StreamReply.Configured reply) {
+        return "before: " + reply.before();
     }
 
     private String batch(JournalBatch batch) {

@@ -30,10 +30,11 @@ final class InstallerTest {
     @Test
     void aCheckpointOfALaterFormatEndsTheNodeInsteadOfBeingFetchedAgain(@TempDir Path folder) throws IOException {
         Installer installer = new Installer(TABLET, parts(), Runnable::run);
-        installer.openFolder(folder.resolve("state"));
+        ReplicaStore own = new ReplicaStore(TABLET, stores);
+        own.open(installer.openFolder(folder.resolve("state")).rows());
 
         var unused = installer.fetch(
-                RaftPeerProto.newBuilder().setId(ByteString.copyFromUtf8("n2")).build(), () -> LogPosition.START);
+                RaftPeerProto.newBuilder().setId(ByteString.copyFromUtf8("n2")).build(), own, () -> LogPosition.START);
 
         assertThat(fatal)
                 .singleElement()

@@ -10,6 +10,7 @@ import io.sluice.node.command.Entry;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.ShardBatch;
+import io.sluice.node.command.ShardPlacement;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
@@ -25,6 +26,7 @@ import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
 import io.sluice.node.state.queue.QueueTables;
+import io.sluice.node.state.stream.StreamTables;
 import io.sluice.node.state.topic.TopicTables;
 import io.sluice.record.v1.NotificationRecord;
 import io.sluice.record.v1.StoredRecord;
@@ -172,7 +174,10 @@ enum JournalMutation implements Mistake {
                             put.stream(),
                             put.batches().stream()
                                     .map(JournalMutation::reversed)
-                                    .toList())
+                                    .toList(),
+                            put.layout(),
+                            put.limit(),
+                            put.upload())
                     : command;
         }
     },
@@ -186,12 +191,64 @@ enum JournalMutation implements Mistake {
                     : reply;
         }
     },
+    LEAVES_A_GAP(Rule.S3_COVERAGE) {
+        @Override
+        public void after(Tx tx) {
+            Keys.InResource key = new Keys.InResource(new ResourceId(1), 0);
+            tx.get(StreamTables.SHARDS, key)
+                    .ifPresent(shard -> tx.put(
+                            StreamTables.SHARDS,
+                            key,
+                            new ShardPlacement(
+                                    0,
+                                    shard.tablet(),
+                                    "1",
+                                    shard.lastHashKey(),
+                                    shard.parents(),
+                                    0,
+                                    shard.untilLayout(),
+                                    0,
+                                    shard.closedMillis())));
+        }
+    },
+    FORGETS_DELIVERIES_TO_PARENTS(Rule.S4_KEY_ORDER) {
+        @Override
+        public Reply answer(Query query, Reply reply, View view) {
+            return reply instanceof StreamReply.Delivered cursors
+                    ? new StreamReply.Delivered(
+                            Collections.nCopies(cursors.next().size(), 0L))
+                    : reply;
+        }
+    },
+    PUSHES_WITH_GAPS(Rule.S9_FAN_OUT) {
+        @Override
+        public Reply answer(Query query, Reply reply, View view) {
+            return reply instanceof StreamReply.Batches read && ((StreamQuery.Read) query).countMax() > 1_000
+                    ? new StreamReply.Batches(
+                            read.batches().stream().skip(1).toList(), read.next(), read.nowMillis(), read.closed())
+                    : reply;
+        }
+    },
+    OVERSTATES_THE_LAG(Rule.S10_LAG) {
+        @Override
+        public Reply answer(Query query, Reply reply, View view) {
+            return reply instanceof StreamReply.Batches read && !read.batches().isEmpty()
+                    ? new StreamReply.Batches(read.batches(), read.next() + 1, read.nowMillis(), read.closed())
+                    : reply;
+        }
+    },
     TRIMS_EARLY(Rule.S11_RETENTION) {
         @Override
         public Command command(Command command, Tx tx) {
             return command instanceof StreamCommand.Open open
                     ? new StreamCommand.Open(
-                            open.stream(), open.name(), open.revision(), open.retentionMillis() / 2, open.shards())
+                            open.stream(),
+                            open.name(),
+                            open.revision(),
+                            open.retentionMillis() / 2,
+                            open.shards(),
+                            open.closed(),
+                            open.layout())
                     : command;
         }
     };

@@ -7,9 +7,11 @@ import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.storage.StoreConfig;
 import io.sluice.node.storage.StoreEngine;
 import java.nio.file.Path;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +44,12 @@ final class JournalSimulationTest {
     }
 
     @ParameterizedTest
+    @MethodSource("seeds")
+    void keysStayWholeAndInOrderThroughReshards(long seed) {
+        assertThat(new ReshardSimulation(seed, Machines::create).run()).isGreaterThan(2);
+    }
+
+    @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void endpointsAreRetriedAndReplaysAreWhole(long seed) {
         assertThat(new EndpointSimulation(seed, Machines::create, MemoryReplicaStore::new).run())
@@ -68,7 +76,7 @@ final class JournalSimulationTest {
     void aPlantedBugIsCaught(JournalMutation mutation) {
         assertThat(LongStream.rangeClosed(1, 8)
                         .anyMatch(seed ->
-                                catchThrowable(() -> run(mutation, 2 * seed)) instanceof Rule.BrokenRule broken
+                                cause(catchThrowable(() -> run(mutation, 2 * seed))) instanceof Rule.BrokenRule broken
                                         && mutation.broken().contains(broken.rule())))
                 .isTrue();
     }
@@ -76,10 +84,16 @@ final class JournalSimulationTest {
     private static void run(JournalMutation mutation, long seed) {
         if (mutation.broken().get(0).name().matches("T[3567].*")) {
             new EndpointSimulation(seed, mutation::machine, MemoryReplicaStore::new).run();
+        } else if (mutation.broken().get(0).name().matches("S(3|4|9|10)_.*")) {
+            new ReshardSimulation(seed, mutation::machine).run();
         } else if (mutation.isOfTopics()) {
             new TopicSimulation(seed, mutation::machine, MemoryReplicaStore::new).run();
         } else {
             new StreamSimulation(seed, mutation::machine, MemoryReplicaStore::new).run();
         }
+    }
+
+    private static @Nullable Throwable cause(@Nullable Throwable thrown) {
+        return thrown instanceof CompletionException ? thrown.getCause() : thrown;
     }
 }

@@ -8,6 +8,7 @@ import io.sluice.node.machine.ApplyResult;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.machine.assembly.Machines;
+import io.sluice.node.model.RequestId;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
 import java.util.function.Consumer;
@@ -59,5 +60,10 @@ final class MutantMachine implements Machine {
     @Override
     public void hints(View view, long clockMillis, Consumer<Effect> consumer) {
         real.hints(view, clockMillis, consumer);
+    }
+
+    @Override
+    public boolean answered(RequestId requestId) {
+        return real.answered(requestId);
     }
 }

@@ -58,10 +58,18 @@ enum Rule {
     S1_DURABILITY,
     /** Sequence numbers rise, and all readers see the same. */
     S2_SHARD_ORDER,
+    /** The shards of any moment cover each hash key once, and records are in their ranges. */
+    S3_COVERAGE,
+    /** A reader that takes parents before children sees each key whole and in order. */
+    S4_KEY_ORDER,
     /** Records of one call keep their order within a shard. */
     S5_BATCH_ORDER,
     /** An iterator begins exactly where it was asked to. */
     S6_ITERATORS,
+    /** A consumer that subscribes again and again gets each record once. */
+    S9_FAN_OUT,
+    /** The lag is exact, and 0 ms only with nothing to read. */
+    S10_LAG,
     /** Records stay for the retention period, and expired ones never return. */
     S11_RETENTION,
     /** Each matching subscription gets exactly one copy. */

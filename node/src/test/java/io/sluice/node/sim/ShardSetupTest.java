@@ -32,7 +32,8 @@ final class ShardSetupTest {
     void define() {
         router.form();
         router.await(router.send(TabletId.CATALOG, new CatalogCommand.Reserve(NAME)));
-        router.await(router.send(TabletId.CATALOG, new StreamCommand.Define(STREAM, 2, false, new TreeMap<>())));
+        router.await(
+                router.send(TabletId.CATALOG, new StreamCommand.Define(STREAM, 2, new TreeMap<>(), new TreeMap<>())));
     }
 
     @Test

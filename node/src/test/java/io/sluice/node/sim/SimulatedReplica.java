@@ -8,6 +8,7 @@ import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.machine.ApplyResult;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.machine.Machine;
+import io.sluice.node.model.RequestId;
 import io.sluice.node.sim.SimulatedLog.Slot;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,5 +118,9 @@ final class SimulatedReplica {
             machine.open(view);
             return true;
         });
+    }
+
+    boolean answered(RequestId id) {
+        return machine.answered(id);
     }
 }

@@ -118,11 +118,10 @@ final class SimulatedRouter implements Router, ReplyChecker {
         return tablets.get(tablet.value());
     }
 
-    /** Reads any replica, however far it is behind. */
-    Optional<Reply> stale(TabletId tablet, Query query) {
-        return Optional.of(random.one(tablet(tablet).replicas))
-                .filter(SimulatedReplica::up)
-                .map(replica -> replica.query(query, tasks.nowMillis()));
+    CompletableFuture<Void> pause(long millis) {
+        CompletableFuture<Void> over = new CompletableFuture<>();
+        tasks.after(millis, () -> over.complete(null));
+        return over;
     }
 
     /** Checks that the replicas of each tablet are equal, closes them, and returns their digests. */
@@ -222,5 +221,11 @@ final class SimulatedRouter implements Router, ReplyChecker {
                 .thenCompose(placed -> send(placed.tablet(), create.apply(placed.resource()))
                         .thenCompose(created -> send(TabletId.CATALOG, new CatalogCommand.Activate(placed.resource())))
                         .thenApply(active -> placed));
+    }
+
+    private Optional<Reply> stale(TabletId tablet, Query query) {
+        return Optional.of(random.one(tablet(tablet).replicas))
+                .filter(SimulatedReplica::up)
+                .map(replica -> replica.query(query, tasks.nowMillis()));
     }
 }

@@ -2,7 +2,6 @@ package io.sluice.node.sim;
 
 import com.google.protobuf.ByteString;
 import io.grpc.MethodDescriptor;
-import io.grpc.ServerServiceDefinition;
 import io.sluice.api.v1.CreateStreamRequest;
 import io.sluice.api.v1.GetRecordsRequest;
 import io.sluice.api.v1.GetShardIteratorRequest;
@@ -13,15 +12,8 @@ import io.sluice.api.v1.ShardRecord;
 import io.sluice.api.v1.StreamServiceGrpc;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.TabletCommand;
-import io.sluice.node.edge.EdgeConfig;
-import io.sluice.node.edge.access.Caller;
-import io.sluice.node.edge.call.CallIds;
-import io.sluice.node.edge.call.UnaryCalls;
-import io.sluice.node.edge.resource.ServiceParts;
-import io.sluice.node.edge.stream.StreamEndpoint;
 import io.sluice.node.leader.stream.ShardSetup;
 import io.sluice.node.machine.Machine;
-import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import java.util.ArrayList;
@@ -31,11 +23,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Random;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -54,7 +43,7 @@ final class StreamSimulation {
 
     private final SimulatedRouter router;
     private final SeededRandom random;
-    private final ServerServiceDefinition api;
+    private final List<SimulatedStreams> nodes;
     private final List<Acknowledged> acknowledged = new ArrayList<>();
     private final List<Reading> readings = new ArrayList<>();
     private final List<List<ByteString>> batches = new ArrayList<>();
@@ -79,16 +68,9 @@ final class StreamSimulation {
     StreamSimulation(long seed, Supplier<Machine> machines, Supplier<ReplicaStore> stores) {
         router = new SimulatedRouter(seed, machines, stores, (command, reply, rows) -> {});
         random = router.random;
-        ServiceParts parts = new ServiceParts(
-                router,
-                "us-east-1",
-                (headers, attributes) -> new CompletableFuture<>(),
-                new CallIds(new Random(seed)),
-                EdgeConfig.listening("", 0, "").times(),
-                NodeId::value,
-                new ScheduledThreadPoolExecutor(0),
-                router.tasks::nowMillis);
-        api = new StreamEndpoint(parts, router::stale, Runnable::run).bindService();
+        nodes = IntStream.range(0, 3)
+                .mapToObj(node -> new SimulatedStreams(router, node))
+                .toList();
     }
 
     Result run() {
@@ -254,10 +236,7 @@ final class StreamSimulation {
                 .setShardIteratorType(type);
     }
 
-    @SuppressWarnings("unchecked") // the service binds each method to calls of its own types
     private <Q, R> CompletableFuture<R> call(MethodDescriptor<Q, R> method, Q request) {
-        var calls = (UnaryCalls<Q, R>) api.getMethod(method.getFullMethodName()).getServerCallHandler();
-        return calls.begin(request, Caller.development(SimulatedRouter.ACCOUNT), Optional.empty())
-                .reply();
+        return random.one(nodes).call(method, request);
     }
 }

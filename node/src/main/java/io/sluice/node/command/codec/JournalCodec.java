@@ -22,12 +22,17 @@ public final class JournalCodec {
                 .setCount(batch.count())
                 .setMillis(batch.millis())
                 .setRecords(BytesCodec.wrap(batch.records()))
+                .setSize(batch.size())
                 .build();
     }
 
     public static JournalBatch fromRecord(JournalBatchRecord record) {
         return new JournalBatch(
-                record.getFirst(), record.getCount(), record.getMillis(), BytesCodec.slice(record.getRecords()));
+                record.getFirst(),
+                record.getCount(),
+                record.getMillis(),
+                BytesCodec.slice(record.getRecords()),
+                record.getSize());
     }
 
     public static JournalSummaryRecord toRecord(JournalSummary summary) {

@@ -1,15 +1,24 @@
 package io.sluice.node.command.codec;
 
+import io.sluice.node.command.RateLimit;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.model.LaterFormatException;
 import io.sluice.node.model.ResourceId;
 import io.sluice.record.v1.StreamChangeRetentionCommand;
 import io.sluice.record.v1.StreamChangeTagsCommand;
+import io.sluice.record.v1.StreamClaimCommand;
 import io.sluice.record.v1.StreamCommandRecord;
+import io.sluice.record.v1.StreamConfigureCommand;
 import io.sluice.record.v1.StreamConfirmCommand;
 import io.sluice.record.v1.StreamDefineCommand;
+import io.sluice.record.v1.StreamDeregisterCommand;
+import io.sluice.record.v1.StreamMergeCommand;
 import io.sluice.record.v1.StreamOpenCommand;
 import io.sluice.record.v1.StreamPutCommand;
+import io.sluice.record.v1.StreamRegisterCommand;
+import io.sluice.record.v1.StreamScaleCommand;
+import io.sluice.record.v1.StreamSplitCommand;
+import io.sluice.record.v1.StreamStageCommand;
 
 /** Converts {@link StreamCommand} to and from protobuf. */
 final class StreamCommandCodec {
@@ -27,6 +36,14 @@ final class StreamCommandCodec {
             case CONFIRM -> confirm(record.getConfirm());
             case OPEN -> open(record.getOpen());
             case PUT -> put(record.getPut());
+            case STAGE -> stage(record.getStage());
+            case CONFIGURE -> configure(record.getConfigure());
+            case SPLIT -> split(record.getSplit());
+            case MERGE -> merge(record.getMerge());
+            case SCALE -> scale(record.getScale());
+            case REGISTER -> register(record.getRegister());
+            case DEREGISTER -> deregister(record.getDeregister());
+            case CLAIM -> claim(record.getClaim());
             case COMMAND_NOT_SET -> throw new LaterFormatException("a command is unknown here");
         };
     }
@@ -35,7 +52,7 @@ final class StreamCommandCodec {
         return new StreamCommand.Define(
                 new ResourceId(record.getStream()),
                 record.getShardCount(),
-                record.getOnDemand(),
+                NamedValuesCodec.fromRecords(record.getSettingsList()),
                 NamedValuesCodec.fromRecords(record.getTagsList()));
     }
 
@@ -47,6 +64,7 @@ final class StreamCommandCodec {
     private static StreamCommand changeTags(StreamChangeTagsCommand record) {
         return new StreamCommand.ChangeTags(
                 new ResourceId(record.getStream()),
+                record.getConsumer(),
                 NamedValuesCodec.fromRecords(record.getAddedList()),
                 record.getRemovedList());
     }
@@ -61,13 +79,61 @@ final class StreamCommandCodec {
                 record.getName(),
                 record.getRevision(),
                 record.getRetentionMillis(),
-                record.getShardsList());
+                record.getShardsList(),
+                record.getClosedList(),
+                record.getLayout());
     }
 
     private static StreamCommand put(StreamPutCommand record) {
         return new StreamCommand.Put(
                 new ResourceId(record.getStream()),
-                record.getBatchesList().stream().map(StreamCodec::fromRecord).toList());
+                record.getBatchesList().stream().map(StreamCodec::fromRecord).toList(),
+                record.getLayout(),
+                RateLimit.of(record.getLimit()),
+                record.getUpload());
+    }
+
+    private static StreamCommand stage(StreamStageCommand record) {
+        return new StreamCommand.Stage(
+                new ResourceId(record.getStream()),
+                record.getUpload(),
+                record.getPosition(),
+                BytesCodec.keep(record.getPiece()));
+    }
+
+    private static StreamCommand configure(StreamConfigureCommand record) {
+        return new StreamCommand.Configure(
+                new ResourceId(record.getStream()),
+                record.getConsumer(),
+                NamedValuesCodec.fromRecords(record.getSettingsList()));
+    }
+
+    private static StreamCommand split(StreamSplitCommand record) {
+        return new StreamCommand.Split(new ResourceId(record.getStream()), record.getShard(), record.getHashKey());
+    }
+
+    private static StreamCommand merge(StreamMergeCommand record) {
+        return new StreamCommand.Merge(new ResourceId(record.getStream()), record.getLower(), record.getUpper());
+    }
+
+    private static StreamCommand scale(StreamScaleCommand record) {
+        return new StreamCommand.Scale(new ResourceId(record.getStream()), record.getShardCount());
+    }
+
+    private static StreamCommand register(StreamRegisterCommand record) {
+        return new StreamCommand.Register(
+                new ResourceId(record.getStream()),
+                record.getConsumer(),
+                NamedValuesCodec.fromRecords(record.getTagsList()));
+    }
+
+    private static StreamCommand deregister(StreamDeregisterCommand record) {
+        return new StreamCommand.Deregister(new ResourceId(record.getStream()), record.getConsumer());
+    }
+
+    private static StreamCommand claim(StreamClaimCommand record) {
+        return new StreamCommand.Claim(
+                new ResourceId(record.getStream()), record.getShard(), record.getConsumer(), record.getSubscription());
     }
 
     private enum ToRecord implements StreamCommand.Rules<StreamCommandRecord.Builder, StreamCommandRecord> {
@@ -78,7 +144,7 @@ final class StreamCommandCodec {
             return record.setDefine(StreamDefineCommand.newBuilder()
                             .setStream(command.stream().value())
                             .setShardCount(command.shardCount())
-                            .setOnDemand(command.onDemand())
+                            .addAllSettings(NamedValuesCodec.toRecords(command.settings()))
                             .addAllTags(NamedValuesCodec.toRecords(command.tags())))
                     .build();
         }
@@ -97,6 +163,7 @@ final class StreamCommandCodec {
         public StreamCommandRecord changeTags(StreamCommand.ChangeTags command, StreamCommandRecord.Builder record) {
             return record.setChangeTags(StreamChangeTagsCommand.newBuilder()
                             .setStream(command.stream().value())
+                            .setConsumer(command.consumer())
                             .addAllAdded(NamedValuesCodec.toRecords(command.added()))
                             .addAllRemoved(command.removed()))
                     .build();
@@ -117,7 +184,9 @@ final class StreamCommandCodec {
                             .setName(command.name())
                             .setRevision(command.revision())
                             .setRetentionMillis(command.retentionMillis())
-                            .addAllShards(command.shards()))
+                            .addAllShards(command.shards())
+                            .addAllClosed(command.closed())
+                            .setLayout(command.layout()))
                     .build();
         }
 
@@ -127,7 +196,82 @@ final class StreamCommandCodec {
                             .setStream(command.stream().value())
                             .addAllBatches(command.batches().stream()
                                     .map(StreamCodec::toRecord)
-                                    .toList()))
+                                    .toList())
+                            .setLayout(command.layout())
+                            .setLimit(command.limit().number())
+                            .setUpload(command.upload()))
+                    .build();
+        }
+
+        @Override
+        public StreamCommandRecord stage(StreamCommand.Stage command, StreamCommandRecord.Builder record) {
+            return record.setStage(StreamStageCommand.newBuilder()
+                            .setStream(command.stream().value())
+                            .setUpload(command.upload())
+                            .setPosition(command.position())
+                            .setPiece(BytesCodec.wrap(command.piece())))
+                    .build();
+        }
+
+        @Override
+        public StreamCommandRecord configure(StreamCommand.Configure command, StreamCommandRecord.Builder record) {
+            return record.setConfigure(StreamConfigureCommand.newBuilder()
+                            .setStream(command.stream().value())
+                            .setConsumer(command.consumer())
+                            .addAllSettings(NamedValuesCodec.toRecords(command.settings())))
+                    .build();
+        }
+
+        @Override
+        public StreamCommandRecord split(StreamCommand.Split command, StreamCommandRecord.Builder record) {
+            return record.setSplit(StreamSplitCommand.newBuilder()
+                            .setStream(command.stream().value())
+                            .setShard(command.shard())
+                            .setHashKey(command.hashKey()))
+                    .build();
+        }
+
+        @Override
+        public StreamCommandRecord merge(StreamCommand.Merge command, StreamCommandRecord.Builder record) {
+            return record.setMerge(StreamMergeCommand.newBuilder()
+                            .setStream(command.stream().value())
+                            .setLower(command.lower())
+                            .setUpper(command.upper()))
+                    .build();
+        }
+
+        @Override
+        public StreamCommandRecord scale(StreamCommand.Scale command, StreamCommandRecord.Builder record) {
+            return record.setScale(StreamScaleCommand.newBuilder()
+                            .setStream(command.stream().value())
+                            .setShardCount(command.shardCount()))
+                    .build();
+        }
+
+        @Override
+        public StreamCommandRecord register(StreamCommand.Register command, StreamCommandRecord.Builder record) {
+            return record.setRegister(StreamRegisterCommand.newBuilder()
+                            .setStream(command.stream().value())
+                            .setConsumer(command.consumer())
+                            .addAllTags(NamedValuesCodec.toRecords(command.tags())))
+                    .build();
+        }
+
+        @Override
+        public StreamCommandRecord deregister(StreamCommand.Deregister command, StreamCommandRecord.Builder record) {
+            return record.setDeregister(StreamDeregisterCommand.newBuilder()
+                            .setStream(command.stream().value())
+                            .setConsumer(command.consumer()))
+                    .build();
+        }
+
+        @Override
+        public StreamCommandRecord claim(StreamCommand.Claim command, StreamCommandRecord.Builder record) {
+            return record.setClaim(StreamClaimCommand.newBuilder()
+                            .setStream(command.stream().value())
+                            .setShard(command.shard())
+                            .setConsumer(command.consumer())
+                            .setSubscription(command.subscription()))
                     .build();
         }
     }

@@ -3,7 +3,11 @@ package io.sluice.node.command.codec;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.model.LaterFormatException;
 import io.sluice.node.model.ResourceId;
+import io.sluice.record.v1.StreamConsumersQuery;
+import io.sluice.record.v1.StreamDeliveredQuery;
 import io.sluice.record.v1.StreamDescribeQuery;
+import io.sluice.record.v1.StreamInspectQuery;
+import io.sluice.record.v1.StreamInventoryQuery;
 import io.sluice.record.v1.StreamQueryRecord;
 import io.sluice.record.v1.StreamReadQuery;
 import io.sluice.record.v1.StreamSeekQuery;
@@ -23,6 +27,10 @@ final class StreamQueryCodec {
             case SEEK -> seek(record.getSeek());
             case READ -> read(record.getRead());
             case STATISTICS -> statistics(record.getStatistics());
+            case CONSUMERS -> consumers(record.getConsumers());
+            case INVENTORY -> inventory(record.getInventory());
+            case INSPECT -> inspect(record.getInspect());
+            case DELIVERED -> delivered(record.getDelivered());
             case QUERY_NOT_SET -> throw new LaterFormatException("a query is unknown here");
         };
     }
@@ -42,6 +50,23 @@ final class StreamQueryCodec {
 
     private static StreamQuery statistics(StreamStatisticsQuery record) {
         return new StreamQuery.Statistics(record.getCountMax());
+    }
+
+    private static StreamQuery consumers(StreamConsumersQuery record) {
+        return new StreamQuery.Consumers(new ResourceId(record.getStream()));
+    }
+
+    private static StreamQuery inventory(StreamInventoryQuery record) {
+        return new StreamQuery.Inventory(record.getAccount());
+    }
+
+    private static StreamQuery inspect(StreamInspectQuery record) {
+        return new StreamQuery.Inspect(new ResourceId(record.getStream()), record.getShard());
+    }
+
+    private static StreamQuery delivered(StreamDeliveredQuery record) {
+        return new StreamQuery.Delivered(
+                new ResourceId(record.getStream()), new ResourceId(record.getTopic()), record.getCursorsList());
     }
 
     private enum ToRecord implements StreamQuery.Rules<StreamQueryRecord.Builder, StreamQueryRecord> {
@@ -77,6 +102,36 @@ final class StreamQueryCodec {
         @Override
         public StreamQueryRecord statistics(StreamQuery.Statistics query, StreamQueryRecord.Builder record) {
             return record.setStatistics(StreamStatisticsQuery.newBuilder().setCountMax(query.countMax()))
+                    .build();
+        }
+
+        @Override
+        public StreamQueryRecord consumers(StreamQuery.Consumers query, StreamQueryRecord.Builder record) {
+            return record.setConsumers(StreamConsumersQuery.newBuilder()
+                            .setStream(query.stream().value()))
+                    .build();
+        }
+
+        @Override
+        public StreamQueryRecord inventory(StreamQuery.Inventory query, StreamQueryRecord.Builder record) {
+            return record.setInventory(StreamInventoryQuery.newBuilder().setAccount(query.account()))
+                    .build();
+        }
+
+        @Override
+        public StreamQueryRecord inspect(StreamQuery.Inspect query, StreamQueryRecord.Builder record) {
+            return record.setInspect(StreamInspectQuery.newBuilder()
+                            .setStream(query.stream().value())
+                            .setShard(query.shard()))
+                    .build();
+        }
+
+        @Override
+        public StreamQueryRecord delivered(StreamQuery.Delivered query, StreamQueryRecord.Builder record) {
+            return record.setDelivered(StreamDeliveredQuery.newBuilder()
+                            .setStream(query.stream().value())
+                            .setTopic(query.topic().value())
+                            .addAllCursors(query.cursors()))
                     .build();
         }
     }

@@ -51,6 +51,19 @@ public record Action(String name, String comparable) {
             "sns:unsubscribe",
             "sns:untagresource");
 
+    /** The only actions on streams that a policy can grant to another account. */
+    private static final Set<String> SHARED_OF_STREAMS = Set.of(
+            "kinesis:describestream",
+            "kinesis:describestreamconsumer",
+            "kinesis:describestreamsummary",
+            "kinesis:getrecords",
+            "kinesis:getsharditerator",
+            "kinesis:listshards",
+            "kinesis:listtagsforstream",
+            "kinesis:putrecord",
+            "kinesis:putrecords",
+            "kinesis:subscribetoshard");
+
     private Action(String name) {
         this(name, name.toLowerCase(Locale.ROOT));
     }
@@ -69,6 +82,8 @@ public record Action(String name, String comparable) {
 
     /** True if no policy can allow this action to another account. */
     boolean isOwnerOnly() {
-        return OWNERS.contains(comparable);
+        return comparable.startsWith("kinesis:")
+                ? !SHARED_OF_STREAMS.contains(comparable)
+                : OWNERS.contains(comparable);
     }
 }

@@ -55,7 +55,12 @@ public enum ApiOperation {
     ADD_TOPIC_PERMISSION(50),
     REMOVE_TOPIC_PERMISSION(51),
     PUT_DATA_PROTECTION_POLICY(52),
-    REDELIVER(53);
+    REDELIVER(53),
+    RESHARD(54),
+    CONFIGURE_STREAM(55),
+    REGISTER_CONSUMER(56),
+    DEREGISTER_CONSUMER(57),
+    SUBSCRIBE_TO_SHARD(58);
 
     /** The operation takes seven bits of a request id. */
     static final int NUMBER_MAX = 127;

@@ -24,7 +24,12 @@ public record CallId(long client, long call) {
     }
 
     /** The id of one part of a call that is split into any number of commands. */
-    public RequestId part(int part) {
+    public RequestId part(long part) {
         return new RequestId(client ^ (part * PART_MULTIPLIER), call);
+    }
+
+    /** A number for a part of this call, the same in each retry and never 0. */
+    public long number(long part) {
+        return ((client ^ (part * PART_MULTIPLIER)) * PART_MULTIPLIER + call) | 1;
     }
 }

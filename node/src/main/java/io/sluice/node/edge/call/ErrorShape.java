@@ -81,6 +81,7 @@ public enum ErrorShape {
     LIMIT_EXCEEDED("LimitExceededException", "LimitExceeded", true),
     /** Kinesis: the shard iterator is older than five minutes. */
     EXPIRED_ITERATOR("ExpiredIteratorException", "ExpiredIterator", true),
+    THROUGHPUT_EXCEEDED("ProvisionedThroughputExceededException", "ProvisionedThroughputExceeded", true),
     /** Kinesis: a dry run would have succeeded. */
     DRY_RUN_OPERATION("DryRunOperationException", "DryRunOperation", true),
     INVALID_STATE("InvalidStateException", "InvalidState", true),

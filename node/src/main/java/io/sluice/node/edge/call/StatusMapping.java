@@ -81,7 +81,8 @@ public final class StatusMapping {
                     INVALID_BATCH_ENTRY_ID,
                     IDEMPOTENT_PARAMETER_MISMATCH,
                     TOO_MANY_ENTRIES_IN_BATCH_REQUEST -> Status.Code.INVALID_ARGUMENT;
-            case REQUEST_THROTTLED, BROWSE_BUSY, INSUFFICIENT_STORAGE -> Status.Code.RESOURCE_EXHAUSTED;
+            case REQUEST_THROTTLED, THROUGHPUT_EXCEEDED, BROWSE_BUSY, INSUFFICIENT_STORAGE ->
+                Status.Code.RESOURCE_EXHAUSTED;
             case SERVICE_UNAVAILABLE -> Status.Code.UNAVAILABLE;
             case REQUEST_TIMEOUT -> Status.Code.DEADLINE_EXCEEDED;
             case INTERNAL_FAILURE -> Status.Code.INTERNAL;

@@ -3,8 +3,13 @@ package io.sluice.node.edge.resource;
 import io.sluice.node.cluster.Router;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.StreamQuery;
+import io.sluice.node.command.StreamReply;
+import io.sluice.node.command.StreamSetting;
 import io.sluice.node.edge.access.Policy;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.TabletId;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +23,12 @@ import org.jspecify.annotations.Nullable;
  * its text has changed, so a new policy takes effect on every node within a second. Thread-safe.
  */
 public final class PolicyCache {
+    public static final Source STREAMS = new Source(
+            stream -> new StreamQuery.Describe(stream, false),
+            reply -> reply instanceof StreamReply.Described found
+                    ? found.definition().get(StreamSetting.POLICY)
+                    : "");
+
     /** Maximum number of cached policies. */
     private static final int KEPT_MAX = 10_000;
 
@@ -63,9 +74,15 @@ public final class PolicyCache {
     }
 
     private CompletableFuture<Read> ask(LocatedResource resource, @Nullable Kept before) {
-        return router.query(resource.tablet(), source.query().apply(resource.id()), System.nanoTime() + ASK_NANOS)
+        // A stream has no home tablet: its settings are in the catalog.
+        boolean stream = resource.name().kind() == ResourceKind.STREAM;
+        Source asked = stream ? STREAMS : source;
+        return router.query(
+                        stream ? TabletId.CATALOG : resource.tablet(),
+                        asked.query().apply(resource.id()),
+                        System.nanoTime() + ASK_NANOS)
                 .thenApply(reply -> {
-                    String text = source.text().apply(reply);
+                    String text = asked.text().apply(reply);
                     Read last = before == null || before.read().isCompletedExceptionally()
                             ? null
                             : before.read().getNow(null);

@@ -5,6 +5,7 @@ import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.access.Caller;
+import io.sluice.node.edge.access.Policy;
 import io.sluice.node.edge.access.PolicyEvaluator;
 import io.sluice.node.edge.access.PolicyEvaluator.Verdict;
 import io.sluice.node.edge.access.RequestContext;
@@ -24,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -155,5 +157,30 @@ public final class ResourceAuthorizer {
 
     private static boolean isRefusal(ApiError error) {
         return error.shape() == ErrorShape.ACCESS_DENIED;
+    }
+
+    /**
+     * Authorizes a call for a part of a resource that has its own ARN and policy. Refusals take equally long whether
+     * the part exists or not.
+     */
+    public <T> CompletableFuture<T> authorizePart(
+            ApiCall call,
+            String account,
+            CompletableFuture<T> part,
+            Function<T, String> arn,
+            Function<T, Optional<Policy>> policy) {
+        long beganNanos = System.nanoTime();
+        return call.caller().identity().trusted()
+                ? part
+                : part.thenCompose(found -> Access.ofResource(
+                                        new RequestContext(
+                                                call.caller(),
+                                                call.action(),
+                                                arn.apply(found),
+                                                account,
+                                                Instant.ofEpochMilli(clockMillis.getAsLong())),
+                                        policy.apply(found))
+                                .compose(allowed -> CompletableFuture.completedFuture(found)))
+                        .exceptionallyCompose(thrown -> late(thrown, beganNanos));
     }
 }

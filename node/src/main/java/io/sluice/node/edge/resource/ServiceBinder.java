@@ -7,6 +7,8 @@ import io.grpc.ServiceDescriptor;
 import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallDeadlines;
+import io.sluice.node.edge.call.EventCalls;
+import io.sluice.node.edge.call.EventSource;
 import io.sluice.node.edge.call.LeaderAddresses;
 import io.sluice.node.edge.call.UnaryCalls;
 import io.sluice.node.model.ResourceKind;
@@ -42,6 +44,16 @@ public final class ServiceBinder {
             MethodDescriptor<Q, R> method, ToLongFunction<Q> deadlineNanos, UnaryCalls.Operation<Q, R> operation) {
         Action action = Action.of(kind, String.valueOf(method.getBareMethodName()));
         service.addMethod(method, new UnaryCalls<>(callers, action, deadlineNanos, leaders, operation));
+    }
+
+    /** Binds a method with one request and many responses. */
+    public <Q, R> void events(MethodDescriptor<Q, R> method, UnaryCalls.Operation<Q, EventSource<R>> operation) {
+        Action action = Action.of(kind, String.valueOf(method.getBareMethodName()));
+        service.addMethod(
+                method,
+                new EventCalls<>(
+                        callers,
+                        new UnaryCalls<>(callers, action, request -> times.deadlineNanos(), leaders, operation)));
     }
 
     /** Binds a method that authenticates its caller itself. */

@@ -5,10 +5,9 @@ import io.sluice.api.v1.GetShardIteratorResponse;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -31,22 +30,26 @@ final class IteratorOperations {
 
     CompletableFuture<GetShardIteratorResponse> get(ApiCall call, GetShardIteratorRequest request) {
         ResourceName name = routing.name(call, request.getStreamName(), request.getStreamArn());
-        int shard = ShardIds.parse(request.getShardId())
-                .orElseThrow(() -> new ApiFailure(
-                        ErrorShape.RESOURCE_NOT_FOUND,
-                        "Could not find shard " + request.getShardId() + " in stream " + StreamErrors.named(name)
-                                + "."));
-        long millis = timeToSeek(request);
+        int shard = StreamErrors.shardIndex(name, request.getShardId());
         return routing.shards(call, name, () -> StreamErrors.missingShard(name, shard))
-                .thenCompose(map -> {
-                    LocatedResource stream = map.stream();
-                    return routing.query(call, map.tabletOf(shard), new StreamQuery.Seek(stream.id(), shard, millis))
-                            .thenApply(reply -> answer(
-                                    request,
-                                    stream,
-                                    shard,
-                                    StreamErrors.expect(StreamReply.Position.class, reply, name)));
+                .thenCompose(map -> routing.maps().having(map, shard, call.deadlineNanos()))
+                .thenCompose(map -> seek(call, map, shard, request))
+                .thenApply(iterator -> {
+                    StreamErrors.stopIfDryRun(request.getDryRun(), "GetShardIterator");
+                    return GetShardIteratorResponse.newBuilder()
+                            .setShardIterator(iterator.text())
+                            .build();
                 });
+    }
+
+    /** Uses the request's type, sequence number and time. */
+    CompletableFuture<ShardIterator> seek(ApiCall call, ShardMap map, int shard, GetShardIteratorRequest request) {
+        LocatedResource stream = map.stream();
+        TabletId tablet = map.tabletOf(shard);
+        call.concerns(tablet);
+        return routing.query(call, tablet, new StreamQuery.Seek(stream.id(), shard, timeToSeek(request)))
+                .thenApply(reply -> answer(
+                        request, stream, shard, StreamErrors.expect(StreamReply.Position.class, reply, stream.name())));
     }
 
     private static long timeToSeek(GetShardIteratorRequest request) {
@@ -70,7 +73,7 @@ final class IteratorOperations {
         return type.equals(OLDEST) ? 0 : Long.MAX_VALUE;
     }
 
-    private GetShardIteratorResponse answer(
+    private ShardIterator answer(
             GetShardIteratorRequest request, LocatedResource stream, int shard, StreamReply.Position position) {
         if (request.getShardIteratorType().equals(AT_TIME) && request.getTimestamp() > position.nowMillis()) {
             throw StreamErrors.invalid(
@@ -81,11 +84,7 @@ final class IteratorOperations {
         long number = request.getStartingSequenceNumber().isEmpty()
                 ? position.number()
                 : bySequenceNumber(request, stream, shard, position.number());
-        StreamErrors.stopIfDryRun(request.getDryRun(), "GetShardIterator");
-        ShardIterator iterator = new ShardIterator(stream.name(), stream.id(), shard, number, clockMillis.getAsLong());
-        return GetShardIteratorResponse.newBuilder()
-                .setShardIterator(iterator.text())
-                .build();
+        return new ShardIterator(stream.name(), stream.id(), shard, number, clockMillis.getAsLong());
     }
 
     private static long bySequenceNumber(
@@ -100,6 +99,9 @@ final class IteratorOperations {
                         + ", while it was used in a call to a shard with " + ShardIds.of(shard));
         StreamErrors.require(
                 given.stream().equals(stream.id()), invalid + " because it did not come from this stream.");
+        if (given.number() == SequenceNumber.END) {
+            return next;
+        }
         long number = given.number() + (request.getShardIteratorType().equals(AFTER) ? 1 : 0);
         StreamErrors.require(number <= next, invalid + ".");
         return number;

@@ -3,44 +3,44 @@ package io.sluice.node.edge.stream;
 import io.sluice.api.v1.GetRecordsRequest;
 import io.sluice.api.v1.GetRecordsResponse;
 import io.sluice.node.command.Query;
-import io.sluice.node.command.Reply;
+import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
+import io.sluice.node.command.StreamSetting;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
-import java.util.Optional;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
-import java.util.function.BiFunction;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
  * GetRecords. Records come from this node's replica, so a backlog does not travel between nodes. If they do not fill
- * the response, the leader adds the rest: a reader always sees what was acknowledged before its call.
+ * the response, the leader adds the rest: a reader sees what was acknowledged before its call. A reader that waits is
+ * content with any records, and asks the leader only before it gets none.
  */
 final class ReadOperations {
-    private static final int RECORDS_MAX = 10_000;
+    static final int RECORDS_MAX = 10_000;
+    static final int WAIT_MILLIS_MAX = 1_000;
     private static final int WAITING_MAX = 10_000;
 
     private final StreamRouting routing;
-    private final BiFunction<TabletId, Query, Optional<Reply>> replicas;
-    private final Executor executor;
+    private final LocalShards local;
     private final LongSupplier clockMillis;
+    private final StreamMeters meters;
+    private final ReadLimits limits = new ReadLimits();
     private final Semaphore room = new Semaphore(WAITING_MAX);
 
-    ReadOperations(
-            StreamRouting routing,
-            BiFunction<TabletId, Query, Optional<Reply>> replicas,
-            Executor executor,
-            LongSupplier clockMillis) {
+    ReadOperations(StreamRouting routing, LocalShards local, LongSupplier clockMillis, StreamMeters meters) {
         this.routing = routing;
-        this.replicas = replicas;
-        this.executor = executor;
+        this.local = local;
         this.clockMillis = clockMillis;
+        this.meters = meters;
     }
 
     CompletableFuture<GetRecordsResponse> get(ApiCall call, GetRecordsRequest request) {
@@ -49,45 +49,114 @@ final class ReadOperations {
         StreamErrors.require(
                 request.getStreamArn().isEmpty() || name.equals(routing.name(call, "", request.getStreamArn())),
                 "The ShardIterator does not belong to the provided StreamARN.");
-        iterator.requireValid(clockMillis.getAsLong());
-        RecordPage page =
-                new RecordPage(iterator, StreamErrors.limit(request.hasLimit(), request.getLimit(), RECORDS_MAX));
+        if (request.getWaitMillis() < 0 || request.getWaitMillis() > WAIT_MILLIS_MAX) {
+            throw StreamErrors.violation("waitMillis", "have value between 0 and " + WAIT_MILLIS_MAX);
+        }
         Supplier<ApiFailure> missing = () -> StreamErrors.missingShard(name, iterator.shard());
         return routing.shards(call, name, missing)
                 .thenCompose(map -> {
                     if (!map.stream().id().equals(iterator.id())) {
                         throw missing.get();
                     }
-                    TabletId tablet = map.tabletOf(iterator.shard());
-                    call.concerns(tablet);
-                    StreamErrors.stopIfDryRun(request.getDryRun(), "GetRecords");
-                    return readHere(tablet, page)
-                            .thenCompose(read ->
-                                    page.isFull() ? CompletableFuture.allOf() : readAtLeader(call, name, tablet, page));
+                    return routing.maps().having(map, iterator.shard(), call.deadlineNanos());
                 })
-                .thenApply(done -> page.finish(clockMillis.getAsLong()));
+                .thenCompose(map -> admit(call, map, iterator, request));
     }
 
-    private CompletableFuture<Void> readHere(TabletId tablet, RecordPage page) {
+    private CompletableFuture<GetRecordsResponse> admit(
+            ApiCall call, ShardMap map, ShardIterator iterator, GetRecordsRequest request) {
+        if (!map.definition().has(StreamSetting.PERMANENT_ITERATORS)) {
+            iterator.requireValid(clockMillis.getAsLong());
+        }
+        RecordPage page = new RecordPage(
+                iterator, StreamErrors.limit(request.hasLimit(), request.getLimit(), RECORDS_MAX), map.encryption());
+        call.concerns(map.tabletOf(iterator.shard()));
+        StreamErrors.stopIfDryRun(request.getDryRun(), "GetRecords");
+        if (!map.definition().has(StreamSetting.RATE_LIMITS)) {
+            return read(call, map, page, request.getWaitMillis());
+        }
+        if (!limits.admit(iterator.id(), iterator.shard(), clockMillis.getAsLong())) {
+            meters.throttled().increment();
+            throw StreamErrors.rateExceeded(iterator.stream(), iterator.shard());
+        }
+        return read(call, map, page, request.getWaitMillis())
+                .whenComplete((response, thrown) -> limits.charge(iterator.id(), iterator.shard(), page.bytes()));
+    }
+
+    /** Fills a page for a call that is authorized. */
+    CompletableFuture<GetRecordsResponse> read(ApiCall call, ShardMap map, RecordPage page, int waitMillis) {
+        int shard = page.nextRead().shard();
+        Read read = new Read(call, map, map.tabletOf(shard), page);
         if (!room.tryAcquire()) {
             throw new ApiFailure(ErrorShape.REQUEST_THROTTLED, "Request is throttled: too many reads are waiting.");
         }
-        return CompletableFuture.runAsync(
-                () -> {
-                    room.release();
-                    boolean more = true;
-                    while (more) {
-                        more = replicas.apply(tablet, page.nextRead()).orElse(null) instanceof StreamReply.Batches read
-                                && page.add(read);
-                    }
-                },
-                executor);
+        return (waitMillis == 0 ? fill(read, () -> !page.isFull()) : await(read, shard, waitMillis))
+                .whenComplete((done, thrown) -> room.release())
+                .thenCompose(done -> page.hasEnded() && map.children(shard).isEmpty()
+                        ? routing.maps().settle(map.stream())
+                        : CompletableFuture.completedFuture(map))
+                .thenApply(newest -> measured(
+                        page.finish(page.hasEnded() ? newest.children(shard) : List.of(), clockMillis.getAsLong())));
     }
 
-    private CompletableFuture<Void> readAtLeader(ApiCall call, ResourceName name, TabletId tablet, RecordPage page) {
-        return routing.query(call, tablet, page.nextRead())
-                .thenCompose(reply -> page.add(StreamErrors.expect(StreamReply.Batches.class, reply, name))
-                        ? readAtLeader(call, name, tablet, page)
+    private record Read(ApiCall call, ShardMap map, TabletId tablet, RecordPage page) {}
+
+    private CompletableFuture<Void> await(Read read, int shard, int waitMillis) {
+        RecordPage page = read.page;
+        // Before the first read, so that no change falls in between.
+        CompletableFuture<Void> change =
+                local.watch().nextChange(read.map.stream().id(), shard, waitMillis);
+        return fill(read, page::isAhead)
+                .thenCompose(done -> page.isEmpty() && !page.hasEnded()
+                        ? change.thenCompose(woken -> fill(read, page::isEmpty))
+                        : CompletableFuture.allOf())
+                .whenComplete((done, thrown) -> change.complete(null));
+    }
+
+    private CompletableFuture<Void> fill(Read read, BooleanSupplier needsLeader) {
+        return CompletableFuture.completedFuture(read.page)
+                .thenComposeAsync(
+                        page -> {
+                            boolean more = true;
+                            while (more) {
+                                more = local.read(read.tablet, page.nextRead(), StreamReply.Batches.class)
+                                        .map(page::add)
+                                        .orElse(false);
+                                if (more && local.pacer().holds(page.ageMillis())) {
+                                    return local.pacer().turn(heldMillisMax(read));
+                                }
+                            }
+                            return !page.hasEnded() && needsLeader.getAsBoolean()
+                                    ? readAtLeader(read)
+                                    : CompletableFuture.allOf();
+                        },
+                        local.readers());
+    }
+
+    /** A shard that is still written must be read faster than it was written, or its reader never catches up. */
+    private long heldMillisMax(Read read) {
+        StreamQuery.Read next = read.page.nextRead();
+        Query newest = new StreamQuery.Read(next.stream(), next.shard(), next.from() + read.page.unread() - 1, 1);
+        boolean written = local.read(read.tablet, newest, StreamReply.Batches.class)
+                .filter(tail -> tail.batches().stream()
+                        .anyMatch(batch -> tail.nowMillis() - batch.millis() < BacklogPacer.OLD_MILLIS))
+                .isPresent();
+        return Math.min(BacklogPacer.HELD_MILLIS_MAX, written ? read.page.spanMillis() / 2 : Long.MAX_VALUE);
+    }
+
+    private CompletableFuture<Void> readAtLeader(Read read) {
+        return routing.query(read.call, read.tablet, read.page.nextRead())
+                .thenCompose(reply -> read.page.add(StreamErrors.expect(
+                                StreamReply.Batches.class,
+                                reply,
+                                read.map.stream().name()))
+                        ? readAtLeader(read)
                         : CompletableFuture.allOf());
+    }
+
+    private GetRecordsResponse measured(GetRecordsResponse response) {
+        meters.readRecords().increment(response.getRecordsCount());
+        meters.readLag().record(response.getMillisBehindLatest(), TimeUnit.MILLISECONDS);
+        return response;
     }
 }

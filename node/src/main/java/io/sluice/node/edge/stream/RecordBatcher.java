@@ -1,105 +1,155 @@
 package io.sluice.node.edge.stream;
 
+import com.google.protobuf.ByteString;
 import io.sluice.api.v1.PutRecordsRequestEntry;
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.ShardBatch;
-import io.sluice.node.command.StreamCommand;
+import io.sluice.node.command.ShardLayout;
+import io.sluice.node.command.ShardPlacement;
+import io.sluice.node.command.StreamDefinition;
+import io.sluice.node.command.StreamSetting;
+import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.resource.Digests;
-import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.record.v1.StoredRecord;
 import io.sluice.record.v1.StoredRecords;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 
 /**
- * Validates the records of a call and packs them into commands. The same records always give the same commands, so a
- * retry through any node finds the replies to the first attempt.
+ * Validates the records of one call and packs them into commands. The same records and layout always give the same
+ * commands, so a retry through any node finds the replies to the first attempt.
  */
 final class RecordBatcher {
-    static final int RECORD_KIB_MAX = 1024;
-    private static final int RECORD_BYTES_MAX = RECORD_KIB_MAX * 1024;
+    static final int RECORD_KIB_DEFAULT = 1024;
+    static final Pattern HASH_KEY = Pattern.compile("0|[1-9]\\d{0,38}");
     private static final int RECORDS_MAX = 500;
     private static final int CALL_BYTES_MAX = 10 << 20;
     private static final int KEY_CHARS_MAX = 256;
     private static final int HASH_BITS = 128;
-    private static final Pattern HASH_KEY = Pattern.compile("0|[1-9]\\d{0,38}");
-
     /** Of a command with more than one record. */
     private static final int PART_BYTES_MAX = 512 * 1024;
 
-    private final Digests digests = new Digests();
+    private static final long FNV_PRIME = 0x100000001B3L;
+    private static final Digests DIGESTS = new Digests();
+
+    private final List<PutRecordsRequestEntry> records;
+    private final BigInteger[] hashKeys;
+    private final ByteString[] keys;
 
     /** The records of one command: for each shard, their indexes in the call. */
-    static final class Part {
-        final int index;
+    final class Part {
         final SortedMap<Integer, List<Integer>> shards = new TreeMap<>();
+        final TabletId tablet;
+        final int layout;
+        /** Differs between parts with other records, shards or layouts, so none gets the reply to another. */
+        long fingerprint;
+
         private int bytes;
 
-        private Part(int index) {
-            this.index = index;
+        private Part(TabletId tablet, int layout) {
+            this.tablet = tablet;
+            this.layout = layout;
+            this.fingerprint = (layout + 1L) * FNV_PRIME;
         }
 
-        StreamCommand.Put command(ResourceId stream, List<PutRecordsRequestEntry> records) {
+        private void add(int shard, int index) {
+            shards.computeIfAbsent(shard, any -> new ArrayList<>()).add(index);
+            fingerprint = (((fingerprint ^ shard) * FNV_PRIME) ^ index) * FNV_PRIME;
+            bytes += size(index);
+        }
+
+        List<ShardBatch> batches() {
             List<ShardBatch> batches = new ArrayList<>(shards.size());
             shards.forEach((shard, indexes) -> {
                 StoredRecords.Builder stored = StoredRecords.newBuilder();
                 for (int i : indexes) {
                     stored.addRecords(StoredRecord.newBuilder()
-                            .setPartitionKey(records.get(i).getPartitionKeyBytes())
+                            .setPartitionKey(keys[i])
                             .setData(records.get(i).getData()));
                 }
                 batches.add(new ShardBatch(
                         shard, indexes.size(), new Bytes(stored.build().toByteArray())));
             });
-            return new StreamCommand.Put(stream, batches);
+            return batches;
         }
     }
 
-    /** The parts of each tablet must be applied in order. {@code path} names a record in errors. */
-    SortedMap<TabletId, List<Part>> split(
-            ShardMap map, List<PutRecordsRequestEntry> records, IntFunction<String> path) {
+    /** {@code path} names a record in errors. */
+    RecordBatcher(StreamDefinition stream, CallId id, List<PutRecordsRequestEntry> records, IntFunction<String> path) {
         if (records.isEmpty() || records.size() > RECORDS_MAX) {
             throw StreamErrors.violation("records", "have length between 1 and " + RECORDS_MAX);
         }
-        SortedMap<TabletId, List<Part>> byTablet = new TreeMap<>();
+        this.records = records;
+        this.hashKeys = new BigInteger[records.size()];
+        this.keys = new ByteString[records.size()];
+        boolean spread = stream.has(StreamSetting.AUTO_DISTRIBUTION);
+        int bytesMax = recordKibMax(stream) * 1024;
         long total = 0;
         for (int i = 0; i < records.size(); i++) {
             PutRecordsRequestEntry record = records.get(i);
             String key = record.getPartitionKey();
-            if (key.isEmpty() || key.codePointCount(0, key.length()) > KEY_CHARS_MAX) {
+            if ((key.isEmpty() && !spread) || key.codePointCount(0, key.length()) > KEY_CHARS_MAX) {
                 throw StreamErrors.violation(
                         path.apply(i) + "partitionKey", "have length between 1 and " + KEY_CHARS_MAX);
             }
-            if (record.getData().size() > RECORD_BYTES_MAX) {
-                throw StreamErrors.violation(
-                        path.apply(i) + "data", "have length less than or equal to " + RECORD_BYTES_MAX);
+            if (record.getData().size() > bytesMax) {
+                throw StreamErrors.violation(path.apply(i) + "data", "have length less than or equal to " + bytesMax);
             }
-            byte[] keyBytes = key.getBytes(StandardCharsets.UTF_8);
-            int bytes = keyBytes.length + record.getData().size();
-            int shard = map.shardOf(hashKey(keyBytes, record.getExplicitHashKey()));
-            List<Part> parts = byTablet.computeIfAbsent(map.tabletOf(shard), any -> new ArrayList<>());
-            if (parts.isEmpty() || parts.get(parts.size() - 1).bytes + bytes > PART_BYTES_MAX) {
-                parts.add(new Part(parts.size()));
-            }
-            Part part = parts.get(parts.size() - 1);
-            part.shards.computeIfAbsent(shard, any -> new ArrayList<>()).add(i);
-            part.bytes += bytes;
-            total += bytes;
+            keys[i] = ByteString.copyFromUtf8(key);
+            hashKeys[i] = spread
+                    ? hashKey(id.client() + " " + id.call() + " " + i)
+                    : hashKey(key, record.getExplicitHashKey());
+            total += size(i);
         }
-        StreamErrors.require(total <= CALL_BYTES_MAX, "Records size exceeds 10 MB limit");
-        return byTablet;
+        StreamErrors.require(total <= CALL_BYTES_MAX || records.size() == 1, "Records size exceeds 10 MB limit");
     }
 
-    private BigInteger hashKey(byte[] partitionKey, String explicit) {
+    static int recordKibMax(StreamDefinition stream) {
+        return stream.has(StreamSetting.RECORD_KIB_MAX)
+                ? Integer.parseInt(stream.get(StreamSetting.RECORD_KIB_MAX))
+                : RECORD_KIB_DEFAULT;
+    }
+
+    int count() {
+        return records.size();
+    }
+
+    /** For each tablet the parts, which must be applied in order. */
+    Collection<List<Part>> split(ShardLayout layout, IntPredicate wanted) {
+        SortedMap<TabletId, List<Part>> byTablet = new TreeMap<>();
+        for (int i = 0; i < records.size(); i++) {
+            if (wanted.test(i)) {
+                ShardPlacement shard = layout.shardOf(hashKeys[i]);
+                List<Part> parts = byTablet.computeIfAbsent(shard.tablet(), any -> new ArrayList<>());
+                if (parts.isEmpty() || parts.get(parts.size() - 1).bytes + size(i) > PART_BYTES_MAX) {
+                    parts.add(new Part(shard.tablet(), layout.number()));
+                }
+                parts.get(parts.size() - 1).add(shard.index(), i);
+            }
+        }
+        return byTablet.values();
+    }
+
+    private int size(int index) {
+        return keys[index].size() + records.get(index).getData().size();
+    }
+
+    static BigInteger hashKey(String partitionKey) {
+        return new BigInteger(1, DIGESTS.ofBody(partitionKey.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static BigInteger hashKey(String partitionKey, String explicit) {
         if (explicit.isEmpty()) {
-            return new BigInteger(1, digests.ofBody(partitionKey));
+            return hashKey(partitionKey);
         }
         if (!HASH_KEY.matcher(explicit).matches() || new BigInteger(explicit).bitLength() > HASH_BITS) {
             throw StreamErrors.invalid("Invalid ExplicitHashKey. ExplicitHashKey must be in the range: [0, 2^128-1]."

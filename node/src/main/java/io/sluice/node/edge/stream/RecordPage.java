@@ -1,6 +1,7 @@
 package io.sluice.node.edge.stream;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.sluice.api.v1.ChildShard;
 import io.sluice.api.v1.GetRecordsResponse;
 import io.sluice.api.v1.ShardRecord;
 import io.sluice.node.command.JournalBatch;
@@ -12,7 +13,7 @@ import io.sluice.record.v1.StoredRecords;
 import java.util.List;
 import java.util.function.LongFunction;
 
-/** Collects the records of one GetRecords from several reads. */
+/** Collects the records of one response from several reads. */
 final class RecordPage {
     /** One more read and the sequence numbers still fit gRPC's default limit of 4 MiB. */
     private static final int FULL_BYTES = 2 << 20;
@@ -23,8 +24,12 @@ final class RecordPage {
     private final GetRecordsResponse.Builder response = GetRecordsResponse.newBuilder();
     private long next;
     private long bytes;
+    private boolean ended;
+    private boolean ahead = true;
+    private final String encryption;
 
-    RecordPage(ShardIterator start, int limit) {
+    RecordPage(ShardIterator start, int limit, String encryption) {
+        this.encryption = encryption;
         this.start = start;
         this.limit = limit;
         this.sequence = SequenceNumber.writer(start.id(), start.shard());
@@ -50,20 +55,64 @@ final class RecordPage {
                         .setSequenceNumber(sequence.apply(next))
                         .setApproximateArrivalTimestamp(batch.millis())
                         .setPartitionKeyBytes(record.getPartitionKey())
-                        .setData(record.getData()));
+                        .setData(record.getData())
+                        .setEncryptionType(encryption));
             }
             bytes += batch.records().size();
             // Clients take 0 for the end of the shard.
             response.setMillisBehindLatest(Math.max(1, read.nowMillis() - batch.millis()));
         }
-        return !read.batches().isEmpty() && next < read.next() && !isFull();
+        long left = read.batches().isEmpty() ? 0 : read.next() - next;
+        response.setRecordsBehindLatest(left);
+        ended = read.closed() && left == 0;
+        ahead = next > read.next();
+        return left > 0 && !isFull();
     }
 
-    GetRecordsResponse finish(long nowMillis) {
-        return response.setNextShardIterator(start.at(next, nowMillis).text()).build();
+    boolean isEmpty() {
+        return response.getRecordsCount() == 0;
     }
 
-    private static List<StoredRecord> decode(JournalBatch batch) {
+    /** Whether the shard is closed and has no further records. */
+    boolean hasEnded() {
+        return ended;
+    }
+
+    /** Whether no replica that was read has reached this position. */
+    boolean isAhead() {
+        return ahead;
+    }
+
+    long ageMillis() {
+        return response.getMillisBehindLatest();
+    }
+
+    /** The time between the first and the last record of a page that is not empty. */
+    long spanMillis() {
+        return response.getRecords(response.getRecordsCount() - 1).getApproximateArrivalTimestamp()
+                - response.getRecords(0).getApproximateArrivalTimestamp();
+    }
+
+    long unread() {
+        return response.getRecordsBehindLatest();
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    ShardIterator position(long nowMillis) {
+        return start.at(next, nowMillis);
+    }
+
+    /** A response has either the children of an ended shard or the next iterator. */
+    GetRecordsResponse finish(List<ChildShard> children, long nowMillis) {
+        return response.addAllChildShards(children)
+                .setNextShardIterator(children.isEmpty() ? position(nowMillis).text() : "")
+                .build();
+    }
+
+    static List<StoredRecord> decode(JournalBatch batch) {
         try {
             return BytesCodec.parse(StoredRecords.parser(), batch.records()).getRecordsList();
         } catch (InvalidProtocolBufferException e) {

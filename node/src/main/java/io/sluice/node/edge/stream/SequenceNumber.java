@@ -11,6 +11,9 @@ import java.util.regex.Pattern;
  * record's number (18). So later shards, and a later stream with the same name, have greater numbers.
  */
 record SequenceNumber(ResourceId stream, int shard, long number) {
+    /** Stands for the end of a closed shard. */
+    static final long END = 999_999_999_999_999_999L;
+
     private static final int DIGITS = 18;
     private static final Pattern TEXT = Pattern.compile("49([0-9]{18})0{9}([0-9]{9})([0-9]{18})");
 

@@ -1,13 +1,21 @@
 package io.sluice.node.edge.stream;
 
+import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.StreamDefinition;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.resource.PageTokens;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceName;
+import java.util.List;
 
 /** Errors of streams in the words of Kinesis. */
 final class StreamErrors {
+    static final String INVALID_TOKEN = "Invalid NextToken.";
+    private static final int TOKEN_CHARS_MAX = 320;
+    static final String AUTO_NEEDS_ON_DEMAND = "RecordDistributionStrategy AUTO requires the On-Demand StreamMode.";
+
     private StreamErrors() {}
 
     static ApiFailure invalid(String text) {
@@ -50,6 +58,55 @@ final class StreamErrors {
                 "Shard " + ShardIds.of(shard) + " in stream " + named(stream) + " does not exist");
     }
 
+    private static ApiFailure unknownShard(ResourceName stream, String id) {
+        return new ApiFailure(
+                ErrorShape.RESOURCE_NOT_FOUND, "Could not find shard " + id + " in stream " + named(stream) + ".");
+    }
+
+    /** The index of a shard, or throws if the text is no shard id. */
+    static int shardIndex(ResourceName stream, String id) {
+        return ShardIds.parse(id).orElseThrow(() -> unknownShard(stream, id));
+    }
+
+    static ApiFailure missingConsumer(ResourceName stream, String consumer) {
+        return new ApiFailure(
+                ErrorShape.RESOURCE_NOT_FOUND,
+                "Consumer " + consumer + " under stream: " + stream.name() + " , account " + stream.account()
+                        + " not found.");
+    }
+
+    static ApiFailure rateExceeded(ResourceName stream, int shard) {
+        return new ApiFailure(
+                ErrorShape.THROUGHPUT_EXCEEDED,
+                "Rate exceeded for shard " + ShardIds.of(shard) + " in stream " + named(stream) + ".");
+    }
+
+    /** Some SDKs send whole seconds. */
+    static void requireCreatedAt(long millis, ResourceName stream, StreamDefinition definition) {
+        if (millis / 1000 != definition.createdMillis() / 1000) {
+            throw new ApiFailure(
+                    ErrorShape.RESOURCE_NOT_FOUND,
+                    "Stream " + named(stream) + " with creation time " + millis + " not found.");
+        }
+    }
+
+    static String oneOf(String field, String value, String... allowed) {
+        if (!List.of(allowed).contains(value)) {
+            throw violation(field, "satisfy enum value set: " + List.of(allowed));
+        }
+        return value;
+    }
+
+    /** The text in a page token. */
+    static String position(String token) {
+        return PageTokens.after(token, TOKEN_CHARS_MAX, invalid(INVALID_TOKEN).error())
+                .orThrow();
+    }
+
+    static boolean isRejected(Reply reply, RejectionCode code) {
+        return reply instanceof Reply.Rejected rejected && rejected.code() == code;
+    }
+
     static ApiFailure exists(ResourceName stream) {
         return new ApiFailure(ErrorShape.RESOURCE_IN_USE, "Stream " + named(stream) + " already exists.");
     }
@@ -78,6 +135,24 @@ final class StreamErrors {
             case TOO_MANY_TAGS ->
                 invalid("Stream " + named(stream) + " cannot have more than " + Limits.TAGS_MAX + " tags.");
             case TOO_MANY -> new ApiFailure(ErrorShape.LIMIT_EXCEEDED, "The cluster has no room for more streams.");
+            case TOO_MANY_SHARDS ->
+                new ApiFailure(
+                        ErrorShape.LIMIT_EXCEEDED,
+                        "A stream can have at most " + Limits.SHARDS_MAX + " open shards, and " + Limits.SHARDS_KEPT_MAX
+                                + " with the closed ones that have not expired.");
+            case SHARD_MISSING -> unknownShard(stream, ShardIds.of(Integer.parseInt(rejected.detail())));
+            case SHARD_CLOSED ->
+                invalid("Shard " + ShardIds.of(Integer.parseInt(rejected.detail())) + " in stream " + named(stream)
+                        + " has already been merged or split, and thus is not eligible for merging or splitting.");
+            case CONSUMER_MISSING -> missingConsumer(stream, rejected.detail());
+            case ATTRIBUTE_INVALID -> invalid(AUTO_NEEDS_ON_DEMAND);
+            case UPLOAD_REFUSED ->
+                new ApiFailure(
+                        ErrorShape.REQUEST_THROTTLED, "Request is throttled: too many large records are on their way.");
+            case RECORDS_DAMAGED ->
+                new ApiFailure(
+                        ErrorShape.SERVICE_UNAVAILABLE,
+                        "A file with these records is damaged, and is being repaired from another node.");
             case NOT_READY ->
                 new ApiFailure(ErrorShape.SERVICE_UNAVAILABLE, "No tablet is ready to take a stream yet.");
             default -> new IllegalStateException("not a rejection of streams: " + rejected);

@@ -8,7 +8,6 @@ import io.sluice.api.v1.DeleteStreamRequest;
 import io.sluice.api.v1.DeleteStreamResponse;
 import io.sluice.api.v1.IncreaseStreamRetentionPeriodRequest;
 import io.sluice.api.v1.IncreaseStreamRetentionPeriodResponse;
-import io.sluice.node.cluster.Router;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.RejectionCode;
@@ -20,7 +19,6 @@ import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.resource.LocatedResource;
-import io.sluice.node.leader.stream.ShardSetup;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
@@ -32,25 +30,17 @@ import java.util.concurrent.CompletableFuture;
 
 /** Creates and deletes streams and changes their retention. Each change is complete when its call returns. */
 final class StreamLifecycle {
-    private static final int ON_DEMAND_SHARDS = 4;
 
     private final StreamRouting routing;
-    private final Router router;
 
-    StreamLifecycle(StreamRouting routing, Router router) {
+    StreamLifecycle(StreamRouting routing) {
         this.routing = routing;
-        this.router = router;
     }
 
     CompletableFuture<CreateStreamResponse> create(ApiCall call, CreateStreamRequest request) {
         ResourceName name = routing.name(call, request.getStreamName(), "");
         int shards = shardCount(request);
-        StreamErrors.require(
-                !request.hasMaxRecordSizeInKiB() || request.getMaxRecordSizeInKiB() == RecordBatcher.RECORD_KIB_MAX,
-                "MaxRecordSizeInKiB must be 1024: Sluice does not support larger records.");
-        StreamErrors.require(
-                request.getRecordDistributionStrategy().matches("|USER_PARTITION_KEY"),
-                "RecordDistributionStrategy must be USER_PARTITION_KEY: Sluice supports no other.");
+        SortedMap<String, String> settings = StreamSettings.initial(request);
         SortedMap<String, String> tags = StreamTags.check(request.getTagsMap());
         CallId id = routing.id(request.getRequestId(), ApiOperation.CREATE_STREAM, name);
         return routing.reserve(call, name, id)
@@ -59,10 +49,9 @@ final class StreamLifecycle {
                     if (placed.active()) {
                         throw StreamErrors.exists(name);
                     }
-                    Command define =
-                            new StreamCommand.Define(placed.resource(), shards, !request.hasShardCount(), tags);
+                    Command define = new StreamCommand.Define(placed.resource(), shards, settings, tags);
                     return routing.execute(call, TabletId.CATALOG, id.step(1), define)
-                            .thenCompose(defined -> setUp(call, LocatedResource.of(name, placed), defined));
+                            .thenCompose(defined -> routing.setUp(call, LocatedResource.of(name, placed), defined));
                 })
                 .thenApply(done -> CreateStreamResponse.getDefaultInstance());
     }
@@ -74,7 +63,7 @@ final class StreamLifecycle {
         }
         if (!request.hasShardCount()) {
             StreamErrors.require(!mode.equals("PROVISIONED"), "ShardCount is required in Provisioned StreamMode");
-            return ON_DEMAND_SHARDS;
+            return ShardScaler.SHARDS_MIN;
         }
         StreamErrors.require(
                 !mode.equals("ON_DEMAND"), "ShardCount cannot be set while creating stream in On-Demand StreamMode");
@@ -91,10 +80,16 @@ final class StreamLifecycle {
     CompletableFuture<DeleteStreamResponse> delete(ApiCall call, DeleteStreamRequest request) {
         ResourceName name = routing.name(call, request.getStreamName(), request.getStreamArn());
         CallId id = routing.id(request.getRequestId(), ApiOperation.DELETE_STREAM, name);
-        return routing.shards(call, name)
+        return routing.locate(call, name)
+                .thenCompose(stream -> routing.consumers(call, stream).thenCompose(consumers -> {
+                    if (!consumers.isEmpty() && !request.getEnforceConsumerDeletion()) {
+                        throw hasConsumers(name);
+                    }
+                    return routing.maps().load(stream, call.deadlineNanos());
+                }))
                 .thenCompose(map -> {
                     Set<TabletId> tablets = new TreeSet<>(List.of(TabletId.CATALOG));
-                    map.shards().forEach(shard -> tablets.add(shard.tablet()));
+                    tablets.addAll(map.definition().revision().tablets());
                     return routing.delete(call, map.stream(), id, tablets);
                 })
                 .thenApply(reply -> {
@@ -137,15 +132,17 @@ final class StreamLifecycle {
                             + rejected.detail() + " hours). Use " + (increase ? "Decrease" : "Increase")
                             + "RetentionPeriod API.");
                 }
-                return setUp(call, stream, reply);
+                return routing.setUp(call, stream, reply);
             });
         });
     }
 
-    private CompletableFuture<Reply> setUp(ApiCall call, LocatedResource stream, Reply changed) {
-        StreamErrors.expect(Reply.class, changed, stream.name());
-        return new ShardSetup(router, stream.id(), call.deadlineNanos())
-                .run()
-                .thenApply(reply -> StreamErrors.expect(Reply.class, reply, stream.name()));
+    private static ApiFailure hasConsumers(ResourceName stream) {
+        return new ApiFailure(
+                ErrorShape.RESOURCE_IN_USE,
+                "DeleteStream can’t delete " + stream.account() + ":" + stream.name()
+                        + " because there are consumers associated with this data stream. To delete " + stream.name()
+                        + " anyway, set the EnforceConsumerDeletion parameter to true to force the deletion of all"
+                        + " the consumers that are associated with it.");
     }
 }

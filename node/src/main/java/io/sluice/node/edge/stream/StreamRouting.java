@@ -1,9 +1,12 @@
 package io.sluice.node.edge.stream;
 
-import io.sluice.node.command.ShardPlacement;
-import io.sluice.node.command.StreamDefinition;
+import io.sluice.node.cluster.Router;
+import io.sluice.node.command.Command;
+import io.sluice.node.command.RegisteredConsumer;
+import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
+import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
@@ -14,38 +17,31 @@ import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.PolicyCache;
 import io.sluice.node.edge.resource.ResourceRouting;
 import io.sluice.node.edge.resource.ServiceParts;
-import io.sluice.node.model.ResourceId;
+import io.sluice.node.leader.stream.ShardSetup;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Finds streams and their shards, and checks access to them. */
 final class StreamRouting extends ResourceRouting {
     static final int NAME_CHARS_MAX = 128;
-    private static final int CACHED_SHARDS_MAX = 50_000;
-    private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_.-]{1," + NAME_CHARS_MAX + "}");
 
-    /** Streams have no resource policies, so only their own account has access. */
-    private static final PolicyCache.Source POLICIES =
-            new PolicyCache.Source(stream -> new StreamQuery.Describe(stream, false), reply -> "");
+    static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_.-]{1," + NAME_CHARS_MAX + "}");
 
     private final String region;
     private final CallIds ids;
 
-    /** The shards of a stream never change, and ids are never reused. */
-    private final Map<ResourceId, ShardMap> maps = new ConcurrentHashMap<>();
+    private final Router router;
+    private final ShardMaps maps;
 
-    private final AtomicInteger cachedShards = new AtomicInteger();
-
-    StreamRouting(ServiceParts parts) {
-        super(parts.router(), parts.authorizer(POLICIES));
+    StreamRouting(ServiceParts parts, ShardMaps maps) {
+        super(parts.router(), parts.authorizer(PolicyCache.STREAMS));
+        this.router = parts.router();
+        this.maps = maps;
         this.region = parts.region();
         this.ids = parts.ids();
     }
@@ -96,31 +92,49 @@ final class StreamRouting extends ResourceRouting {
                 .thenApply(reply -> StreamErrors.expect(StreamReply.Described.class, reply, stream.name()));
     }
 
-    CompletableFuture<StreamDefinition> definition(ApiCall call, ResourceName name) {
-        return locate(call, name)
-                .thenCompose(stream -> describe(call, stream, false))
-                .thenApply(StreamReply.Described::definition);
-    }
-
     CompletableFuture<ShardMap> shards(ApiCall call, ResourceName name) {
         return shards(call, name, () -> StreamErrors.missing(name));
     }
 
     CompletableFuture<ShardMap> shards(ApiCall call, ResourceName name, Supplier<ApiFailure> missing) {
-        return find(call, call.action(), name).thenCompose(found -> {
-            LocatedResource stream = found.orElseThrow(missing);
-            ShardMap cached = maps.get(stream.id());
-            return cached != null
-                    ? CompletableFuture.completedFuture(cached)
-                    : describe(call, stream, true).thenApply(described -> cache(stream, described.shards()));
+        return find(call, call.action(), name)
+                .thenCompose(found -> maps.get(found.orElseThrow(missing), call.deadlineNanos()));
+    }
+
+    ShardMaps maps() {
+        return maps;
+    }
+
+    /** Completes the revision that a command began, or throws the command's rejection. */
+    CompletableFuture<Reply> setUp(ApiCall call, LocatedResource stream, Reply changed) {
+        StreamErrors.expect(Reply.class, changed, stream.name());
+        return new ShardSetup(router, stream.id(), call.deadlineNanos()).run().thenApply(reply -> {
+            StreamErrors.expect(Reply.class, reply, stream.name());
+            maps.forget(stream.id());
+            return changed;
         });
     }
 
-    private ShardMap cache(LocatedResource stream, List<ShardPlacement> shards) {
-        if (cachedShards.addAndGet(shards.size()) > CACHED_SHARDS_MAX) {
-            cachedShards.set(shards.size());
-            maps.clear();
-        }
-        return maps.computeIfAbsent(stream.id(), id -> new ShardMap(stream, shards));
+    CompletableFuture<List<RegisteredConsumer>> consumers(ApiCall call, LocatedResource stream) {
+        return query(call, TabletId.CATALOG, new StreamQuery.Consumers(stream.id()))
+                .thenApply(reply -> ((StreamReply.Consumers) reply).consumers());
+    }
+
+    CompletableFuture<Action> permitAccount(ApiCall call) {
+        return permit(call, new ResourceName(ResourceKind.STREAM, call.account(), "*"));
+    }
+
+    /** Has the catalog apply a command, and throws its rejection. */
+    CompletableFuture<Reply> change(
+            ApiCall call, LocatedResource stream, String requestId, ApiOperation operation, Command command) {
+        return execute(
+                        call,
+                        TabletId.CATALOG,
+                        id(requestId, operation, stream.name()).only(),
+                        command)
+                .thenApply(reply -> {
+                    maps.forget(stream.id());
+                    return StreamErrors.expect(Reply.class, reply, stream.name());
+                });
     }
 }

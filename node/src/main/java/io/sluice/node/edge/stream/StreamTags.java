@@ -18,24 +18,24 @@ import io.sluice.node.command.StreamCommand;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
-import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.resource.TagRules;
 import io.sluice.node.model.Limits;
-import io.sluice.node.model.ResourceName;
-import io.sluice.node.model.TabletId;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
-/** The tags of streams, through both sets of operations that Kinesis has for them. */
+/** The tags of streams and consumers, through both sets of operations that Kinesis has for them. */
 final class StreamTags {
     private static final Pattern TEXT = Pattern.compile("[\\p{L}\\p{N}\\p{Z}_.:/=+@-]*");
 
     private final StreamRouting routing;
 
-    StreamTags(StreamRouting routing) {
+    private final Targets targets;
+
+    StreamTags(StreamRouting routing, Targets targets) {
+        this.targets = targets;
         this.routing = routing;
     }
 
@@ -57,33 +57,33 @@ final class StreamTags {
     }
 
     CompletableFuture<AddTagsToStreamResponse> add(ApiCall call, AddTagsToStreamRequest request) {
-        ResourceName name = routing.name(call, request.getStreamName(), request.getStreamArn());
-        return change(call, name, request.getRequestId(), request.getTagsMap(), List.of())
+        var target = targets.stream(call, request.getStreamName(), request.getStreamArn());
+        return change(call, target, request.getRequestId(), request.getTagsMap(), List.of())
                 .thenApply(done -> AddTagsToStreamResponse.getDefaultInstance());
     }
 
     CompletableFuture<TagStreamResponse> addByArn(ApiCall call, TagStreamRequest request) {
-        ResourceName name = routing.name(call, "", request.getResourceArn());
-        return change(call, name, request.getRequestId(), request.getTagsMap(), List.of())
+        var target = targets.byArn(call, request.getResourceArn());
+        return change(call, target, request.getRequestId(), request.getTagsMap(), List.of())
                 .thenApply(done -> TagStreamResponse.getDefaultInstance());
     }
 
     CompletableFuture<RemoveTagsFromStreamResponse> remove(ApiCall call, RemoveTagsFromStreamRequest request) {
-        ResourceName name = routing.name(call, request.getStreamName(), request.getStreamArn());
-        return change(call, name, request.getRequestId(), Map.of(), request.getTagKeysList())
+        var target = targets.stream(call, request.getStreamName(), request.getStreamArn());
+        return change(call, target, request.getRequestId(), Map.of(), request.getTagKeysList())
                 .thenApply(done -> RemoveTagsFromStreamResponse.getDefaultInstance());
     }
 
     CompletableFuture<UntagStreamResponse> removeByArn(ApiCall call, UntagStreamRequest request) {
-        ResourceName name = routing.name(call, "", request.getResourceArn());
-        return change(call, name, request.getRequestId(), Map.of(), request.getTagKeysList())
+        var target = targets.byArn(call, request.getResourceArn());
+        return change(call, target, request.getRequestId(), Map.of(), request.getTagKeysList())
                 .thenApply(done -> UntagStreamResponse.getDefaultInstance());
     }
 
     CompletableFuture<ListTagsForStreamResponse> list(ApiCall call, ListTagsForStreamRequest request) {
-        ResourceName name = routing.name(call, request.getStreamName(), request.getStreamArn());
+        var target = targets.stream(call, request.getStreamName(), request.getStreamArn());
         int limit = StreamErrors.limit(request.hasLimit(), request.getLimit(), Limits.TAGS_MAX);
-        return read(call, name, request.getExclusiveStartTagKey())
+        return read(target, request.getExclusiveStartTagKey())
                 .thenApply(tags -> ListTagsForStreamResponse.newBuilder()
                         .addAllTags(tags.subList(0, Math.min(limit, tags.size())))
                         .setHasMoreTags(tags.size() > limit)
@@ -91,33 +91,37 @@ final class StreamTags {
     }
 
     CompletableFuture<ListStreamTagsResponse> listByArn(ApiCall call, ListStreamTagsRequest request) {
-        return read(call, routing.name(call, "", request.getResourceArn()), "")
+        return read(targets.byArn(call, request.getResourceArn()), "")
                 .thenApply(tags ->
                         ListStreamTagsResponse.newBuilder().addAllTags(tags).build());
     }
 
-    private CompletableFuture<List<StreamTag>> read(ApiCall call, ResourceName name, String after) {
-        return routing.definition(call, name)
-                .thenApply(definition -> definition.tags().entrySet().stream()
-                        .filter(tag -> tag.getKey().compareTo(after) > 0)
-                        .map(tag -> StreamTag.newBuilder()
-                                .setKey(tag.getKey())
-                                .setValue(tag.getValue())
-                                .build())
-                        .toList());
+    private static CompletableFuture<List<StreamTag>> read(CompletableFuture<Targets.Target> target, String after) {
+        return target.thenApply(found -> found.tags().entrySet().stream()
+                .filter(tag -> tag.getKey().compareTo(after) > 0)
+                .map(tag -> StreamTag.newBuilder()
+                        .setKey(tag.getKey())
+                        .setValue(tag.getValue())
+                        .build())
+                .toList());
     }
 
     private CompletableFuture<Reply> change(
-            ApiCall call, ResourceName name, String requestId, Map<String, String> given, List<String> removed) {
+            ApiCall call,
+            CompletableFuture<Targets.Target> target,
+            String requestId,
+            Map<String, String> given,
+            List<String> removed) {
         SortedMap<String, String> added = check(given);
         StreamErrors.require(
                 removed.size() <= Limits.TAGS_MAX && removed.stream().allMatch(TagRules::isKey),
                 "At most 50 tag keys of 1 to 128 characters are allowed.");
-        CallId id =
-                routing.id(requestId, removed.isEmpty() ? ApiOperation.TAG_STREAM : ApiOperation.UNTAG_STREAM, name);
-        return routing.locate(call, name)
-                .thenCompose(stream -> routing.execute(
-                        call, TabletId.CATALOG, id.only(), new StreamCommand.ChangeTags(stream.id(), added, removed)))
-                .thenApply(reply -> StreamErrors.expect(Reply.class, reply, name));
+        ApiOperation operation = removed.isEmpty() ? ApiOperation.TAG_STREAM : ApiOperation.UNTAG_STREAM;
+        return target.thenCompose(found -> routing.change(
+                call,
+                found.stream(),
+                requestId,
+                operation,
+                new StreamCommand.ChangeTags(found.stream().id(), found.consumer(), added, removed)));
     }
 }

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.DeliveryItem;
 import io.sluice.node.command.JournalBatch;
-import io.sluice.node.command.ShardPlacement;
 import io.sluice.node.command.Subscriber;
 import io.sluice.node.edge.resource.Digests;
 import io.sluice.node.edge.resource.MessageIds;
@@ -106,22 +105,27 @@ final class OpenedMessage implements Fanout.Message {
     }
 
     @Override
-    public DeliveryItem record(Fanout.Route route, List<ShardPlacement> shards) {
-        ByteString key = ByteString.copyFromUtf8(payload.getGroupId().isEmpty() ? id() : payload.getGroupId());
-        String hash = new BigInteger(1, DIGESTS.ofBody(key.toByteArray())).toString();
-        int shard = shards.stream()
-                .filter(one -> one.covers(hash))
-                .findFirst()
-                .orElseThrow()
-                .index();
-        return new DeliveryItem(
-                stored.first(),
-                new Bytes(StoredRecords.newBuilder()
-                        .addRecords(
-                                StoredRecord.newBuilder().setPartitionKey(key).setData(data(route)))
-                        .build()
-                        .toByteArray()),
-                Integer.toString(shard));
+    public long number() {
+        return stored.first();
+    }
+
+    @Override
+    public BigInteger hashKey() {
+        return new BigInteger(1, DIGESTS.ofBody(partitionKey().toByteArray()));
+    }
+
+    @Override
+    public Bytes record(Fanout.Route route) {
+        return new Bytes(StoredRecords.newBuilder()
+                .addRecords(StoredRecord.newBuilder()
+                        .setPartitionKey(partitionKey())
+                        .setData(data(route)))
+                .build()
+                .toByteArray());
+    }
+
+    private ByteString partitionKey() {
+        return ByteString.copyFromUtf8(payload.getGroupId().isEmpty() ? id() : payload.getGroupId());
     }
 
     private ByteString data(Fanout.Route route) {

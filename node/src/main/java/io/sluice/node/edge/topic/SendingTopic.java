@@ -41,9 +41,7 @@ record SendingTopic(DeliveryParts parts, ResourceId id, TopicSettings settings) 
         if (parts.queuePolicies().isEmpty()) {
             return CompletableFuture.completedFuture(true);
         }
-        if (queue.kind() != ResourceKind.QUEUE) {
-            return CompletableFuture.completedFuture(allows(Optional.empty(), subscriber, queue));
-        }
+
         PolicyCache policies = parts.queuePolicies().get();
         LocatedResource located = LocatedResource.of(queue, placed);
         return policies.of(located)
@@ -59,7 +57,7 @@ record SendingTopic(DeliveryParts parts, ResourceId id, TopicSettings settings) 
         Identity service = new Identity(settings.account(), "sns.amazonaws.com", "", Scope.EVERYTHING, false);
         RequestContext send = new RequestContext(
                 new Caller(service, Optional.empty(), true),
-                SEND,
+                queue.kind() == ResourceKind.QUEUE ? SEND : Action.of(ResourceKind.STREAM, "PutRecord"),
                 Arn.of(parts.region(), queue),
                 queue.account(),
                 Instant.ofEpochMilli(parts.clockMillis().getAsLong()),

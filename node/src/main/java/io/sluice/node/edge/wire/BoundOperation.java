@@ -6,6 +6,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerMethodDefinition;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.CallIds;
+import io.sluice.node.edge.call.EventCalls;
 import io.sluice.node.edge.call.UnaryCalls;
 import io.sluice.node.edge.wire.shape.ServiceModel.Operation;
 import io.sluice.node.edge.wire.shape.Structure;
@@ -18,7 +19,7 @@ final class BoundOperation {
 
     private final Operation operation;
     private final MethodDescriptor<?, ?> method;
-    private final UnaryCalls<Message, Message> calls;
+    private final UnaryCalls<Message, ?> calls;
     private final Message prototype;
     private final boolean emptyLists;
     private final TraceCarrier trace;
@@ -29,7 +30,7 @@ final class BoundOperation {
     private BoundOperation(
             Operation operation,
             ServerMethodDefinition<?, ?> definition,
-            UnaryCalls<Message, Message> calls,
+            UnaryCalls<Message, ?> calls,
             boolean emptyLists) {
         this.operation = operation;
         this.method = definition.getMethodDescriptor();
@@ -39,6 +40,7 @@ final class BoundOperation {
         this.request = MessagePlan.of(operation.input(), prototype.getDescriptorForType());
         this.response = operation
                 .output()
+                .map(shape -> method.getType().serverSendsOneMessage() ? shape : EventStream.eventOf(shape))
                 .map(shape -> MessagePlan.of(
                         shape, prototype(method.getResponseMarshaller()).getDescriptorForType()));
         this.trace = TraceCarrier.of(prototype.getDescriptorForType());
@@ -48,10 +50,13 @@ final class BoundOperation {
     /** Binds an operation to a method, which must be unary and have a field for each member. */
     @SuppressWarnings("unchecked") // generated methods have messages on both sides
     static BoundOperation of(Operation operation, ServerMethodDefinition<?, ?> definition, boolean emptyLists) {
-        if (!(definition.getServerCallHandler() instanceof UnaryCalls<?, ?> calls)) {
+        Object handler = definition.getServerCallHandler() instanceof EventCalls<?, ?> events
+                ? events.opening()
+                : definition.getServerCallHandler();
+        if (!(handler instanceof UnaryCalls<?, ?> calls)) {
             throw new IllegalArgumentException(operation.name() + " is not a unary call");
         }
-        return new BoundOperation(operation, definition, (UnaryCalls<Message, Message>) calls, emptyLists);
+        return new BoundOperation(operation, definition, (UnaryCalls<Message, ?>) calls, emptyLists);
     }
 
     private static Message prototype(MethodDescriptor.Marshaller<?> marshaller) {
@@ -78,7 +83,7 @@ final class BoundOperation {
      * @param traceHeader value of the client's tracing header; empty for none
      * @param origin see {@code ApiCall}
      */
-    UnaryCalls.Begun<Message> begin(
+    UnaryCalls.Begun<?> begin(
             Structure input, String invocation, String traceHeader, Caller caller, Optional<String> origin) {
         Message.Builder message = prototype.newBuilderForType();
         request.fill(input, message);

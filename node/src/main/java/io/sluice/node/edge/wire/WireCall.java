@@ -5,6 +5,7 @@ import io.grpc.Status;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.ApiMetrics;
+import io.sluice.node.edge.call.EventSource;
 import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.call.StatusMapping;
 import io.sluice.node.edge.call.UnaryCalls.Begun;
@@ -43,7 +44,7 @@ record WireCall(RoutedRequest.Call choice, String requestId, ApiMetrics metrics)
                 return refused(measure, errors.invalid(violated.get()));
             }
         }
-        Begun<Message> begun = choice.operation().begin(input, invocation, traceHeader, caller, origin);
+        Begun<?> begun = choice.operation().begin(input, invocation, traceHeader, caller, origin);
         CompletableFuture<WireResponse> response =
                 begun.reply().handle((reply, thrown) -> answer(measure, reply, thrown));
         return new Running(response, () -> {
@@ -58,14 +59,17 @@ record WireCall(RoutedRequest.Call choice, String requestId, ApiMetrics metrics)
         return new Running(CompletableFuture.completedFuture(response), () -> {});
     }
 
-    private WireResponse answer(ApiMetrics.Measure measure, @Nullable Message reply, @Nullable Throwable thrown) {
+    private WireResponse answer(ApiMetrics.Measure measure, @Nullable Object reply, @Nullable Throwable thrown) {
         if (reply == null) {
             ApiError error = Failures.error(thrown == null ? new IllegalStateException("no reply") : thrown);
             measure.end(StatusMapping.status(error).getCode());
             return choice.protocol().failure(choice.service().errors().of(error), requestId);
         }
+        if (reply instanceof EventSource<?> events) {
+            return new EventStream(choice.operation(), choice.service().errors(), measure).response(events);
+        }
         measure.end(Status.Code.OK);
         BoundOperation operation = choice.operation();
-        return choice.protocol().success(operation.operation(), operation.output(reply), requestId);
+        return choice.protocol().success(operation.operation(), operation.output((Message) reply), requestId);
     }
 }

@@ -5,6 +5,7 @@ import com.linecorp.armeria.common.HttpHeaderNames;
 import com.linecorp.armeria.common.HttpMethod;
 import com.linecorp.armeria.common.HttpRequest;
 import com.linecorp.armeria.common.HttpResponse;
+import com.linecorp.armeria.common.HttpResponseWriter;
 import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.ResponseHeaders;
 import com.linecorp.armeria.common.ResponseHeadersBuilder;
@@ -234,6 +235,13 @@ public final class WireEndpoint implements HttpService {
                 .set(HttpHeaderNames.DATE, dates.now())
                 .set("content-type", wireResponse.contentType());
         wireResponse.queryError().ifPresent(error -> headers.set(QUERY_ERROR, error));
-        return HttpResponse.of(headers.build(), wireResponse.body());
+        if (wireResponse.streamed().isEmpty()) {
+            return HttpResponse.of(headers.build(), wireResponse.body());
+        }
+        HttpResponseWriter writer = HttpResponse.streaming();
+        writer.write(headers.build());
+        writer.write(wireResponse.body());
+        wireResponse.streamed().get().accept(writer);
+        return writer;
     }
 }

@@ -10,18 +10,14 @@ import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamDefinition;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
+import io.sluice.node.command.StreamRevision;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 
 /**
  * Brings the shards of a stream to its definition, activates the stream and confirms the revision. Every step is
@@ -42,34 +38,49 @@ public final class ShardSetup {
     public CompletableFuture<Reply> run() {
         return router.query(TabletId.CATALOG, new StreamQuery.Describe(stream, true), deadlineNanos)
                 .thenCompose(reply -> reply instanceof StreamReply.Described found
-                                && !found.definition().confirmed()
+                                && !found.definition().revision().confirmed()
                         ? open(found.definition(), found.shards())
                         : CompletableFuture.completedFuture(reply));
     }
 
+    /** Records go to new shards only after the confirmation, when their parents are closed. */
     private CompletableFuture<Reply> open(StreamDefinition definition, List<ShardPlacement> shards) {
-        SortedMap<TabletId, List<Integer>> byTablet = new TreeMap<>();
-        shards.forEach(shard -> byTablet.computeIfAbsent(shard.tablet(), any -> new ArrayList<>())
-                .add(shard.index()));
-        long retentionMillis = TimeUnit.HOURS.toMillis(definition.retentionHours());
-        return onEach(
-                        byTablet,
-                        indexes -> new StreamCommand.Open(
-                                stream, definition.name(), definition.revision(), retentionMillis, indexes))
+        StreamRevision revision = definition.revision();
+        return Futures.each(
+                        revision.tablets(),
+                        tablet -> execute(
+                                tablet,
+                                command(
+                                        definition,
+                                        shards.stream()
+                                                .filter(shard -> shard.tablet().equals(tablet))
+                                                .toList())))
                 .thenCompose(opened -> execute(TabletId.CATALOG, new CatalogCommand.Activate(stream)))
                 .thenCompose(activated -> {
                     if (activated instanceof Reply.Rejected) {
                         // The deletion may have passed these tablets before they were opened.
-                        return onEach(byTablet, indexes -> new TabletCommand.DropResource(stream))
+                        return Futures.each(
+                                        revision.tablets(),
+                                        tablet -> execute(tablet, new TabletCommand.DropResource(stream)))
                                 .thenApply(dropped -> activated);
                     }
-                    return execute(TabletId.CATALOG, new StreamCommand.Confirm(stream, definition.revision()));
+                    return execute(TabletId.CATALOG, new StreamCommand.Confirm(stream, revision.number()));
                 });
     }
 
-    private CompletableFuture<Void> onEach(
-            SortedMap<TabletId, List<Integer>> byTablet, Function<List<Integer>, Command> command) {
-        return Futures.each(byTablet.entrySet(), tablet -> execute(tablet.getKey(), command.apply(tablet.getValue())));
+    private Command command(StreamDefinition definition, List<ShardPlacement> shards) {
+        int layout = definition.revision().nextLayout();
+        return new StreamCommand.Open(
+                stream,
+                definition.name(),
+                definition.revision().number(),
+                definition.retentionMillis(),
+                shards.stream().map(ShardPlacement::index).toList(),
+                shards.stream()
+                        .filter(shard -> !shard.isOpenIn(layout))
+                        .map(ShardPlacement::index)
+                        .toList(),
+                layout);
     }
 
     private CompletableFuture<Reply> execute(TabletId tablet, Command command) {

@@ -18,6 +18,19 @@ public final class StreamDuties implements KindDuties {
     private static final long TICK_MILLIS = 500;
     private static final long SETUP_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    private final ShardWatch watch;
+
+    public StreamDuties(ShardWatch watch) {
+        this.watch = watch;
+    }
+
+    @Override
+    public void applied(Effect effect) {
+        if (effect instanceof Effect.ShardChanged changed) {
+            watch.changed(changed.resource(), changed.shard());
+        }
+    }
+
     @Override
     public List<Duty> create(LeaderContext context, OutboxDispatcher outbox) {
         return context.tablet().equals(TabletId.CATALOG)

@@ -3,15 +3,11 @@ package io.sluice.node.leader.topic;
 import com.google.common.collect.Lists;
 import io.sluice.node.cluster.Futures;
 import io.sluice.node.cluster.Router;
-import io.sluice.node.command.Bytes;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.DeliveryBatch;
 import io.sluice.node.command.DeliveryTarget;
-import io.sluice.node.command.ShardPlacement;
-import io.sluice.node.command.StreamQuery;
-import io.sluice.node.command.StreamReply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TabletReply;
 import io.sluice.node.command.TopicCommand;
@@ -20,6 +16,7 @@ import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.ProposeFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -32,7 +29,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -48,10 +44,14 @@ record Destinations(Router router, TabletId home, ResourceId topic, Fanout fanou
     /** Resources that are looked up at once. */
     private static final int LOOKUPS_MAX = 500;
 
-    /** A transfer and its resource, which is absent if it is refused. Only a stream has shards. */
+    /** A transfer and its resource, which is absent if it is refused. Only a stream has a plan. */
     private record Resolved(
-            Transfer transfer, Optional<CatalogReply.Placed> placed, List<ShardPlacement> shards, boolean allowed) {
+            Transfer transfer, Optional<CatalogReply.Placed> placed, Optional<StreamDelivery> plan, boolean allowed) {
         Transfer.Refusal refusal() {
+            if (plan.isPresent()) {
+                // The repeated round finds the new shards, or that the stream is gone.
+                throw ProposeFailure.unknown("a stream is being resharded");
+            }
             ResourceName name = transfer.resource().orElseThrow();
             return new Transfer.Refusal(
                     transfer,
@@ -115,15 +115,16 @@ record Destinations(Router router, TabletId home, ResourceId topic, Fanout fanou
         ResourceName name = transfer.resource().orElseThrow();
         return fanout.isAllowed(transfer.route(), name, placed).thenCompose(allowed -> {
             if (!allowed || name.kind() != ResourceKind.STREAM) {
-                return CompletableFuture.completedFuture(
-                        new Resolved(transfer, allowed ? Optional.of(placed) : Optional.empty(), List.of(), allowed));
+                return CompletableFuture.completedFuture(new Resolved(
+                        transfer, allowed ? Optional.of(placed) : Optional.empty(), Optional.empty(), allowed));
             }
-            return router.query(
-                            TabletId.CATALOG,
-                            new StreamQuery.Describe(placed.resource(), true),
+            return StreamDelivery.plan(
+                            router,
+                            new StreamDelivery.Cursor(placed.resource(), topic, cursor(transfer)),
+                            transfer.messages(),
                             System.nanoTime() + CALL_NANOS)
-                    .thenApply(reply -> reply instanceof StreamReply.Described stream
-                            ? new Resolved(transfer, Optional.of(placed), stream.shards(), true)
+                    .thenApply(plan -> plan.isPresent()
+                            ? new Resolved(transfer, Optional.of(placed), plan, true)
                             : missing(transfer));
         });
     }
@@ -133,7 +134,7 @@ record Destinations(Router router, TabletId home, ResourceId topic, Fanout fanou
         return new Resolved(
                 transfer,
                 Optional.empty(),
-                List.of(),
+                Optional.empty(),
                 transfer.resource()
                         .orElseThrow()
                         .account()
@@ -161,17 +162,12 @@ record Destinations(Router router, TabletId home, ResourceId topic, Fanout fanou
     private void pack(Resolved one, CatalogReply.Placed placed, Function<TabletId, DeliveryBatches> batches) {
         Transfer transfer = one.transfer();
         Fanout.Route route = transfer.route();
-        if (one.shards().isEmpty()) {
+        if (one.plan().isEmpty()) {
             batches.apply(placed.tablet())
                     .add(placed.resource(), cursor(transfer), route.suffix(), route.grouped(), transfer.items());
             return;
         }
-        transfer.messages().stream()
-                .map(message -> message.record(route, one.shards()))
-                .collect(Collectors.groupingBy(item ->
-                        one.shards().get(Integer.parseInt(item.groupId())).tablet()))
-                .forEach((tablet, items) ->
-                        batches.apply(tablet).add(placed.resource(), cursor(transfer), Bytes.EMPTY, true, items));
+        one.plan().get().pack(route, batches);
     }
 
     /**

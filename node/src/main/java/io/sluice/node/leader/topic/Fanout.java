@@ -4,13 +4,13 @@ import io.sluice.node.command.Bytes;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.DeliveryItem;
 import io.sluice.node.command.JournalBatch;
-import io.sluice.node.command.ShardPlacement;
 import io.sluice.node.command.SubscriptionVersion;
 import io.sluice.node.command.TopicReply;
 import io.sluice.node.command.TopicSettings;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -59,8 +59,13 @@ public interface Fanout {
         /** As a queue or a backlog stores it. Routes that get the same bytes get the same object. */
         DeliveryItem item(Route route);
 
-        /** As a stream stores it, with the index of its shard in place of a group. */
-        DeliveryItem record(Route route, List<ShardPlacement> shards);
+        long number();
+
+        /** Chooses its shard in a stream. */
+        BigInteger hashKey();
+
+        /** As a stream stores it. */
+        Bytes record(Route route);
     }
 
     /** Compiles subscriptions. */

@@ -4,6 +4,7 @@ import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Membership;
 import io.sluice.node.command.StreamDefinition;
+import io.sluice.node.command.StreamRevision;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.machine.catalog.MemberRules;
 import io.sluice.node.model.Format;
@@ -190,21 +191,21 @@ public final class TabletCuts {
     }
 
     private void reopenShards(Keys.OfResource key, StreamDefinition stream) {
-        LongSummaryStatistics revisions = keys(
-                        catalog(),
-                        StreamTables.SHARDS,
-                        new Keys.InResource(key.resource(), 0),
-                        new Keys.InResource(key.resource(), -1L))
-                .stream()
-                .map(shard ->
-                        get(catalog(), StreamTables.SHARDS, shard).orElseThrow().tablet())
-                .mapToLong(tablet -> get(tablets.get(tablet.value()), StreamTables.HOSTED, key)
-                        .map(HostedShardsRow::revision)
-                        .orElse(0L))
-                .summaryStatistics();
-        if (revisions.getMin() != stream.revision() || revisions.getMax() != stream.revision()) {
-            StreamDefinition revised = stream.revisedAfter(Math.max(stream.revision(), revisions.getMax()));
-            catalog().write(tx -> tx.put(StreamTables.DEFINITIONS, key, revised));
+        StreamRevision revision = stream.revision();
+        LongSummaryStatistics numbers = new LongSummaryStatistics();
+        numbers.accept(revision.number());
+        for (int number = 1; number < tablets.size(); number++) {
+            Optional<HostedShardsRow> hosted = get(tablets.get(number), StreamTables.HOSTED, key);
+            if (revision.tablets().contains(new TabletId(number))) {
+                numbers.accept(hosted.map(HostedShardsRow::revision).orElse(0L));
+            } else if (hosted.isPresent()) {
+                tablets.get(number).apply(new TabletCommand.DropResource(key.resource()));
+            }
+        }
+        if (numbers.getMin() != numbers.getMax()) {
+            catalog()
+                    .write(tx -> tx.put(
+                            StreamTables.DEFINITIONS, key, stream.withRevision(revision.after(numbers.getMax()))));
         }
     }
 

@@ -22,6 +22,9 @@ import java.util.function.Predicate;
 public final class Journal {
     private static final JournalRow EMPTY = new JournalRow(1, 1, 0, Long.MAX_VALUE);
 
+    /** Smaller records would save less than their second row costs. */
+    private static final int SEPARATE_BYTES_MIN = 512;
+
     private final View view;
     private final ResourceId resource;
     private final int index;
@@ -39,6 +42,7 @@ public final class Journal {
     public static void drop(Tx tx, ResourceId resource) {
         tx.deleteRange(JournalTables.JOURNALS, new Keys.InResource(resource, 0), new Keys.InResource(resource, -1L));
         tx.deleteRange(JournalTables.BATCHES, new Keys.InLine(resource, 0, 0), new Keys.InLine(resource, -1L, 0));
+        tx.deleteRange(JournalTables.PAYLOADS, new Keys.InLine(resource, 0, 0), new Keys.InLine(resource, -1L, 0));
     }
 
     public long first() {
@@ -64,12 +68,27 @@ public final class Journal {
 
     /** Appends one batch and returns the number of its first record. */
     public long append(Tx tx, long millis, int count, Bytes records) {
-        JournalBatch batch = new JournalBatch(row.next(), count, millis, records);
+        return append(tx, new JournalBatch(row.next(), count, millis, records));
+    }
+
+    /** Appends records that are kept for long, so that the store writes them to segment files. */
+    public long appendSeparately(Tx tx, long millis, int count, Bytes records) {
+        if (records.size() < SEPARATE_BYTES_MIN) {
+            return append(tx, millis, count, records);
+        }
+        tx.insert(JournalTables.PAYLOADS, key(row.next() + count - 1), records);
+        return append(tx, new JournalBatch(row.next(), count, millis, Bytes.EMPTY, records.size()));
+    }
+
+    private long append(Tx tx, JournalBatch batch) {
         tx.insert(JournalTables.BATCHES, key(batch.next() - 1), batch);
         save(
                 tx,
                 new JournalRow(
-                        row.first(), batch.next(), row.bytes() + records.size(), Math.min(row.oldestMillis(), millis)));
+                        row.first(),
+                        batch.next(),
+                        row.bytes() + batch.size(),
+                        Math.min(row.oldestMillis(), batch.millis())));
         return batch.first();
     }
 
@@ -86,11 +105,29 @@ public final class Journal {
      * countMax} records, and before a further batch would exceed {@link Limits#JOURNAL_READ_BYTES_MAX}.
      */
     public List<JournalBatch> read(long from, int countMax) {
+        return read(from, countMax, Long.MIN_VALUE);
+    }
+
+    /** The same, without batches that were appended before a log time. */
+    public List<JournalBatch> read(long from, int countMax, long sinceMillis) {
+        List<JournalBatch> rows = rows(from, countMax);
+        if (!rows.isEmpty() && rows.get(0).millis() < sinceMillis) {
+            rows = rows(seek(sinceMillis), countMax);
+        }
+        return rows.stream()
+                .map(batch -> batch.lacksRecords()
+                        ? batch.withRecords(view.get(JournalTables.PAYLOADS, key(batch.next() - 1))
+                                .orElseThrow())
+                        : batch)
+                .toList();
+    }
+
+    private List<JournalBatch> rows(long from, int countMax) {
         long start = Math.max(from, row.first());
         List<JournalBatch> batches = new ArrayList<>();
         long[] bytes = {0};
         view.scan(JournalTables.BATCHES, key(Math.min(start, row.next())), key(row.next()), (key, batch) -> {
-            bytes[0] += batch.records().size();
+            bytes[0] += batch.size();
             if (bytes[0] > Limits.JOURNAL_READ_BYTES_MAX && !batches.isEmpty()) {
                 return false;
             }
@@ -108,7 +145,7 @@ public final class Journal {
         long low = row.first();
         long high = row.next();
         while (low < high) {
-            JournalBatch middle = read(low + (high - low) / 2, 1).get(0);
+            JournalBatch middle = rows(low + (high - low) / 2, 1).get(0);
             if (middle.millis() < millis) {
                 low = middle.next();
             } else {
@@ -121,6 +158,7 @@ public final class Journal {
     /** Removes a bounded number of batches from the front, as long as they are obsolete. */
     public void trim(Tx tx, Predicate<JournalBatch> obsolete) {
         List<Keys.InLine> keys = new ArrayList<>();
+        List<Keys.InLine> payloads = new ArrayList<>();
         long[] bytes = {0};
         long[] oldestMillis = {Long.MAX_VALUE};
         view.scan(JournalTables.BATCHES, key(row.first()), key(row.next()), (key, batch) -> {
@@ -131,11 +169,15 @@ public final class Journal {
                 return false;
             }
             keys.add(key);
-            bytes[0] += batch.records().size();
+            if (batch.lacksRecords()) {
+                payloads.add(key);
+            }
+            bytes[0] += batch.size();
             return true;
         });
         if (!keys.isEmpty()) {
             keys.forEach(key -> tx.delete(JournalTables.BATCHES, key));
+            payloads.forEach(key -> tx.delete(JournalTables.PAYLOADS, key));
             long first = keys.get(keys.size() - 1).number() + 1;
             save(tx, new JournalRow(first, row.next(), row.bytes() - bytes[0], oldestMillis[0]));
         }
@@ -148,8 +190,15 @@ public final class Journal {
 
     /** Deletes all records, and gives the next one this number. */
     public void reset(Tx tx, long next) {
-        tx.deleteRange(JournalTables.BATCHES, key(row.first()), key(row.next()));
+        delete(tx);
         save(tx, new JournalRow(next, next, 0, Long.MAX_VALUE));
+    }
+
+    /** Removes this journal with all its records. */
+    public void delete(Tx tx) {
+        tx.deleteRange(JournalTables.BATCHES, key(row.first()), key(row.next()));
+        tx.deleteRange(JournalTables.PAYLOADS, key(row.first()), key(row.next()));
+        tx.delete(JournalTables.JOURNALS, new Keys.InResource(resource, index));
     }
 
     private void save(Tx tx, JournalRow changed) {

@@ -2,23 +2,25 @@ package io.sluice.node.machine.stream;
 
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.ShardPlacement;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamDefinition;
+import io.sluice.node.command.StreamReply;
+import io.sluice.node.command.StreamRevision;
+import io.sluice.node.command.StreamSetting;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.part.NamedValues;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
-import io.sluice.node.model.TabletId;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
 import io.sluice.node.state.catalog.CatalogTables;
 import io.sluice.node.state.catalog.ResourceRow;
 import io.sluice.node.state.stream.StreamTables;
-import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Changes the definitions of streams in the catalog. A revision must reach all shards before the next begins. */
@@ -26,7 +28,8 @@ final class DefinitionRules {
     /** How long the node that began a change has to complete it before the catalog's leader helps. */
     private static final long TAKEOVER_MILLIS = 2_000;
 
-    private static final BigInteger HASH_KEYS = BigInteger.ONE.shiftLeft(128);
+    /** A closed shard outlives its records by this much, because tablets have their own log times. */
+    private static final long FORGET_DELAY_MILLIS = 3_600_000;
 
     private DefinitionRules() {}
 
@@ -47,40 +50,21 @@ final class DefinitionRules {
         if (reserved.isEmpty()) {
             return new Reply.Rejected(RejectionCode.RESOURCE_MISSING);
         }
-        placeShards(command, reserved.get().tablet(), tx);
+        ShardPlan plan = new ShardPlan(tx, command.stream(), 0);
+        plan.create(command.shardCount());
+        StreamRevision none = new StreamRevision(0, true, 0, 0, plan.store(List.of()));
         return revise(
                 command.stream(),
                 new StreamDefinition(
                         reserved.get().name().name(),
                         context.nowMillis(),
-                        command.onDemand(),
+                        0,
                         command.shardCount(),
                         Limits.RETENTION_HOURS_MIN,
-                        1,
-                        false,
+                        none,
+                        command.settings(),
                         command.tags()),
                 context);
-    }
-
-    /** Splits the hash keys evenly, and places the shards round-robin so that every node leads some. */
-    private static void placeShards(StreamCommand.Define command, TabletId home, Tx tx) {
-        List<TabletId> tablets = CatalogTables.readyTablets(tx).stream()
-                .filter(tablet -> !tablet.equals(TabletId.CATALOG))
-                .toList();
-        BigInteger width = HASH_KEYS.divide(BigInteger.valueOf(command.shardCount()));
-        for (int index = 0; index < command.shardCount(); index++) {
-            BigInteger first = width.multiply(BigInteger.valueOf(index));
-            BigInteger end = index == command.shardCount() - 1 ? HASH_KEYS : first.add(width);
-            TabletId tablet = tablets.get((tablets.indexOf(home) + index) % tablets.size());
-            tx.insert(
-                    StreamTables.SHARDS,
-                    new Keys.InResource(command.stream(), index),
-                    new ShardPlacement(
-                            index,
-                            tablet,
-                            first.toString(),
-                            end.subtract(BigInteger.ONE).toString()));
-        }
     }
 
     static Reply changeRetention(StreamCommand.ChangeRetention command, ApplyContext context) {
@@ -89,13 +73,13 @@ final class DefinitionRules {
             if (command.retentionHours() == hours) {
                 return Reply.Done.DONE;
             }
-            if (!definition.confirmed()) {
+            if (!definition.revision().confirmed()) {
                 return new Reply.Rejected(RejectionCode.RESOURCE_BUSY);
             }
             if (command.increase() != (command.retentionHours() > hours)) {
                 return new Reply.Rejected(RejectionCode.ATTRIBUTE_INVALID, Integer.toString(hours));
             }
-            return revise(command.stream(), definition.withRetention(command.retentionHours()), context);
+            return revise(command.stream(), definition.withRetentionHours(command.retentionHours()), context);
         });
     }
 
@@ -108,23 +92,76 @@ final class DefinitionRules {
                         .orElse(new Reply.Rejected(RejectionCode.TOO_MANY_TAGS)));
     }
 
+    static Reply configure(StreamCommand.Configure command, ApplyContext context) {
+        return with(context.tx(), command.stream(), definition -> {
+            SortedMap<String, String> settings = new TreeMap<>(definition.settings());
+            settings.putAll(command.settings());
+            settings.values().removeIf(String::isEmpty);
+            StreamDefinition changed = definition.withSettings(settings);
+            if (changed.has(StreamSetting.AUTO_DISTRIBUTION) && !changed.has(StreamSetting.ON_DEMAND)) {
+                return new Reply.Rejected(RejectionCode.ATTRIBUTE_INVALID);
+            }
+            save(command.stream(), changed, context);
+            return new StreamReply.Configured(definition.settings());
+        });
+    }
+
     static Reply confirm(StreamCommand.Confirm command, ApplyContext context) {
         return with(context.tx(), command.stream(), definition -> {
-            if (definition.revision() != command.revision()) {
+            StreamRevision revision = definition.revision();
+            if (revision.number() != command.revision() || revision.confirmed()) {
                 return Reply.Done.DONE;
             }
+            int open = revision.layout() == revision.nextLayout()
+                    ? definition.shardCount()
+                    : new ShardPlan(context.tx(), command.stream(), revision.nextLayout())
+                            .activate(context.nowMillis());
             context.unconfirmed(command.stream(), Long.MAX_VALUE);
-            return save(command.stream(), definition.asConfirmed(), context);
+            return save(
+                    command.stream(), definition.withShardCount(open).withRevision(revision.asConfirmed()), context);
+        });
+    }
+
+    /** Begins the next layout, unless planning it gives a rejection. */
+    static Reply reshard(ResourceId stream, ApplyContext context, Function<ShardPlan, Reply> change) {
+        return with(context.tx(), stream, definition -> {
+            StreamRevision revision = definition.revision();
+            if (!revision.confirmed()) {
+                return new Reply.Rejected(RejectionCode.RESOURCE_BUSY);
+            }
+            int next = revision.layout() + 1;
+            ShardPlan plan = new ShardPlan(context.tx(), stream, next);
+            plan.forgetClosedBefore(context.nowMillis() - definition.retentionMillis() - FORGET_DELAY_MILLIS);
+            if (change.apply(plan) instanceof Reply.Rejected rejected) {
+                return rejected;
+            }
+            if (plan.isTooLarge()) {
+                return new Reply.Rejected(RejectionCode.TOO_MANY_SHARDS);
+            }
+            // The closed shards tell when a layout ended, so there is no layout without any.
+            if (!plan.changed().isEmpty()) {
+                revise(
+                        stream,
+                        definition.withRevision(new StreamRevision(
+                                revision.number(), false, revision.layout(), next, plan.store(revision.tablets()))),
+                        context);
+            }
+            return new StreamReply.Resharding(definition.shardCount());
         });
     }
 
     private static Reply revise(ResourceId stream, StreamDefinition definition, ApplyContext context) {
+        StreamRevision revision = definition.revision();
         context.unconfirmed(stream, context.nowMillis() + TAKEOVER_MILLIS);
-        return save(stream, definition, context);
+        return save(stream, definition.withRevision(revision.after(revision.number())), context);
     }
 
     private static Reply save(ResourceId stream, StreamDefinition definition, ApplyContext context) {
-        context.tx().put(StreamTables.DEFINITIONS, new Keys.OfResource(stream), definition);
+        context.tx()
+                .put(
+                        StreamTables.DEFINITIONS,
+                        new Keys.OfResource(stream),
+                        definition.withVersion(definition.version() + 1));
         return Reply.Done.DONE;
     }
 }

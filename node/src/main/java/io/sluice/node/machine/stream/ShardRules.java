@@ -1,5 +1,6 @@
 package io.sluice.node.machine.stream;
 
+import io.sluice.node.command.RateLimit;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.ShardBatch;
@@ -13,11 +14,13 @@ import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
 import io.sluice.node.state.stream.HostedShardsRow;
 import io.sluice.node.state.stream.StreamTables;
+import io.sluice.node.state.stream.Upload;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Appends to the shards of a tablet and trims them. */
 final class ShardRules {
@@ -44,26 +47,61 @@ final class ShardRules {
                             command.retentionMillis(),
                             expiredBeforeMillis,
                             oldestMillis,
-                            command.shards()),
+                            command.shards(),
+                            command.closed(),
+                            command.layout(),
+                            before.map(HostedShardsRow::uploads).orElse(List.of())),
                     context);
+            before.ifPresent(row -> retire(command, row, context));
         }
         return Reply.Done.DONE;
     }
 
+    /** Deletes the shards that the catalog has forgotten, and wakes the readers of those that close. */
+    private static void retire(StreamCommand.Open command, HostedShardsRow before, ApplyContext context) {
+        Set<Integer> kept = new TreeSet<>(command.shards());
+        Set<Integer> closing = new TreeSet<>(command.closed());
+        before.closed().forEach(closing::remove);
+        closing.forEach(shard -> context.shardChanged(command.stream(), shard));
+        before.shards().stream().filter(shard -> !kept.contains(shard)).forEach(shard -> {
+            new Journal(context.tx(), command.stream(), shard).delete(context.tx());
+            context.tx().delete(StreamTables.STATES, new Keys.InResource(command.stream(), shard));
+        });
+    }
+
     static Reply put(StreamCommand.Put command, ApplyContext context) {
-        Tx tx = context.tx();
-        Optional<HostedShardsRow> hosted = find(tx, command.stream())
-                .filter(row -> command.batches().stream().map(ShardBatch::shard).allMatch(row.shards()::contains));
+        Optional<HostedShardsRow> hosted = find(context.tx(), command.stream());
         if (hosted.isEmpty()) {
             return new Reply.Rejected(RejectionCode.RESOURCE_MISSING);
         }
+        if (hosted.get().layout() != command.layout()) {
+            return new Reply.Rejected(RejectionCode.LAYOUT_CHANGED);
+        }
+        if (!command.batches().stream()
+                .map(ShardBatch::shard)
+                .allMatch(hosted.get().shards()::contains)) {
+            return new Reply.Rejected(RejectionCode.RESOURCE_MISSING);
+        }
+        Tx tx = context.tx();
         List<Long> numbers = new ArrayList<>(command.batches().size());
         for (ShardBatch batch : command.batches()) {
-            Journal journal = new Journal(tx, command.stream(), batch.shard());
-            numbers.add(journal.append(tx, context.nowMillis(), batch.count(), batch.records()));
+            if (command.limit() != RateLimit.NONE
+                    && ShardStates.isOverLimit(command.stream(), batch.shard(), context)) {
+                if (command.limit() == RateLimit.WHOLE) {
+                    return new Reply.Rejected(RejectionCode.RATE_EXCEEDED);
+                }
+                numbers.add(0L);
+                continue;
+            }
+            if (command.limit() != RateLimit.NONE) {
+                ShardStates.charge(command.stream(), batch, context);
+            }
+            numbers.add(new Journal(tx, command.stream(), batch.shard())
+                    .appendSeparately(tx, context.nowMillis(), batch.count(), batch.records()));
+            context.shardChanged(command.stream(), batch.shard());
         }
         if (hosted.get().oldestMillis() == Long.MAX_VALUE) {
-            save(command.stream(), hosted.get().withOldest(context.nowMillis()), context);
+            save(command.stream(), hosted.get().withOldestMillis(context.nowMillis()), context);
         }
         return new StreamReply.Appended(numbers);
     }
@@ -74,12 +112,21 @@ final class ShardRules {
         List<Journal> journals = hosted.shards().stream()
                 .map(shard -> new Journal(context.tx(), stream, shard))
                 .toList();
-        Comparator<Journal> byAge = Comparator.comparingLong(Journal::oldestMillis);
-        Collections.min(journals, byAge).trim(context.tx(), batch -> batch.millis() < horizonMillis);
-        save(stream, hosted.withOldest(Collections.min(journals, byAge).oldestMillis()), context);
+        journals.stream()
+                .min(Comparator.comparingLong(Journal::oldestMillis))
+                .ifPresent(oldest -> oldest.trim(context.tx(), batch -> batch.millis() < horizonMillis));
+        save(
+                stream,
+                hosted.withOldestMillis(
+                        journals.stream().mapToLong(Journal::oldestMillis).min().orElse(Long.MAX_VALUE)),
+                context);
     }
 
     static long dueMillis(HostedShardsRow hosted) {
+        return hosted.uploads().stream().mapToLong(Upload::expiresMillis).reduce(trimMillis(hosted), Math::min);
+    }
+
+    private static long trimMillis(HostedShardsRow hosted) {
         long oldestMillis = hosted.oldestMillis();
         if (oldestMillis == Long.MAX_VALUE || oldestMillis < hosted.expiredBeforeMillis()) {
             return oldestMillis;
@@ -87,7 +134,7 @@ final class ShardRules {
         return oldestMillis + hosted.retentionMillis() + TRIM_DELAY_MILLIS;
     }
 
-    private static void save(ResourceId stream, HostedShardsRow hosted, ApplyContext context) {
+    static void save(ResourceId stream, HostedShardsRow hosted, ApplyContext context) {
         context.tx().put(StreamTables.HOSTED, new Keys.OfResource(stream), hosted);
         context.due(stream, dueMillis(hosted));
     }

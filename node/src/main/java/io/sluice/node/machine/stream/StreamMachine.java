@@ -3,8 +3,10 @@ package io.sluice.node.machine.stream;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.DeliveryItem;
 import io.sluice.node.command.Query;
+import io.sluice.node.command.RateLimit;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.ShardBatch;
+import io.sluice.node.command.ShardLayout;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
@@ -17,6 +19,7 @@ import io.sluice.node.model.ResourceId;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.stream.StreamTables;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -47,7 +50,9 @@ public final class StreamMachine implements KindRules, StreamCommand.Rules<Apply
 
     @Override
     public Reply changeTags(StreamCommand.ChangeTags command, ApplyContext context) {
-        return DefinitionRules.changeTags(command, context);
+        return command.consumer().isEmpty()
+                ? DefinitionRules.changeTags(command, context)
+                : ConsumerRules.changeTags(command, context.tx());
     }
 
     @Override
@@ -62,19 +67,70 @@ public final class StreamMachine implements KindRules, StreamCommand.Rules<Apply
 
     @Override
     public Reply put(StreamCommand.Put command, ApplyContext context) {
-        return ShardRules.put(command, context);
+        return command.upload() == 0 ? ShardRules.put(command, context) : UploadRules.complete(command, context);
     }
 
-    /** Each item is one stored record, with the index of its shard in place of a group. */
+    @Override
+    public Reply stage(StreamCommand.Stage command, ApplyContext context) {
+        return UploadRules.stage(command, context);
+    }
+
+    @Override
+    public Reply configure(StreamCommand.Configure command, ApplyContext context) {
+        return command.consumer().isEmpty()
+                ? DefinitionRules.configure(command, context)
+                : ConsumerRules.setPolicy(command, context.tx());
+    }
+
+    @Override
+    public Reply split(StreamCommand.Split command, ApplyContext context) {
+        return DefinitionRules.reshard(
+                command.stream(), context, plan -> plan.split(command.shard(), new BigInteger(command.hashKey())));
+    }
+
+    @Override
+    public Reply merge(StreamCommand.Merge command, ApplyContext context) {
+        return DefinitionRules.reshard(command.stream(), context, plan -> plan.merge(command.lower(), command.upper()));
+    }
+
+    @Override
+    public Reply scale(StreamCommand.Scale command, ApplyContext context) {
+        return DefinitionRules.reshard(command.stream(), context, plan -> plan.scale(command.shardCount()));
+    }
+
+    @Override
+    public Reply register(StreamCommand.Register command, ApplyContext context) {
+        return ConsumerRules.register(command, context);
+    }
+
+    @Override
+    public Reply deregister(StreamCommand.Deregister command, ApplyContext context) {
+        return ConsumerRules.deregister(command, context.tx());
+    }
+
+    @Override
+    public Reply claim(StreamCommand.Claim command, ApplyContext context) {
+        return ShardStates.claim(command, context);
+    }
+
+    /** Each item is one stored record, with its {@link ShardLayout.Address} in place of a group. */
     @Override
     public boolean deliver(ResourceId resource, List<DeliveryItem> items, ApplyContext context) {
         if (ShardRules.find(context.tx(), resource).isEmpty()) {
             return false;
         }
         List<ShardBatch> batches = items.stream()
-                .map(item -> new ShardBatch(Integer.parseInt(item.groupId()), 1, item.payload()))
+                .map(item -> new ShardBatch(ShardLayout.Address.of(item).shard(), 1, item.payload()))
                 .toList();
-        return ShardRules.put(new StreamCommand.Put(resource, batches), context) instanceof StreamReply.Appended;
+        return ShardRules.put(
+                        new StreamCommand.Put(
+                                resource,
+                                batches,
+                                ShardLayout.Address.of(items.get(0)).layout(),
+                                RateLimit.NONE,
+                                0),
+                        context)
+                instanceof StreamReply.Appended;
     }
 
     @Override
@@ -83,25 +139,29 @@ public final class StreamMachine implements KindRules, StreamCommand.Rules<Apply
         Keys.OfResource key = new Keys.OfResource(resource);
         if (tx.get(StreamTables.DEFINITIONS, key).isPresent()) {
             tx.delete(StreamTables.DEFINITIONS, key);
+            ConsumerRules.drop(tx, resource);
             tx.deleteRange(StreamTables.SHARDS, new Keys.InResource(resource, 0), new Keys.InResource(resource, -1L));
             context.gone(resource);
         }
         if (tx.get(StreamTables.HOSTED, key).isPresent()) {
             tx.delete(StreamTables.HOSTED, key);
             Journal.drop(tx, resource);
+            tx.deleteRange(StreamTables.STATES, new Keys.InResource(resource, 0), new Keys.InResource(resource, -1L));
+            tx.deleteRange(StreamTables.PIECES, new Keys.InLine(resource, 0, 0), new Keys.InLine(resource, -1L, -1L));
             context.gone(resource);
         }
     }
 
     @Override
     public void sweep(ResourceId resource, ApplyContext context) {
-        ShardRules.find(context.tx(), resource).ifPresent(hosted -> ShardRules.trim(resource, hosted, context));
+        ShardRules.find(context.tx(), resource)
+                .ifPresent(hosted -> ShardRules.trim(resource, UploadRules.expire(resource, hosted, context), context));
     }
 
     @Override
     public void hints(ReadContext context, Consumer<Effect> consumer) {
         context.view().scan(StreamTables.DEFINITIONS, Keys.OfResource.FIRST, Keys.OfResource.END, (key, definition) -> {
-            if (!definition.confirmed()) {
+            if (!definition.revision().confirmed()) {
                 consumer.accept(new Effect.Unconfirmed(key.resource(), context.nowMillis()));
             }
             return true;

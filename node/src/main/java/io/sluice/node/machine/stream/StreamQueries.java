@@ -4,15 +4,20 @@ import io.sluice.node.command.JournalBatch;
 import io.sluice.node.command.JournalSummary;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.ShardPlacement;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
+import io.sluice.node.command.StreamSetting;
 import io.sluice.node.machine.ReadContext;
 import io.sluice.node.machine.part.Journal;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.state.DamagedRowException;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
+import io.sluice.node.state.catalog.CatalogTables;
+import io.sluice.node.state.journal.CursorRow;
+import io.sluice.node.state.journal.JournalTables;
 import io.sluice.node.state.stream.HostedShardsRow;
+import io.sluice.node.state.stream.ShardClaim;
 import io.sluice.node.state.stream.StreamTables;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,17 +28,11 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
     @Override
     public Reply describe(StreamQuery.Describe query, ReadContext context) {
         View view = context.view();
-        return DefinitionRules.with(view, query.stream(), definition -> {
-            List<ShardPlacement> shards = new ArrayList<>();
-            if (query.withShards()) {
-                view.scan(
-                        StreamTables.SHARDS,
-                        new Keys.InResource(query.stream(), 0),
-                        new Keys.InResource(query.stream(), -1L),
-                        (key, shard) -> shards.add(shard));
-            }
-            return new StreamReply.Described(definition, shards);
-        });
+        return DefinitionRules.with(
+                view,
+                query.stream(),
+                definition -> new StreamReply.Described(
+                        definition, query.withShards() ? ShardPlan.stored(view, query.stream()) : List.of()));
     }
 
     @Override
@@ -48,11 +47,16 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
     public Reply read(StreamQuery.Read query, ReadContext context) {
         return withShard(query.stream(), query.shard(), context, (hosted, journal) -> {
             long horizonMillis = hosted.horizonMillis(context.nowMillis());
-            List<JournalBatch> batches = journal.read(query.from(), query.countMax());
-            if (!batches.isEmpty() && batches.get(0).millis() < horizonMillis) {
-                batches = journal.read(journal.seek(horizonMillis), query.countMax());
+            try {
+                List<JournalBatch> batches = journal.read(query.from(), query.countMax(), horizonMillis);
+                return new StreamReply.Batches(
+                        batches,
+                        journal.next(),
+                        context.nowMillis(),
+                        hosted.closed().contains(query.shard()));
+            } catch (DamagedRowException damaged) {
+                return new Reply.Rejected(RejectionCode.RECORDS_DAMAGED);
             }
-            return new StreamReply.Batches(batches, journal.next(), context.nowMillis());
         });
     }
 
@@ -67,6 +71,56 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
             return journals.size() < query.countMax();
         });
         return new StreamReply.Statistics(journals);
+    }
+
+    @Override
+    public Reply consumers(StreamQuery.Consumers query, ReadContext context) {
+        return new StreamReply.Consumers(ConsumerRules.all(context.view(), query.stream()));
+    }
+
+    @Override
+    public Reply inventory(StreamQuery.Inventory query, ReadContext context) {
+        int[] shards = {0};
+        List<ResourceId> onDemand = new ArrayList<>();
+        context.view().scan(StreamTables.DEFINITIONS, Keys.OfResource.FIRST, Keys.OfResource.END, (key, definition) -> {
+            if (query.account().isEmpty()
+                    || context.view()
+                            .get(CatalogTables.RESOURCES, key)
+                            .filter(row -> row.name().account().equals(query.account()))
+                            .isPresent()) {
+                shards[0] += definition.shardCount();
+                if (definition.has(StreamSetting.ON_DEMAND)) {
+                    onDemand.add(key.resource());
+                }
+            }
+            return true;
+        });
+        return new StreamReply.Inventory(shards[0], onDemand);
+    }
+
+    @Override
+    public Reply inspect(StreamQuery.Inspect query, ReadContext context) {
+        return withShard(
+                query.stream(),
+                query.shard(),
+                context,
+                (hosted, journal) -> new StreamReply.Inspected(
+                        hosted.layout(),
+                        ShardStates.find(context.view(), query.stream(), query.shard()).claims().stream()
+                                .map(ShardClaim::subscription)
+                                .toList()));
+    }
+
+    @Override
+    public Reply delivered(StreamQuery.Delivered query, ReadContext context) {
+        return new StreamReply.Delivered(query.cursors().stream()
+                .map(cursor -> context.view()
+                        .get(
+                                JournalTables.CURSORS,
+                                new Keys.InLine(query.stream(), query.topic().value(), cursor))
+                        .map(CursorRow::next)
+                        .orElse(0L))
+                .toList());
     }
 
     private static Reply withShard(

@@ -1,7 +1,9 @@
 package io.sluice.node.state.journal;
 
+import io.sluice.node.command.Bytes;
 import io.sluice.node.command.JournalBatch;
 import io.sluice.node.state.Keys;
+import io.sluice.node.state.RowCodec;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
 import java.util.List;
@@ -16,11 +18,15 @@ public final class JournalTables {
     public static final Table<Keys.InLine, JournalBatch> BATCHES =
             new Table<>(TableId.JOURNAL_BATCHES, Keys.IN_LINE, JournalRowsCodec.JOURNAL_BATCH);
 
+    /** The records of the larger batches of shards, under the keys of their batches. Commands never read them. */
+    public static final Table<Keys.InLine, Bytes> PAYLOADS =
+            new Table<>(TableId.SHARD_PAYLOADS, Keys.IN_LINE, RowCodec.BYTES);
+
     /** By receiver, owner of the journal and cursor; on the receiver's tablet. */
     public static final Table<Keys.InLine, CursorRow> CURSORS =
             new Table<>(TableId.JOURNAL_CURSORS, Keys.IN_LINE, JournalRowsCodec.CURSOR);
 
-    public static final List<Table<?, ?>> ALL = List.of(JOURNALS, BATCHES, CURSORS);
+    public static final List<Table<?, ?>> ALL = List.of(JOURNALS, BATCHES, PAYLOADS, CURSORS);
 
     private JournalTables() {}
 }

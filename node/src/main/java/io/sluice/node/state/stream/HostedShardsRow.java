@@ -10,6 +10,9 @@ import java.util.List;
  * @param expiredBeforeMillis older records had expired when the retention last changed, and stay expired
  * @param oldestMillis log time of their oldest stored record; the greatest long if there is none
  * @param shards their indexes
+ * @param closed those that take no more records
+ * @param layout records that were routed by another layout are refused
+ * @param uploads oldest first
  */
 public record HostedShardsRow(
         String name,
@@ -17,9 +20,14 @@ public record HostedShardsRow(
         long retentionMillis,
         long expiredBeforeMillis,
         long oldestMillis,
-        List<Integer> shards) {
+        List<Integer> shards,
+        List<Integer> closed,
+        int layout,
+        List<Upload> uploads) {
     public HostedShardsRow {
         shards = List.copyOf(shards);
+        closed = List.copyOf(closed);
+        uploads = List.copyOf(uploads);
     }
 
     /** Records that arrived before this log time have expired. */
@@ -27,7 +35,13 @@ public record HostedShardsRow(
         return Math.max(expiredBeforeMillis, nowMillis - retentionMillis);
     }
 
-    public HostedShardsRow withOldest(long millis) {
-        return new HostedShardsRow(name, revision, retentionMillis, expiredBeforeMillis, millis, shards);
+    public HostedShardsRow withOldestMillis(long changed) {
+        return new HostedShardsRow(
+                name, revision, retentionMillis, expiredBeforeMillis, changed, shards, closed, layout, uploads);
+    }
+
+    public HostedShardsRow withUploads(List<Upload> changed) {
+        return new HostedShardsRow(
+                name, revision, retentionMillis, expiredBeforeMillis, oldestMillis, shards, closed, layout, changed);
     }
 }

@@ -1,8 +1,11 @@
 package io.sluice.node.state.stream;
 
+import io.sluice.node.command.Bytes;
+import io.sluice.node.command.RegisteredConsumer;
 import io.sluice.node.command.ShardPlacement;
 import io.sluice.node.command.StreamDefinition;
 import io.sluice.node.state.Keys;
+import io.sluice.node.state.RowCodec;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
 import java.util.List;
@@ -21,7 +24,19 @@ public final class StreamTables {
     public static final Table<Keys.OfResource, HostedShardsRow> HOSTED =
             new Table<>(TableId.HOSTED_SHARDS, Keys.OF_RESOURCE, StreamRowsCodec.HOSTED_SHARDS);
 
-    public static final List<Table<?, ?>> ALL = List.of(DEFINITIONS, SHARDS, HOSTED);
+    /** By stream and name; in the catalog. */
+    public static final Table<Keys.TextIn, RegisteredConsumer> CONSUMERS =
+            new Table<>(TableId.STREAM_CONSUMERS, Keys.TEXT_IN, StreamRowsCodec.CONSUMER);
+
+    /** By stream and index; on the shard's tablet. */
+    public static final Table<Keys.InResource, ShardStateRow> STATES =
+            new Table<>(TableId.SHARD_STATES, Keys.IN_RESOURCE, StreamRowsCodec.SHARD_STATE);
+
+    /** By stream, upload and position; on the shard's tablet. */
+    public static final Table<Keys.InLine, Bytes> PIECES =
+            new Table<>(TableId.RECORD_PIECES, Keys.IN_LINE, RowCodec.BYTES);
+
+    public static final List<Table<?, ?>> ALL = List.of(DEFINITIONS, SHARDS, HOSTED, CONSUMERS, STATES, PIECES);
 
     private StreamTables() {}
 }

@@ -112,12 +112,15 @@ final class TabletCutsTest {
         ResourceId stream = new ResourceId(3);
         List.of(
                         new CatalogCommand.Reserve(new ResourceName(ResourceKind.STREAM, "0", "s")),
-                        new StreamCommand.Define(stream, 2, false, new TreeMap<>()),
+                        new StreamCommand.Define(stream, 2, new TreeMap<>(), new TreeMap<>()),
                         new CatalogCommand.Activate(stream),
                         new StreamCommand.Confirm(stream, 1))
                 .forEach(catalog::apply);
         refound();
-        assertThat(catalog.row(StreamTables.DEFINITIONS, stream).orElseThrow().confirmed())
+        assertThat(catalog.row(StreamTables.DEFINITIONS, stream)
+                        .orElseThrow()
+                        .revision()
+                        .confirmed())
                 .isFalse();
     }
 

@@ -1,0 +1,227 @@
+package io.sluice.client;
+
+import io.sluice.api.v1.PutRecordsResponse;
+import io.sluice.api.v1.PutRecordsResultEntry;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Puts records in batches, straight to the leaders of their shards. Each shard has one call in flight, and the records
+ * that arrive meanwhile form the next. So there is no delay to tune, and each key stays in order. Retries store nothing
+ * twice.
+ *
+ * <p>If a call fails for good, its records and all that are not yet sent fail, so that none overtakes a lost one; make
+ * a new producer then. It keeps batching by the shards that it began with, which is also correct after a reshard.
+ * Thread-safe.
+ */
+public final class StreamProducer implements AutoCloseable {
+    private static final int BATCH_RECORDS_MAX = 500;
+    /** A node stores up to 512 KiB with one command. */
+    private static final int BATCH_BYTES_MAX = 512 << 10;
+
+    private static final int RECORD_OVERHEAD_BYTES = 128;
+    private static final long THROTTLED_MILLIS = 100;
+
+    private final Putter putter;
+    private final int bufferBytes;
+    private final Semaphore room;
+    private final NavigableMap<BigInteger, Lane> lanes = new TreeMap<>();
+    private volatile @Nullable RuntimeException failure;
+    private volatile boolean closed;
+
+    interface Putter {
+        CompletableFuture<PutRecordsResponse> put(String shardId, List<OutgoingRecord> records);
+    }
+
+    private record Waiting(OutgoingRecord record, int bytes, CompletableFuture<RecordId> stored) {}
+
+    StreamProducer(List<ShardInfo> shards, int bufferBytes, Putter putter) {
+        if (bufferBytes < 1) {
+            throw new IllegalArgumentException("bufferBytes must be positive, not " + bufferBytes);
+        }
+        this.putter = putter;
+        this.bufferBytes = bufferBytes;
+        this.room = new Semaphore(bufferBytes, true);
+        shards.stream().filter(ShardInfo::open).forEach(shard -> lanes.put(shard.firstHashKey(), new Lane(shard.id())));
+    }
+
+    /**
+     * Blocks while the buffer is full. The data must not change until the future completes. Callbacks of the future
+     * must not send or flush, because they may occupy the thread that frees the buffer.
+     */
+    public CompletableFuture<RecordId> send(OutgoingRecord record) {
+        return sendAll(List.of(record)).get(0);
+    }
+
+    /** Like sending each, but with fewer calls. */
+    public List<CompletableFuture<RecordId>> sendAll(List<OutgoingRecord> records) {
+        if (closed) {
+            throw new SluiceException.Closed("the producer is closed");
+        }
+        MessageDigest md5 = md5();
+        List<Lane> chosen = records.stream()
+                .map(record -> lanes.floorEntry(hashKey(record, md5)).getValue())
+                .toList();
+        Set<Lane> used = new HashSet<>(chosen);
+        List<CompletableFuture<RecordId>> results = new ArrayList<>(records.size());
+        for (OutgoingRecord record : records) {
+            int bytes = Math.min(
+                    bufferBytes,
+                    record.data().remaining() + 3 * record.partitionKey().length() + RECORD_OVERHEAD_BYTES);
+            if (room.hasQueuedThreads() || !room.tryAcquire(bytes)) {
+                used.forEach(Lane::dispatch);
+                acquire(bytes);
+            }
+            Waiting waiting = new Waiting(record, bytes, new CompletableFuture<>());
+            chosen.get(results.size()).add(waiting);
+            results.add(waiting.stored);
+        }
+        used.forEach(Lane::dispatch);
+        return results;
+    }
+
+    /** Waits until all that was sent is stored, or throws why it is not. */
+    public void flush() {
+        acquire(bufferBytes);
+        room.release(bufferBytes);
+        RuntimeException failed = failure;
+        if (failed != null) {
+            throw failed;
+        }
+    }
+
+    /** Flushes. */
+    @Override
+    public void close() {
+        closed = true;
+        flush();
+    }
+
+    private void acquire(int bytes) {
+        try {
+            room.acquire(bytes);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SluiceException.Closed("the calling thread was interrupted");
+        }
+    }
+
+    private static BigInteger hashKey(OutgoingRecord record, MessageDigest md5) {
+        return record.explicitHashKey().isEmpty()
+                ? new BigInteger(1, md5.digest(record.partitionKey().getBytes(StandardCharsets.UTF_8)))
+                : new BigInteger(record.explicitHashKey()).max(BigInteger.ZERO);
+    }
+
+    private static MessageDigest md5() {
+        try {
+            return MessageDigest.getInstance("MD5");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has MD5", e);
+        }
+    }
+
+    /** The records for one shard. */
+    private final class Lane {
+        private final String shardId;
+        private final Queue<Waiting> queue = new ArrayDeque<>();
+        private boolean busy;
+
+        Lane(String shardId) {
+            this.shardId = shardId;
+        }
+
+        synchronized void add(Waiting waiting) {
+            queue.add(waiting);
+        }
+
+        void dispatch() {
+            List<Waiting> batch = take();
+            if (!batch.isEmpty()) {
+                put(batch);
+            }
+        }
+
+        private synchronized List<Waiting> take() {
+            List<Waiting> batch = new ArrayList<>();
+            long bytes = 0;
+            while (!busy && !queue.isEmpty()) {
+                bytes += queue.element().bytes;
+                if (failure == null
+                        && !batch.isEmpty()
+                        && (batch.size() == BATCH_RECORDS_MAX || bytes > BATCH_BYTES_MAX)) {
+                    break;
+                }
+                batch.add(queue.remove());
+            }
+            busy |= !batch.isEmpty();
+            return batch;
+        }
+
+        private void put(List<Waiting> batch) {
+            RuntimeException failed = failure;
+            CompletableFuture<PutRecordsResponse> call = failed != null
+                    ? CompletableFuture.failedFuture(failed)
+                    : putter.put(shardId, batch.stream().map(Waiting::record).toList());
+            var unused = call.whenComplete((response, thrown) -> {
+                if (thrown == null) {
+                    answered(batch, response);
+                } else {
+                    failed(batch, Pending.translate(thrown));
+                }
+            });
+        }
+
+        private void answered(List<Waiting> batch, PutRecordsResponse response) {
+            List<Waiting> throttled = IntStream.range(0, batch.size())
+                    .filter(i -> !response.getRecords(i).getErrorCode().isEmpty())
+                    .mapToObj(batch::get)
+                    .toList();
+            if (throttled.isEmpty()) {
+                goOn();
+            } else {
+                CompletableFuture.delayedExecutor(THROTTLED_MILLIS, TimeUnit.MILLISECONDS)
+                        .execute(() -> put(throttled));
+            }
+            room.release(bytes(batch) - bytes(throttled));
+            for (int i = 0; i < batch.size(); i++) {
+                PutRecordsResultEntry result = response.getRecords(i);
+                if (result.getErrorCode().isEmpty()) {
+                    batch.get(i).stored.complete(new RecordId(result.getShardId(), result.getSequenceNumber()));
+                }
+            }
+        }
+
+        private void failed(List<Waiting> batch, RuntimeException cause) {
+            failure = cause;
+            room.release(bytes(batch));
+            batch.forEach(waiting -> waiting.stored.completeExceptionally(cause));
+            goOn();
+        }
+
+        private void goOn() {
+            synchronized (this) {
+                busy = false;
+            }
+            dispatch();
+        }
+
+        private static int bytes(List<Waiting> records) {
+            return records.stream().mapToInt(Waiting::bytes).sum();
+        }
+    }
+}

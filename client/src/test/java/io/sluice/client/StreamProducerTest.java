@@ -1,0 +1,92 @@
+package io.sluice.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.sluice.api.v1.PutRecordsResponse;
+import io.sluice.api.v1.PutRecordsResultEntry;
+import java.math.BigInteger;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The batches of a producer, against calls that the test answers. */
+@Timeout(60)
+final class StreamProducerTest {
+    private final BlockingQueue<Call> calls = new LinkedBlockingQueue<>();
+
+    private record Call(String shard, List<OutgoingRecord> records, CompletableFuture<PutRecordsResponse> response) {
+        void answer(String error) {
+            response.complete(PutRecordsResponse.newBuilder()
+                    .addAllRecords(Collections.nCopies(
+                            records.size(),
+                            PutRecordsResultEntry.newBuilder()
+                                    .setShardId(shard)
+                                    .setErrorCode(error)
+                                    .build()))
+                    .build());
+        }
+    }
+
+    @Test
+    void eachShardHasOneCallAndThrottledRecordsAreNotOvertaken() throws InterruptedException {
+        StreamProducer producer = producer(1 << 20);
+        var results = Stream.of("a", "b", "c", "a")
+                .map(key -> producer.send(OutgoingRecord.of(key, "")))
+                .toList();
+        assertThat(calls).map(Call::shard).containsExactly("low", "high");
+        calls.take().answer("ProvisionedThroughputExceededException");
+        for (String keys : List.of("b", "a", "ca")) {
+            Call call = calls.take();
+            assertThat(call.records).map(OutgoingRecord::partitionKey).containsExactly(keys.split(""));
+            call.answer("");
+        }
+        producer.close();
+        assertThat(results).map(result -> result.join().shardId()).containsExactly("low", "high", "low", "low");
+    }
+
+    @Test
+    void theBufferBoundsWhatIsUnderWay() throws InterruptedException {
+        StreamProducer producer = producer(25_000);
+        Thread sender =
+                new Thread(() -> producer.sendAll(Collections.nCopies(50, OutgoingRecord.of("a", new byte[10_000]))));
+        sender.start();
+        for (int seen = 0; seen < 50; ) {
+            Call call = calls.take();
+            assertThat(call.records).hasSizeBetween(1, 2);
+            seen += call.records.size();
+            call.answer("");
+        }
+        sender.join();
+    }
+
+    @Test
+    void nothingIsSentAfterAFailure() throws InterruptedException {
+        StreamProducer producer = producer(1 << 20);
+        var results = producer.sendAll(Collections.nCopies(501, OutgoingRecord.of("a", "")));
+        calls.take().response.completeExceptionally(new SluiceException.TimedOut("no answer"));
+        assertThat(results).allMatch(CompletableFuture::isCompletedExceptionally);
+        assertThat(calls).isEmpty();
+        assertThatThrownBy(producer::close).hasMessage("no answer");
+    }
+
+    private StreamProducer producer(int bufferBytes) {
+        BigInteger half = BigInteger.TWO.pow(127);
+        BigInteger width = half.subtract(BigInteger.ONE);
+        return new StreamProducer(
+                List.of(
+                        new ShardInfo("low", BigInteger.ZERO, width, List.of(), true),
+                        new ShardInfo("high", half, half.add(width), List.of(), true)),
+                bufferBytes,
+                (shard, records) -> {
+                    Call call = new Call(shard, records, new CompletableFuture<>());
+                    calls.add(call);
+                    return call.response;
+                });
+    }
+}

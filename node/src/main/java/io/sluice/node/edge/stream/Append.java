@@ -1,0 +1,149 @@
+package io.sluice.node.edge.stream;
+
+import io.sluice.api.v1.PutRecordsResultEntry;
+import io.sluice.node.cluster.Futures;
+import io.sluice.node.command.Bytes;
+import io.sluice.node.command.Command;
+import io.sluice.node.command.RateLimit;
+import io.sluice.node.command.RejectionCode;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.ShardBatch;
+import io.sluice.node.command.ShardLayout;
+import io.sluice.node.command.StreamCommand;
+import io.sluice.node.command.StreamQuery;
+import io.sluice.node.command.StreamReply;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.edge.call.CallId;
+import io.sluice.node.edge.resource.LocatedResource;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
+import java.util.stream.IntStream;
+
+/**
+ * Stores the records of one call once, however often it is repeated and the stream resharded. It goes through the
+ * recent layouts from the oldest: a tablet that has left one still answers with what it stored under it and refuses the
+ * rest, which goes on to the next.
+ */
+final class Append {
+    /** Leaves room for the key of a record of 1 MiB. */
+    private static final int PIECE_BYTES = (1 << 20) + 2048;
+
+    private final StreamRouting routing;
+    private final LocalShards local;
+    private final ApiCall call;
+    private final CallId id;
+    private final RecordBatcher records;
+    private final PutRecordsResultEntry[] results;
+    private final RateLimit limit;
+
+    Append(StreamRouting routing, LocalShards local, ApiCall call, CallId id, RecordBatcher records, RateLimit limit) {
+        this.routing = routing;
+        this.local = local;
+        this.call = call;
+        this.id = id;
+        this.records = records;
+        this.results = new PutRecordsResultEntry[records.count()];
+        this.limit = limit;
+    }
+
+    CompletableFuture<List<PutRecordsResultEntry>> run(ShardMap map) {
+        return under(map, map.after(-1)).thenApply(done -> List.of(results));
+    }
+
+    private CompletableFuture<Void> under(ShardMap map, ShardLayout layout) {
+        LocatedResource stream = map.stream();
+        boolean former = layout.number() < map.current().number();
+        Collection<List<RecordBatcher.Part>> tablets = records.split(layout, index -> results[index] == null);
+        if (tablets.size() == 1) {
+            call.concerns(tablets.iterator().next().get(0).tablet);
+        }
+        return Futures.each(
+                        tablets,
+                        parts -> Futures.inOrder(
+                                parts,
+                                part -> former && wasNeverStored(stream, part)
+                                        ? CompletableFuture.allOf()
+                                        : send(stream, part)))
+                .thenCompose(sent -> {
+                    if (!Arrays.asList(results).contains(null)) {
+                        return CompletableFuture.allOf();
+                    }
+                    return (former
+                                    ? CompletableFuture.completedFuture(map)
+                                    : routing.maps().settle(stream))
+                            .thenCompose(newer -> under(newer, newer.after(layout.number())));
+                });
+    }
+
+    /** A replica that has left the layout knows all that was stored under it, which saves a log entry. */
+    private boolean wasNeverStored(LocatedResource stream, RecordBatcher.Part part) {
+        return local.read(
+                                part.tablet,
+                                new StreamQuery.Inspect(stream.id(), part.shards.firstKey()),
+                                StreamReply.Inspected.class)
+                        .filter(here -> here.layout() > part.layout)
+                        .isPresent()
+                && !local.answered().test(part.tablet, id.part(part.fingerprint));
+    }
+
+    private CompletableFuture<Void> send(LocatedResource stream, RecordBatcher.Part part) {
+        return stage(stream, part)
+                .thenCompose(put -> routing.execute(call, part.tablet, id.part(part.fingerprint), put))
+                .thenAccept(reply -> {
+                    if (StreamErrors.isRejected(reply, RejectionCode.RATE_EXCEEDED)) {
+                        collect(stream, part, List.of(0L));
+                    } else if (!StreamErrors.isRejected(reply, RejectionCode.LAYOUT_CHANGED)) {
+                        collect(
+                                stream,
+                                part,
+                                StreamErrors.expect(StreamReply.Appended.class, reply, stream.name())
+                                        .numbers());
+                    }
+                });
+    }
+
+    /** Sends ahead all but the last piece of a record that fits no log entry. Such a record is alone in its part. */
+    private CompletableFuture<Command> stage(LocatedResource stream, RecordBatcher.Part part) {
+        List<ShardBatch> batches = part.batches();
+        Bytes bytes = batches.get(0).records();
+        int ahead = (bytes.size() - 1) / PIECE_BYTES;
+        if (ahead == 0) {
+            return CompletableFuture.completedFuture(
+                    new StreamCommand.Put(stream.id(), batches, part.layout, limit, 0));
+        }
+        long upload = id.number(part.fingerprint);
+        ShardBatch last = new ShardBatch(part.shards.firstKey(), 1, bytes.slice(ahead * PIECE_BYTES, bytes.size()));
+        return Futures.inOrder(IntStream.range(0, ahead).boxed().toList(), i -> {
+                    Command stage = new StreamCommand.Stage(
+                            stream.id(), upload, i, bytes.slice(i * PIECE_BYTES, (i + 1) * PIECE_BYTES));
+                    return routing.execute(call, part.tablet, id.part(part.fingerprint + i + 1), stage)
+                            .thenAccept(reply -> StreamErrors.expect(Reply.class, reply, stream.name()));
+                })
+                .thenApply(staged -> new StreamCommand.Put(stream.id(), List.of(last), part.layout, limit, upload));
+    }
+
+    private void collect(LocatedResource stream, RecordBatcher.Part part, List<Long> numbers) {
+        Iterator<Long> firstNumbers = numbers.iterator();
+        part.shards.forEach((shard, indexes) -> {
+            long number = firstNumbers.next();
+            PutRecordsResultEntry.Builder result = PutRecordsResultEntry.newBuilder();
+            if (number == 0) {
+                ApiError error = StreamErrors.rateExceeded(stream.name(), shard).error();
+                result.setErrorCode(error.shape().shapeName()).setErrorMessage(error.text());
+                indexes.forEach(index -> results[index] = result.build());
+                return;
+            }
+            LongFunction<String> sequence = SequenceNumber.writer(stream.id(), shard);
+            result.setShardId(ShardIds.of(shard));
+            for (int index : indexes) {
+                results[index] =
+                        result.setSequenceNumber(sequence.apply(number++)).build();
+            }
+        });
+    }
+}

@@ -1,0 +1,28 @@
+package io.sluice.node.edge.stream;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** What the callers of this node do with streams. */
+record StreamMeters(Counter readRecords, Timer readLag, Counter throttled, AtomicInteger subscriptions) {
+    static StreamMeters of(MeterRegistry registry) {
+        AtomicInteger subscriptions = new AtomicInteger();
+        Gauge.builder("sluice.stream.subscriptions", subscriptions, AtomicInteger::get)
+                .description("open calls of SubscribeToShard")
+                .register(registry);
+        return new StreamMeters(
+                Counter.builder("sluice.stream.read.records")
+                        .description("records sent to readers")
+                        .register(registry),
+                Timer.builder("sluice.stream.read.lag")
+                        .description("age of the last record of each response")
+                        .register(registry),
+                Counter.builder("sluice.stream.throttled")
+                        .description("records and reads refused by the rate limits of shards")
+                        .register(registry),
+                subscriptions);
+    }
+}

@@ -1,0 +1,52 @@
+package io.sluice.node.storage;
+
+import io.sluice.node.command.Bytes;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+
+/**
+ * Where the bytes of a row are. RocksDB stores a tag, and after it either a pointer or the bytes themselves.
+ *
+ * @param file id of the segment file
+ * @param checksum CRC-32C of the bytes
+ */
+record SegmentPointer(long file, int offset, int length, int checksum) {
+    private static final byte TAG = 1;
+    private static final int ENCODED_BYTES = 1 + Long.BYTES + 3 * Integer.BYTES;
+
+    /** Empty if the value has the bytes themselves. */
+    static Optional<SegmentPointer> decode(byte[] value) {
+        ByteBuffer in = ByteBuffer.wrap(value);
+        return in.get() == TAG
+                ? Optional.of(new SegmentPointer(in.getLong(), in.getInt(), in.getInt(), in.getInt()))
+                : Optional.empty();
+    }
+
+    static byte[] inline(Bytes row) {
+        return ByteBuffer.allocate(1 + row.size())
+                .put((byte) 0)
+                .put(row.buffer())
+                .array();
+    }
+
+    static int checksum(Bytes row) {
+        CRC32C sum = new CRC32C();
+        sum.update(row.buffer());
+        return (int) sum.getValue();
+    }
+
+    byte[] encode() {
+        return ByteBuffer.allocate(ENCODED_BYTES)
+                .put(TAG)
+                .putLong(file)
+                .putInt(offset)
+                .putInt(length)
+                .putInt(checksum)
+                .array();
+    }
+
+    boolean matches(Bytes row) {
+        return row.size() == length && checksum(row) == checksum;
+    }
+}

@@ -1,0 +1,143 @@
+package io.sluice.node.storage;
+
+import io.sluice.node.command.Bytes;
+import io.sluice.node.state.DamagedRowException;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.RowCodec;
+import io.sluice.node.state.Table;
+import io.sluice.node.state.TableId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
+
+/**
+ * Keeps the records of shards in append-only files beside RocksDB. Two rules make a crash harmless: RocksDB never
+ * points to a byte that is not fsynced, and a file is deleted only after RocksDB has flushed the removal of its last
+ * pointer. Thread-safe.
+ */
+final class Segments {
+    private static final int DELETED_AT_ONCE_MAX = 50;
+
+    private final SegmentIndex index;
+    private final SegmentFiles files;
+    private final Map<Long, Segment> segments = new ConcurrentHashMap<>();
+    private final SegmentWriter writer;
+    private final SegmentScrubber scrubber;
+    /** Files without a pointer in the memtables, and without one on disk. */
+    private final Set<Long> emptied = ConcurrentHashMap.newKeySet();
+
+    private final Set<Long> obsolete = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger pins = new AtomicInteger();
+
+    Segments(SegmentIndex index, SegmentFiles files, DiskRoom room) {
+        this.index = index;
+        this.files = files;
+        this.writer = new SegmentWriter(index, files, room, segments);
+        this.scrubber = new SegmentScrubber(index, files);
+    }
+
+    /** Deletes what a crash left, and notes missing and short files. Must precede writing. */
+    void recover() throws IOException, RocksDBException {
+        segments.putAll(index.segments());
+        for (long file : files.list()) {
+            if (!segments.containsKey(file)) {
+                files.delete(file);
+            }
+        }
+        segments.forEach((file, segment) -> {
+            if (files.path(file).toFile().length() < segment.length()) {
+                scrubber.suspect(file, segment.resource());
+            }
+        });
+    }
+
+    SegmentIndex index() {
+        return index;
+    }
+
+    SegmentScrubber scrubber() {
+        return scrubber;
+    }
+
+    long bytes() {
+        return segments.values().stream().mapToLong(Segment::length).sum();
+    }
+
+    /** The table with a codec that follows pointers, if it has any. */
+    <K extends Comparable<K>, V> Table<K, V> resolving(Table<K, V> table) {
+        return table.id() != TableId.SHARD_PAYLOADS
+                ? table
+                : new Table<>(table.id(), table.keys(), new RowCodec<>() {
+                    @Override
+                    public byte[] encode(V row) {
+                        return table.rows().encode(row);
+                    }
+
+                    @Override
+                    public V decode(byte[] value) {
+                        return table.rows()
+                                .decode(SegmentPointer.decode(value)
+                                        .map(Segments.this::read)
+                                        .orElseGet(() -> Arrays.copyOfRange(value, 1, value.length)));
+                    }
+                });
+    }
+
+    /** Returns what to run once RocksDB has the batch. */
+    synchronized Runnable write(Layer<Keys.InLine, Bytes> layer, WriteBatch batch) throws RocksDBException {
+        List<Long> unused = writer.write(layer, batch);
+        return () -> emptied.addAll(unused);
+    }
+
+    void aroundFlush(DiskRoom.Write flush) throws RocksDBException {
+        Set<Long> covered = Set.copyOf(emptied);
+        flush.run();
+        emptied.removeAll(covered);
+        obsolete.addAll(covered);
+    }
+
+    /** Deletes no file while an action reads an older state. */
+    <R> R pinned(Supplier<R> action) {
+        pins.incrementAndGet();
+        try {
+            return action.get();
+        } finally {
+            pins.decrementAndGet();
+        }
+    }
+
+    void deleteObsolete() throws IOException {
+        List<Long> due = obsolete.stream().limit(DELETED_AT_ONCE_MAX).toList();
+        if (pins.get() == 0) {
+            for (long file : due) {
+                files.delete(file);
+                obsolete.remove(file);
+            }
+        }
+    }
+
+    /** Adds hard links to a checkpoint of RocksDB. The files never grow again. */
+    synchronized void linkInto(Path checkpoint) throws IOException {
+        writer.seal();
+        for (long file : files.list()) {
+            files.link(file, new SegmentFiles(checkpoint));
+        }
+    }
+
+    private byte[] read(SegmentPointer pointer) {
+        return files.read(pointer).orElseThrow(() -> {
+            Optional.ofNullable(segments.get(pointer.file()))
+                    .ifPresent(segment -> scrubber.suspect(pointer.file(), segment.resource()));
+            return new DamagedRowException(files.path(pointer.file()), pointer.offset());
+        });
+    }
+}
