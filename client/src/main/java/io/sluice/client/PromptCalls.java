@@ -4,6 +4,7 @@ import io.grpc.MethodDescriptor;
 import io.sluice.client.transport.CallSpec;
 import io.sluice.client.transport.Transport;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -49,5 +50,9 @@ final class PromptCalls {
                         transport.call(method, request, new CallSpec(leaderKey, config.callTimeout(), work)),
                         Function.identity())
                 .await();
+    }
+
+    Optional<String> leaderOf(String leaderKey) {
+        return transport.leaderOf(leaderKey);
     }
 }

@@ -278,6 +278,7 @@ public final class StreamClient {
         return new StreamProducer(
                 shards(stream),
                 bufferBytes,
+                shardId -> calls.leaderOf(stream + " " + shardId),
                 (shardId, records) -> calls.call(
                                 StreamServiceGrpc.getPutRecordsMethod(),
                                 request(stream, records),

@@ -8,15 +8,21 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +44,7 @@ public final class StreamProducer implements AutoCloseable {
     private static final long THROTTLED_MILLIS = 100;
 
     private final Putter putter;
+    private final Function<String, Optional<String>> leaders;
     private final int bufferBytes;
     private final Semaphore room;
     private final NavigableMap<BigInteger, Lane> lanes = new TreeMap<>();
@@ -50,7 +57,8 @@ public final class StreamProducer implements AutoCloseable {
 
     private record Waiting(OutgoingRecord record, int bytes, CompletableFuture<RecordId> stored) {}
 
-    StreamProducer(List<ShardInfo> shards, int bufferBytes, Putter putter) {
+    StreamProducer(List<ShardInfo> shards, int bufferBytes, Function<String, Optional<String>> leaders, Putter putter) {
+        this.leaders = leaders;
         if (bufferBytes < 1) {
             throw new IllegalArgumentException("bufferBytes must be positive, not " + bufferBytes);
         }
@@ -77,21 +85,21 @@ public final class StreamProducer implements AutoCloseable {
         List<Lane> chosen = records.stream()
                 .map(record -> lanes.floorEntry(hashKey(record, md5)).getValue())
                 .toList();
-        Set<Lane> used = new HashSet<>(chosen);
+        Set<Lane> used = new LinkedHashSet<>(chosen);
         List<CompletableFuture<RecordId>> results = new ArrayList<>(records.size());
         for (OutgoingRecord record : records) {
             int bytes = Math.min(
                     bufferBytes,
                     record.data().remaining() + 3 * record.partitionKey().length() + RECORD_OVERHEAD_BYTES);
             if (room.hasQueuedThreads() || !room.tryAcquire(bytes)) {
-                used.forEach(Lane::dispatch);
+                dispatch(used);
                 acquire(bytes);
             }
             Waiting waiting = new Waiting(record, bytes, new CompletableFuture<>());
             chosen.get(results.size()).add(waiting);
             results.add(waiting.stored);
         }
-        used.forEach(Lane::dispatch);
+        dispatch(used);
         return results;
     }
 
@@ -110,6 +118,26 @@ public final class StreamProducer implements AutoCloseable {
     public void close() {
         closed = true;
         flush();
+    }
+
+    /** Small batches for one node share a call, and so a log entry. */
+    private void dispatch(Collection<Lane> ready) {
+        Map<String, Call> byLeader = new HashMap<>();
+        List<Call> calls = new ArrayList<>();
+        for (Lane lane : ready) {
+            List<Waiting> batch = lane.take();
+            if (!batch.isEmpty()) {
+                Call call = byLeader.compute(
+                        leaders.apply(lane.shardId).orElse(lane.shardId),
+                        (leader, begun) -> begun != null && begun.takes(batch) ? begun : new Call());
+                if (call.carried.isEmpty()) {
+                    calls.add(call);
+                }
+                call.carried.add(lane);
+                call.records.addAll(batch);
+            }
+        }
+        calls.forEach(call -> call.put(call.records));
     }
 
     private void acquire(int bytes) {
@@ -149,14 +177,8 @@ public final class StreamProducer implements AutoCloseable {
             queue.add(waiting);
         }
 
-        void dispatch() {
-            List<Waiting> batch = take();
-            if (!batch.isEmpty()) {
-                put(batch);
-            }
-        }
-
-        private synchronized List<Waiting> take() {
+        /** Empty while a call is in flight. */
+        synchronized List<Waiting> take() {
             List<Waiting> batch = new ArrayList<>();
             long bytes = 0;
             while (!busy && !queue.isEmpty()) {
@@ -172,11 +194,28 @@ public final class StreamProducer implements AutoCloseable {
             return batch;
         }
 
-        private void put(List<Waiting> batch) {
+        synchronized void release() {
+            busy = false;
+        }
+    }
+
+    /** The batches of some shards with the same leader. */
+    private final class Call {
+        private final List<Lane> carried = new ArrayList<>();
+        private final List<Waiting> records = new ArrayList<>();
+
+        boolean takes(List<Waiting> batch) {
+            return records.size() + batch.size() <= BATCH_RECORDS_MAX
+                    && bytes(records) + bytes(batch) <= BATCH_BYTES_MAX;
+        }
+
+        void put(List<Waiting> batch) {
             RuntimeException failed = failure;
             CompletableFuture<PutRecordsResponse> call = failed != null
                     ? CompletableFuture.failedFuture(failed)
-                    : putter.put(shardId, batch.stream().map(Waiting::record).toList());
+                    : putter.put(
+                            carried.get(0).shardId,
+                            batch.stream().map(Waiting::record).toList());
             var unused = call.whenComplete((response, thrown) -> {
                 if (thrown == null) {
                     answered(batch, response);
@@ -214,10 +253,10 @@ public final class StreamProducer implements AutoCloseable {
         }
 
         private void goOn() {
-            synchronized (this) {
-                busy = false;
-            }
-            dispatch();
+            carried.forEach(Lane::release);
+            // A call learns the leader of its first shard only.
+            Collections.rotate(carried, 1);
+            dispatch(carried);
         }
 
         private static int bytes(List<Waiting> records) {

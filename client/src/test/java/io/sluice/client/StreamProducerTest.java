@@ -8,6 +8,7 @@ import io.sluice.api.v1.PutRecordsResultEntry;
 import java.math.BigInteger;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -75,6 +76,12 @@ final class StreamProducerTest {
         assertThatThrownBy(producer::close).hasMessage("no answer");
     }
 
+    @Test
+    void shardsWithOneLeaderShareACall() {
+        producer(1 << 20).sendAll(List.of(OutgoingRecord.of("a", ""), OutgoingRecord.of("b", "")));
+        assertThat(calls).map(call -> call.records.size()).containsExactly(2);
+    }
+
     private StreamProducer producer(int bufferBytes) {
         BigInteger half = BigInteger.TWO.pow(127);
         BigInteger width = half.subtract(BigInteger.ONE);
@@ -83,6 +90,7 @@ final class StreamProducerTest {
                         new ShardInfo("low", BigInteger.ZERO, width, List.of(), true),
                         new ShardInfo("high", half, half.add(width), List.of(), true)),
                 bufferBytes,
+                shard -> Optional.of("n1"),
                 (shard, records) -> {
                     Call call = new Call(shard, records, new CompletableFuture<>());
                     calls.add(call);

@@ -33,7 +33,7 @@ final class DiskRoom {
                 write.run();
                 return;
             } catch (RocksDBException e) {
-                if (!isForSpace(e) || isStopped()) {
+                if (!isForSpace(e) || stopsWithin(PAUSE_MILLIS)) {
                     throw e;
                 }
                 if (tries == 0) {
@@ -52,9 +52,9 @@ final class DiskRoom {
         return status != null && status.getSubCode() == Status.SubCode.NoSpace;
     }
 
-    private boolean isStopped() {
+    boolean stopsWithin(long millis) {
         try {
-            return stopped.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+            return stopped.await(millis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return true;

@@ -1,9 +1,12 @@
 package io.sluice.node.storage;
 
 import io.sluice.node.command.Bytes;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -16,6 +19,7 @@ import java.util.Optional;
 /** The file operations on the segments of one store. Tests of power loss observe them by overriding. */
 class SegmentFiles {
     static final String SUFFIX = ".seg";
+    private static final int BUFFER_BYTES = 64 << 10;
 
     private final Path dir;
 
@@ -49,12 +53,13 @@ class SegmentFiles {
 
     void write(long file, long offset, List<Bytes> rows) throws IOException {
         try (FileChannel channel = FileChannel.open(path(file), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            channel.position(offset);
+            OutputStream out =
+                    new BufferedOutputStream(Channels.newOutputStream(channel.position(offset)), BUFFER_BYTES);
             for (Bytes row : rows) {
-                for (ByteBuffer bytes = row.buffer(); bytes.hasRemaining(); ) {
-                    channel.write(bytes);
-                }
+                ByteBuffer bytes = row.buffer();
+                out.write(bytes.array(), bytes.position(), bytes.remaining());
             }
+            out.flush();
         }
     }
 

@@ -26,10 +26,13 @@ import org.rocksdb.WriteBatch;
  */
 final class Segments {
     private static final int DELETED_AT_ONCE_MAX = 50;
+    /** Freeing gigabytes at once holds up the fsyncs of the log. */
+    private static final long DELETION_PAUSE_MILLIS = 100;
 
     private final SegmentIndex index;
     private final SegmentFiles files;
     private final Map<Long, Segment> segments = new ConcurrentHashMap<>();
+    private final DiskRoom room;
     private final SegmentWriter writer;
     private final SegmentScrubber scrubber;
     /** Files without a pointer in the memtables, and without one on disk. */
@@ -41,6 +44,7 @@ final class Segments {
     Segments(SegmentIndex index, SegmentFiles files, DiskRoom room) {
         this.index = index;
         this.files = files;
+        this.room = room;
         this.writer = new SegmentWriter(index, files, room, segments);
         this.scrubber = new SegmentScrubber(index, files);
     }
@@ -121,6 +125,9 @@ final class Segments {
             for (long file : due) {
                 files.delete(file);
                 obsolete.remove(file);
+                if (room.stopsWithin(DELETION_PAUSE_MILLIS)) {
+                    return;
+                }
             }
         }
     }

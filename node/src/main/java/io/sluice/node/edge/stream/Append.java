@@ -59,9 +59,7 @@ final class Append {
         LocatedResource stream = map.stream();
         boolean former = layout.number() < map.current().number();
         Collection<List<RecordBatcher.Part>> tablets = records.split(layout, index -> results[index] == null);
-        if (tablets.size() == 1) {
-            call.concerns(tablets.iterator().next().get(0).tablet);
-        }
+        call.concerns(records.firstTablet(layout));
         return Futures.each(
                         tablets,
                         parts -> Futures.inOrder(

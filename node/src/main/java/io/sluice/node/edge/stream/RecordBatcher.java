@@ -123,6 +123,11 @@ final class RecordBatcher {
         return records.size();
     }
 
+    /** Where the first record goes. */
+    TabletId firstTablet(ShardLayout layout) {
+        return layout.shardOf(hashKeys[0]).tablet();
+    }
+
     /** For each tablet the parts, which must be applied in order. */
     Collection<List<Part>> split(ShardLayout layout, IntPredicate wanted) {
         SortedMap<TabletId, List<Part>> byTablet = new TreeMap<>();

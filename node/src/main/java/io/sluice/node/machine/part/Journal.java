@@ -25,6 +25,8 @@ public final class Journal {
     /** Smaller records would save less than their second row costs. */
     private static final int SEPARATE_BYTES_MIN = 512;
 
+    private static final int TAIL_RECORDS = 10;
+
     private final View view;
     private final ResourceId resource;
     private final int index;
@@ -124,6 +126,14 @@ public final class Journal {
 
     private List<JournalBatch> rows(long from, int countMax) {
         long start = Math.max(from, row.first());
+        // A reader that keeps up wants only the newest batch, and a scan would open an iterator on the disk for it.
+        if (start < row.next() && row.next() - start <= TAIL_RECORDS) {
+            JournalBatch newest =
+                    view.get(JournalTables.BATCHES, key(row.next() - 1)).orElseThrow();
+            if (newest.first() <= start) {
+                return List.of(newest);
+            }
+        }
         List<JournalBatch> batches = new ArrayList<>();
         long[] bytes = {0};
         view.scan(JournalTables.BATCHES, key(Math.min(start, row.next())), key(row.next()), (key, batch) -> {
