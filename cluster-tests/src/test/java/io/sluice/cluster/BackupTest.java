@@ -8,6 +8,9 @@ import io.sluice.client.OutgoingRecord;
 import io.sluice.client.ReceiveOptions;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
+import io.sluice.client.StartPosition;
+import io.sluice.client.StreamReader;
+import io.sluice.client.StreamRecord;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.ClusterPlan;
@@ -19,7 +22,9 @@ import io.sluice.cluster.harness.Topics;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -92,15 +97,27 @@ final class BackupTest {
             Operator operator = new Operator(cluster, s3.awaitBucket());
             long first = storedBytes(operator.run("backup create s3://backups/sluice -o json"));
             int before = writes.awaitMore();
+            client.streams().reshard("bulk", 2);
+            client.streams().put("bulk", OutgoingRecord.of("key", "after the split"));
             String second = operator.run("backup create s3://backups/sluice --keep 1 -o json");
             int after = writes.finish();
             assertThat(second).contains("deleted backup");
             assertThat(storedBytes(second)).isLessThan(first / 4);
             assertThat(operator.run("backup verify s3://backups/sluice")).contains("is whole");
-            try (Cluster restored = operator.restore("s3://backups/sluice", ClusterPlan.ofOne())) {
+            try (Cluster restored = operator.restore("s3://backups/sluice", ClusterPlan.ofOne());
+                    SluiceClient copy = restored.client()) {
                 writes.check(restored, before, after);
+                assertThat(bulk(copy)).hasSize(41).isEqualTo(bulk(client));
             }
         }
+    }
+
+    private static List<StreamRecord> bulk(SluiceClient client) {
+        StreamReader reader = client.streams().read("bulk", StartPosition.oldest());
+        return Stream.generate(() -> reader.poll(100))
+                .takeWhile(page -> !page.isEmpty())
+                .flatMap(List::stream)
+                .toList();
     }
 
     private static long storedBytes(String output) {

@@ -45,7 +45,7 @@ final class DoctorCommand implements Callable<Integer> {
                         shard.shardId(),
                         whole(shard.recordsPerSecond()),
                         whole(shard.bytesPerSecond() / 1024),
-                        shard.hottestKey(),
+                        shard.hottestKey().replaceAll("\\p{Cc}", "?"),
                         whole(100 * shard.hottestKeyShare()) + " %"))
                 .toList();
         String advice = shards.stream()
