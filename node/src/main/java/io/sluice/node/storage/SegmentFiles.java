@@ -57,7 +57,8 @@ class SegmentFiles {
                     new BufferedOutputStream(Channels.newOutputStream(channel.position(offset)), BUFFER_BYTES);
             for (Bytes row : rows) {
                 ByteBuffer bytes = row.buffer();
-                out.write(bytes.array(), bytes.position(), bytes.remaining());
+                int start = bytes.arrayOffset() + bytes.position();
+                out.write(bytes.array(), start, bytes.remaining());
             }
             out.flush();
         }
