@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /** The file operations on the segments of one store. Tests of power loss observe them by overriding. */
 class SegmentFiles {
-    static final String SUFFIX = ".seg";
+    private static final String SUFFIX = StoreFiles.SEGMENT_SUFFIX;
     private static final int BUFFER_BYTES = 64 << 10;
 
     private final Path dir;

@@ -144,7 +144,7 @@ final class Segments {
         return files.read(pointer).orElseThrow(() -> {
             Optional.ofNullable(segments.get(pointer.file()))
                     .ifPresent(segment -> scrubber.suspect(pointer.file(), segment.resource()));
-            return new DamagedRowException(files.path(pointer.file()), pointer.offset());
+            return new DamagedRowException(files.path(pointer.file()).toString(), pointer.offset());
         });
     }
 }

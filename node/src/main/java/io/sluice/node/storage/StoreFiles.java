@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 
 /** Copies, syncs and deletes the directories of closed stores and checkpoints. */
 public final class StoreFiles {
+    static final String SEGMENT_SUFFIX = ".seg";
+
     /** Attempts to list a folder whose files are being deleted concurrently; the second one nearly always succeeds. */
     private static final int WALKS_MAX = 1_000;
 
@@ -29,7 +31,7 @@ public final class StoreFiles {
         boolean links = Files.getFileStore(store).equals(Files.getFileStore(target));
         for (Path file : list(store)) {
             String name = file.getFileName().toString();
-            if (links && (name.endsWith(".sst") || name.endsWith(".blob") || name.endsWith(SegmentFiles.SUFFIX))) {
+            if (links && (name.endsWith(".sst") || name.endsWith(".blob") || name.endsWith(SEGMENT_SUFFIX))) {
                 Files.createLink(target.resolve(name), file);
             } else {
                 Files.copy(file, target.resolve(name));

@@ -10,6 +10,7 @@ import io.sluice.node.edge.call.EventCalls;
 import io.sluice.node.edge.call.UnaryCalls;
 import io.sluice.node.edge.wire.shape.ServiceModel.Operation;
 import io.sluice.node.edge.wire.shape.Structure;
+import io.sluice.node.edge.wire.shape.StructureShape;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +41,7 @@ final class BoundOperation {
         this.request = MessagePlan.of(operation.input(), prototype.getDescriptorForType());
         this.response = operation
                 .output()
-                .map(shape -> method.getType().serverSendsOneMessage() ? shape : EventStream.eventOf(shape))
+                .map(shape -> method.getType().serverSendsOneMessage() ? shape : eventOf(shape))
                 .map(shape -> MessagePlan.of(
                         shape, prototype(method.getResponseMarshaller()).getDescriptorForType()));
         this.trace = TraceCarrier.of(prototype.getDescriptorForType());
@@ -97,5 +98,11 @@ final class BoundOperation {
     /** Converts a reply to the operation's output; empty if the operation has none. */
     Optional<Structure> output(Message reply) {
         return response.map(plan -> plan.read(reply, emptyLists));
+    }
+
+    /** A streamed output has one member, a union of the event and the errors. */
+    private static StructureShape eventOf(StructureShape output) {
+        StructureShape union = (StructureShape) output.members().get(0).shape();
+        return (StructureShape) union.members().get(0).shape();
     }
 }

@@ -13,7 +13,6 @@ import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.call.StatusMapping;
 import io.sluice.node.edge.wire.codec.DocumentCodec;
 import io.sluice.node.edge.wire.shape.Structure;
-import io.sluice.node.edge.wire.shape.StructureShape;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -30,12 +29,6 @@ record EventStream(BoundOperation operation, ErrorNames errors, ApiMetrics.Measu
     private static final String CONTENT_TYPE = "application/vnd.amazon.eventstream";
     private static final DocumentCodec JSON = DocumentCodec.json();
     private static final Set<ErrorShape> MODELLED = Set.of(ErrorShape.RESOURCE_IN_USE, ErrorShape.RESOURCE_NOT_FOUND);
-
-    /** The output has one member, a union of the event and the errors. */
-    static StructureShape eventOf(StructureShape output) {
-        StructureShape union = (StructureShape) output.members().get(0).shape();
-        return (StructureShape) union.members().get(0).shape();
-    }
 
     WireResponse response(EventSource<?> events) {
         return new WireResponse(

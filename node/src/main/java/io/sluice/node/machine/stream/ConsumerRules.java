@@ -16,7 +16,7 @@ import io.sluice.node.state.View;
 import io.sluice.node.state.stream.StreamTables;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 
@@ -73,7 +73,9 @@ final class ConsumerRules {
                     StreamTables.CONSUMERS,
                     key,
                     consumer.withPolicy(command.settings().getOrDefault(name, "")));
-            return new StreamReply.Configured(new TreeMap<>(Map.of(name, consumer.policy())));
+            SortedMap<String, String> before = new TreeMap<>();
+            before.put(name, consumer.policy());
+            return new StreamReply.Configured(before);
         });
     }
 
