@@ -28,6 +28,8 @@ class AddsDataTest {
             "Run",
             "Schedule",
             "Send",
+            "Register",
+            "Stage",
             "StartMove");
 
     private static final Set<String> PASS = Set.of(
@@ -72,6 +74,11 @@ class AddsDataTest {
             "SetDraining",
             "SetMembers",
             "Settle",
+            "Claim",
+            "Deregister",
+            "Merge",
+            "Scale",
+            "Split",
             "Sweep",
             "Tag",
             "Unblock",
