@@ -117,12 +117,10 @@ final class FifoBatchFaultsTest {
         var unused = new FaultRun(cluster, "crash-batches.fifo", WorkloadPlan.releasing(7)).run(load -> {
             NodeProcess leader = cluster.leaderOf(load.queueUrl());
             NodeProcess other = cluster.otherThan(leader);
-            try (HoldingSession first = HoldingSession.open(other, load);
-                    HoldingSession second = HoldingSession.open(other, load);
-                    HoldingSession atLeader = HoldingSession.open(leader, load)) {
-                first.awaitBatch();
-                second.awaitBatch();
-                atLeader.awaitBatch();
+            List<HoldingSession> sessions = HoldingSession.withBatches(load, other, other, leader);
+            try (HoldingSession first = sessions.get(0);
+                    HoldingSession second = sessions.get(1);
+                    HoldingSession atLeader = sessions.get(2)) {
 
                 first.die();
                 leader.kill();
@@ -138,16 +136,16 @@ final class FifoBatchFaultsTest {
         Cluster cluster = CLUSTER.get();
         var unused = new FaultRun(cluster, "pause-batches.fifo", WorkloadPlan.releasing(8)).run(load -> {
             NodeProcess leader = cluster.leaderOf(load.queueUrl());
-            try (HoldingSession session = HoldingSession.open(cluster.otherThan(leader), load);
-                    HoldingSession atLeader = HoldingSession.open(leader, load)) {
-                session.awaitBatch();
-                atLeader.awaitBatch();
+            List<HoldingSession> sessions = HoldingSession.withBatches(load, cluster.otherThan(leader), leader);
+            try (HoldingSession session = sessions.get(0);
+                    HoldingSession atLeader = sessions.get(1)) {
 
                 leader.whilePaused(() -> {
                     session.die();
                     load.runFor(PAUSE);
                 });
                 FaultRun.awaitProgress(load);
+                atLeader.die();
             }
         });
     }

@@ -137,6 +137,7 @@ final class LauncherTest {
     void waitsForNodesForAsLongAsTheyGetOn() {
         Result waited = LAUNCHER.bash("""
             source "${sluice%/*}/launcher/progress.bash"
+            unset SECONDS # an ordinary variable from here on, which does not advance by itself
             signs_of_progress() { echo "$sign"; }
             look() { SECONDS=$1 sign=$2; get_on 1 2 3 && echo "$1 waits" || echo "$1 gives up"; }
             look 0 'no node answers'

@@ -12,9 +12,12 @@ import io.sluice.cluster.check.Delivery;
 import io.sluice.cluster.check.History;
 import io.sluice.cluster.check.Operation;
 import io.sluice.cluster.check.Outcome;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * A consume session that takes messages, and ends with none before it dies. The history has what it was given, and
@@ -25,6 +28,8 @@ public final class HoldingSession implements AutoCloseable {
     private static final int HEARTBEAT_SECONDS = 3;
 
     private static final int CREDIT = 10;
+    private static final Duration ATTEMPT = Duration.ofSeconds(2);
+    private static final int ATTEMPTS_MAX = 30;
     private static final String ACTOR = "session";
 
     private final Endpoint endpoint;
@@ -38,8 +43,7 @@ public final class HoldingSession implements AutoCloseable {
         this.history = history;
     }
 
-    /** Opens one through this node on the queue of a load. */
-    public static HoldingSession open(NodeProcess node, Workload load) {
+    private static HoldingSession open(NodeProcess node, Workload load) {
         HoldingSession session = new HoldingSession(new Endpoint(node.id(), node.grpcPort()), load.history());
         QueueServiceGrpc.newStub(session.endpoint.channel())
                 .consume(session.new Pushed())
@@ -54,11 +58,31 @@ public final class HoldingSession implements AutoCloseable {
         return session;
     }
 
-    /** Waits until it has several messages of one group that were received together. */
-    public void awaitBatch() {
-        await("a batch for the session at " + endpoint)
-                .atMost(Cluster.HEALTHY_WITHIN)
-                .until(() -> batches.stream().anyMatch(HoldingSession::hasSeveralOfOneGroup));
+    /**
+     * Opens one through each node, so that each has several messages of one group that were received together. Sessions
+     * may spend their credit on single messages, or block all groups for each other. Then they die, and new ones find
+     * the backlog that they left.
+     */
+    public static List<HoldingSession> withBatches(Workload load, NodeProcess... nodes) {
+        for (int attempt = 1; ; attempt++) {
+            List<HoldingSession> sessions =
+                    Stream.of(nodes).map(node -> open(node, load)).toList();
+            try {
+                await("a batch for each session")
+                        .atMost(ATTEMPT)
+                        .until(() -> sessions.stream().allMatch(HoldingSession::hasBatch));
+                return sessions;
+            } catch (ConditionTimeoutException none) {
+                sessions.forEach(HoldingSession::die);
+                if (attempt == ATTEMPTS_MAX) {
+                    throw none;
+                }
+            }
+        }
+    }
+
+    private boolean hasBatch() {
+        return batches.stream().anyMatch(HoldingSession::hasSeveralOfOneGroup);
     }
 
     private static boolean hasSeveralOfOneGroup(List<Delivery> batch) {
