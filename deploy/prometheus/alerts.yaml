@@ -166,6 +166,14 @@ groups:
           summary: "a reader of a stream is {{ $value }} seconds behind"
           runbook: deploy/runbooks/SluiceStreamReaderBehind.md
 
+      - alert: SluiceConsumerGroupBehind
+        expr: max by (stream, group) (sluice_stream_group_lag_seconds{job="sluice"}) > 3600
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "group {{ $labels.group }} of {{ $labels.stream }} is {{ $value }} seconds behind"
+          runbook: deploy/runbooks/SluiceConsumerGroupBehind.md
+
       - alert: SluiceSegmentDamaged
         expr: increase(sluice_segment_repairs_total{job="sluice"}[1h]) > 0
         for: 1m

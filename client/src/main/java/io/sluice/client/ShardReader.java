@@ -6,7 +6,6 @@ import io.sluice.api.v1.GetRecordsResponse;
 import io.sluice.api.v1.GetShardIteratorResponse;
 import io.sluice.api.v1.StreamServiceGrpc;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -100,11 +99,7 @@ public final class ShardReader {
                     response.getRecords(response.getRecordsCount() - 1).getSequenceNumber());
         }
         return response.getRecordsList().stream()
-                .map(record -> new StreamRecord(
-                        new RecordId(shardId, record.getSequenceNumber()),
-                        Instant.ofEpochMilli(record.getApproximateArrivalTimestamp()),
-                        record.getPartitionKey(),
-                        record.getData().asReadOnlyByteBuffer()))
+                .map(record -> StreamRecord.of(shardId, record))
                 .toList();
     }
 }

@@ -26,6 +26,7 @@ public final class SluiceClient implements AutoCloseable {
     private final QueueClient queues;
     private final TopicClient topics;
     private final StreamClient streams;
+    private final ConsumerGroupClient consumerGroups;
     private final GroupClient groups;
     private final DeliveryClient delivery;
     private final DeadLetterClient deadLetters;
@@ -39,6 +40,7 @@ public final class SluiceClient implements AutoCloseable {
         this.queues = new QueueClient(calls, transport, config);
         this.topics = new TopicClient(calls, config.callbacks());
         this.streams = new StreamClient(calls, config.callbacks());
+        this.consumerGroups = new ConsumerGroupClient(calls, transport);
         this.groups = new GroupClient(calls);
         this.delivery = new DeliveryClient(calls);
         this.deadLetters = new DeadLetterClient(calls);
@@ -68,6 +70,11 @@ public final class SluiceClient implements AutoCloseable {
 
     public StreamClient streams() {
         return streams;
+    }
+
+    /** Consumer groups and pipes of streams. */
+    public ConsumerGroupClient consumerGroups() {
+        return consumerGroups;
     }
 
     /** Returns the client for message groups of FIFO queues. */

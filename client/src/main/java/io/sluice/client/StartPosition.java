@@ -1,6 +1,7 @@
 package io.sluice.client;
 
 import io.sluice.api.v1.GetShardIteratorRequest;
+import io.sluice.api.v1.StartingPosition;
 import java.time.Instant;
 
 /** Where a {@link ShardReader} begins. */
@@ -40,6 +41,14 @@ public final class StartPosition {
     /** Whether asking again later gives the same position. */
     boolean isFixed() {
         return !request.getShardIteratorType().equals("LATEST");
+    }
+
+    StartingPosition starting() {
+        return StartingPosition.newBuilder()
+                .setType(request.getShardIteratorType())
+                .setSequenceNumber(request.getStartingSequenceNumber())
+                .setTimestamp(request.getTimestamp())
+                .build();
     }
 
     private static GetShardIteratorRequest.Builder ofType(String type) {

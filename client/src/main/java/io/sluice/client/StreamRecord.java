@@ -1,5 +1,6 @@
 package io.sluice.client;
 
+import io.sluice.api.v1.ShardRecord;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -22,5 +23,13 @@ public record StreamRecord(RecordId id, Instant arrival, String partitionKey, By
     /** The data decoded as UTF-8. */
     public String text() {
         return new String(bytes(), StandardCharsets.UTF_8);
+    }
+
+    static StreamRecord of(String shardId, ShardRecord record) {
+        return new StreamRecord(
+                new RecordId(shardId, record.getSequenceNumber()),
+                Instant.ofEpochMilli(record.getApproximateArrivalTimestamp()),
+                record.getPartitionKey(),
+                record.getData().asReadOnlyByteBuffer());
     }
 }

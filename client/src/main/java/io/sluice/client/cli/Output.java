@@ -109,4 +109,19 @@ final class Output {
     private static final class Json {
         static final ObjectMapper MAPPER = new ObjectMapper();
     }
+
+    /** A table of objects that have the same fields. */
+    static String rows(List<Map<String, Object>> objects) {
+        return objects.isEmpty()
+                ? "none"
+                : table(
+                        objects.get(0).keySet().stream()
+                                .map(name -> name.toUpperCase(Locale.ROOT).replace('_', ' '))
+                                .toList(),
+                        objects.stream()
+                                .map(object -> object.values().stream()
+                                        .map(String::valueOf)
+                                        .toList())
+                                .toList());
+    }
 }

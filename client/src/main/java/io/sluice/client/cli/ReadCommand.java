@@ -26,6 +26,8 @@ import picocli.CommandLine.Parameters;
             "With -o json, prints one object per line. Data that is not UTF-8 is shown in base64."
         })
 class ReadCommand implements Callable<Integer> {
+    static final String POSITIONS = "oldest, latest, an age such as 10m, or a time such as 2027-01-31T08:00:00Z";
+
     private static final int RECORDS_MAX = 10_000;
     private static final long POLL_MILLIS = 200;
 
@@ -62,7 +64,7 @@ class ReadCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        StartPosition position = position();
+        StartPosition position = position(from, shard);
         return cluster.run((client, out) -> {
             IntFunction<List<StreamRecord>> reader = shard.isEmpty()
                     ? client.streams().read(stream, position)::poll
@@ -81,7 +83,7 @@ class ReadCommand implements Callable<Integer> {
         });
     }
 
-    private StartPosition position() {
+    static StartPosition position(String from, String shard) {
         if (from.matches("(at|after):.*")) {
             if (shard.isEmpty()) {
                 throw new IllegalArgumentException("a sequence number requires --shard");
@@ -101,11 +103,11 @@ class ReadCommand implements Callable<Integer> {
             };
         } catch (DateTimeParseException e) {
             throw new IllegalArgumentException(
-                    "--from is oldest, latest, an age, a time or a sequence, not " + from, e);
+                    "a position is oldest, latest, an age, a time or a sequence, not " + from, e);
         }
     }
 
-    private static void print(StreamRecord record, Output out) {
+    static void print(StreamRecord record, Output out) {
         String text = record.text();
         boolean isText = Arrays.equals(text.getBytes(StandardCharsets.UTF_8), record.bytes());
         String data = isText ? text : Base64.getEncoder().encodeToString(record.bytes());

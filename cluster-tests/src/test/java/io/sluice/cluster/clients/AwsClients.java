@@ -124,4 +124,26 @@ final class AwsClients {
         Path program = ForeignClient.root().resolve("src/test/python").resolve(file);
         return new ForeignClient(file, List.of("python3", program.toString()), environment);
     }
+
+    /** A worker upon a major version of the Kinesis Client Library. */
+    static ForeignClient kcl(int version) {
+        Path built = ForeignClient.root().resolve("target/kcl/" + version);
+        if (!Files.isDirectory(built)) {
+            ForeignClient.missing("the KCL", "cluster-tests/src/test/kcl/build.sh");
+        }
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        return new ForeignClient(
+                "KCL " + version,
+                List.of(
+                        java,
+                        "-Xmx256m",
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-Daws.region=us-east-1",
+                        "-cp",
+                        built + ":" + built + "/*",
+                        List.of("LegacyWorker", "SchedulerWorker", "MeasuredWorker")
+                                .get(version - 1)),
+                CREDENTIALS);
+    }
 }

@@ -15,6 +15,7 @@ import io.sluice.api.v1.StreamServiceGrpc;
 import io.sluice.api.v1.SubscribeToShardRequest;
 import io.sluice.api.v1.SubscribeToShardResponse;
 import io.sluice.client.AccessCredentials;
+import io.sluice.client.ConsumerGroupClient;
 import io.sluice.client.OutgoingRecord;
 import io.sluice.client.ReceiveOptions;
 import io.sluice.client.ReceivedMessage;
@@ -22,6 +23,7 @@ import io.sluice.client.RecordId;
 import io.sluice.client.ShardReader;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.StartPosition;
+import io.sluice.client.StreamConsumerOptions;
 import io.sluice.client.TopicClient;
 import io.sluice.client.TopicMessage;
 import io.sluice.cluster.harness.Cluster;
@@ -59,6 +61,40 @@ final class FanoutAccessTest {
                         .with(key(OWN, "sqs:*", "sns:*"))
                         .output("127.0.0.1:" + cluster.node(1).httpPort()))
                 .contains("both workers ran 5 tasks");
+    }
+
+    @Test
+    void leaseTablesBelongToTheirAccount() {
+        String address = cluster.httpAddress(cluster.node(1));
+        ForeignClient program = AwsClients.python("lease_tables.py");
+        assertThatThrownBy(() -> program.with(key(OWN, "kinesis:*")).output(address, address))
+                .hasMessageContaining("dynamodb:createtable");
+        for (String account : List.of(OWN, OTHER)) {
+            assertThat(program.with(key(account, "dynamodb:*")).output(address, address))
+                    .contains("all held");
+        }
+    }
+
+    @Test
+    void groupsAndPipesNeedTheRightToReadAndToSend() {
+        try (SluiceClient own = client(OWN, "*");
+                SluiceClient reader = client(OWN, "kinesis:*");
+                SluiceClient sender = client(OWN, "sqs:*", "kinesis:CreatePipe")) {
+            own.streams().createStream("grouped", 1);
+            own.queues().createQueue("grouped");
+            var pipe = new ConsumerGroupClient.Pipe("p", "grouped", "");
+            var options = StreamConsumerOptions.of("grouped", "g").withDeadLetters("grouped", 1);
+
+            assertThatThrownBy(() -> reader.consumerGroups().createPipe("grouped", pipe, StartPosition.oldest()))
+                    .hasMessageContaining("sqs:sendmessage");
+            assertThatThrownBy(() -> sender.consumerGroups().createPipe("grouped", pipe, StartPosition.oldest()))
+                    .hasMessageContaining("kinesis:getrecords");
+            assertThatThrownBy(reader.consumerGroups().consume(options, lease -> record -> {})::await)
+                    .hasMessageContaining("sqs:sendmessage");
+            assertThatThrownBy(sender.consumerGroups().consume(options, lease -> record -> {})::await)
+                    .hasMessageContaining("kinesis:consumestream");
+            assertThat(own.consumerGroups().list("grouped")).isEmpty();
+        }
     }
 
     @Test

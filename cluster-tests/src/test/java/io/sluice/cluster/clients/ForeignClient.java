@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 
@@ -144,5 +146,13 @@ record ForeignClient(String language, List<String> command, Map<String, String> 
         words.addAll(command);
         words.addAll(List.of(arguments));
         return Commands.run(words.toArray(String[]::new));
+    }
+
+    /** Starts a consumer, which runs until it is closed. */
+    ConsumerProcess start(Path log, Consumer<JsonNode> lines, String... arguments) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(
+                Stream.concat(command.stream(), Stream.of(arguments)).toList());
+        builder.environment().putAll(environment);
+        return ConsumerProcess.start(builder.redirectError(ProcessBuilder.Redirect.appendTo(log.toFile())), lines);
     }
 }

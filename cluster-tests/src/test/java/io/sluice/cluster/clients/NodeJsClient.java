@@ -11,6 +11,10 @@ final class NodeJsClient {
     private NodeJsClient() {}
 
     static ForeignClient ready() {
+        return ready("queue_client.js");
+    }
+
+    static ForeignClient ready(String file) {
         if (Commands.attempt("node", "--version").exitCode() != 0) {
             ForeignClient.missing("Node.js", "apt-get install -y nodejs npm");
         }
@@ -20,7 +24,7 @@ final class NodeJsClient {
         }
         List<String> command = List.of(
                 "node",
-                directory.resolve("queue_client.js").toString(),
+                directory.resolve(file).toString(),
                 "--protos",
                 ForeignClient.protos().toString());
         return new ForeignClient("Node.js", command, Map.of());

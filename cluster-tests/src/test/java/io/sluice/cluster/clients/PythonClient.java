@@ -17,6 +17,10 @@ final class PythonClient {
     private PythonClient() {}
 
     static ForeignClient ready() throws IOException {
+        return ready("queue_client.py");
+    }
+
+    static ForeignClient ready(String file) throws IOException {
         String python = interpreter();
         Path stubs = ForeignClient.emptyDirectory("python-stubs");
         List<String> command = new ArrayList<>(List.of(
@@ -31,7 +35,7 @@ final class PythonClient {
             ForeignClient.missing(
                     "protoc with the Python plugin (" + generated.output().strip() + ")", REMEDY);
         }
-        Path program = ForeignClient.root().resolve("src/test/python/queue_client.py");
+        Path program = ForeignClient.root().resolve("src/test/python").resolve(file);
         return new ForeignClient("Python", List.of(python, program.toString()), Map.of("PYTHONPATH", stubs.toString()));
     }
 

@@ -27,6 +27,11 @@ public final class Topics {
     /** Receives and deletes all that a queue has once the topic has delivered everything. */
     public static List<ReceivedMessage> drain(SluiceClient client, String topic, String queue) {
         awaitDelivered(client, topic);
+        return drain(client, queue);
+    }
+
+    /** Receives and deletes all that is in a queue now. */
+    public static List<ReceivedMessage> drain(SluiceClient client, String queue) {
         ReceiveOptions options = new ReceiveOptions(10, Duration.ZERO, null, List.of("All"), List.of("All"));
         List<ReceivedMessage> all = new ArrayList<>();
         while (true) {

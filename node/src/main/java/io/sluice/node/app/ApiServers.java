@@ -18,6 +18,7 @@ import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.CertificateAuthenticator;
+import io.sluice.node.edge.item.ItemEndpoint;
 import io.sluice.node.edge.keys.AccessKeyOperations;
 import io.sluice.node.edge.out.ProviderClients;
 import io.sluice.node.edge.out.Providers;
@@ -28,6 +29,7 @@ import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.PolicyCache;
 import io.sluice.node.edge.resource.ServiceParts;
 import io.sluice.node.edge.stream.BacklogPacer;
+import io.sluice.node.edge.stream.GroupEndpoint;
 import io.sluice.node.edge.stream.LocalShards;
 import io.sluice.node.edge.stream.ShardScaler;
 import io.sluice.node.edge.stream.StreamEndpoint;
@@ -96,21 +98,23 @@ final class ApiServers {
         shutdown.add("providers", providers::close);
         TopicEndpoint topics = topics(parts, edge, running, access, providers, http);
         StreamEndpoint streams = streams(parts, running, meters, tasks, shutdown);
+        GroupEndpoint groups = streams.groups(running.members().self(), QueueRouting.POLICIES, meters);
+        ItemEndpoint items = new ItemEndpoint(parts);
         ApiMetrics metrics = new ApiMetrics(meters);
         EdgeServer server = new EdgeServer(
-                edge, tls, List.of(queues, topics, streams), administration(parts, running, access, shutdown), metrics);
-        try {
-            server.start();
-        } catch (IOException e) {
-            throw new StartException(
-                    ExitCode.UNAVAILABLE, "cannot open gRPC port " + edge.port() + ": " + e.getMessage(), e);
-        }
-        shutdown.add("edge", server::close);
+                edge,
+                tls,
+                List.of(queues, topics, streams, groups, items),
+                administration(parts, running, access, shutdown),
+                metrics);
+        listen(server, edge, shutdown);
+        groups.start();
         http.serve(new WireEndpoint(new WireEndpoint.Parts(
                 List.of(
                         new WireEndpoint.Served(Models.sqs(), queues.bindService()),
                         new WireEndpoint.Served(Models.sns(), topics.bindService()),
-                        new WireEndpoint.Served(Models.kinesis(), streams.bindService())),
+                        new WireEndpoint.Served(Models.kinesis(), streams.bindService()),
+                        new WireEndpoint.Served(Models.dynamodb(), items.bindService())),
                 metrics,
                 new SecureRandom(),
                 config.edge().publicUrl().isEmpty() ? NodeSettings.scheme(config) : "",
@@ -124,6 +128,16 @@ final class ApiServers {
                 .addKeyValue("port", config.self().httpPort())
                 .log(access.mode().sentence());
         return server;
+    }
+
+    private static void listen(EdgeServer server, EdgeConfig edge, ShutdownSequence shutdown) throws StartException {
+        try {
+            server.start();
+        } catch (IOException e) {
+            throw new StartException(
+                    ExitCode.UNAVAILABLE, "cannot open gRPC port " + edge.port() + ": " + e.getMessage(), e);
+        }
+        shutdown.add("edge", server::close);
     }
 
     private static QueueEndpoint queues(

@@ -10,7 +10,14 @@ import java.util.function.ObjIntConsumer;
  * same command to the same state at the same log time and gets the same rows (ADR 0004).
  */
 public sealed interface Command
-        permits CatalogCommand, QueueCommand, ScheduleCommand, TabletCommand, TopicCommand, StreamCommand {
+        permits CatalogCommand,
+                QueueCommand,
+                ScheduleCommand,
+                TabletCommand,
+                TopicCommand,
+                ConsumerCommand,
+                ItemCommand,
+                StreamCommand {
     <R> R match(Cases<R> cases);
 
     /**
@@ -68,5 +75,9 @@ public sealed interface Command
         R topic(TopicCommand command);
 
         R stream(StreamCommand command);
+
+        R item(ItemCommand command);
+
+        R consumer(ConsumerCommand command);
     }
 }

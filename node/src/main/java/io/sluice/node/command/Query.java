@@ -3,7 +3,8 @@ package io.sluice.node.command;
 import io.sluice.node.model.Format;
 
 /** Everything that a tablet can be asked without a change. A reply reflects a single applied index. */
-public sealed interface Query permits CatalogQuery, TabletQuery, QueueQuery, TopicQuery, StreamQuery {
+public sealed interface Query
+        permits CatalogQuery, TabletQuery, QueueQuery, TopicQuery, ConsumerQuery, ItemQuery, StreamQuery {
     <R> R match(Cases<R> cases);
 
     /**
@@ -33,5 +34,9 @@ public sealed interface Query permits CatalogQuery, TabletQuery, QueueQuery, Top
         R topic(TopicQuery query);
 
         R stream(StreamQuery query);
+
+        R item(ItemQuery query);
+
+        R consumer(ConsumerQuery query);
     }
 }

@@ -112,7 +112,15 @@ public enum RejectionCode {
     UPLOAD_REFUSED(137),
     CONSUMER_MISSING(138),
     /** This replica cannot read the records until it has repaired them. */
-    RECORDS_DAMAGED(139);
+    RECORDS_DAMAGED(139),
+    CONSUMER_GROUP_MISSING(140),
+    CONSUMER_GROUP_EXISTS(141),
+    /** It has members. */
+    CONSUMER_GROUP_IN_USE(142),
+    /** The detail names the limit. */
+    LIMIT_REACHED(143),
+    /** The shard has been assigned anew. */
+    FENCED(144);
 
     private final int number;
 

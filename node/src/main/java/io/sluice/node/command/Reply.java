@@ -5,7 +5,16 @@ import java.util.TreeMap;
 
 /** Results of commands and queries. A rejection is also a reply. */
 public sealed interface Reply
-        permits Reply.Done, Reply.Rejected, Reply.Tags, CatalogReply, TabletReply, QueueReply, TopicReply, StreamReply {
+        permits Reply.Done,
+                Reply.Rejected,
+                Reply.Tags,
+                CatalogReply,
+                TabletReply,
+                QueueReply,
+                TopicReply,
+                ConsumerReply,
+                ItemReply,
+                StreamReply {
     <R> R match(Cases<R> cases);
 
     /** Whether a retry must get this reply again. False if the command changed nothing, so that it may run again. */
@@ -35,6 +44,10 @@ public sealed interface Reply
         R topic(TopicReply reply);
 
         R stream(StreamReply reply);
+
+        R item(ItemReply reply);
+
+        R consumer(ConsumerReply reply);
     }
 
     /** The command succeeded and has no result. */

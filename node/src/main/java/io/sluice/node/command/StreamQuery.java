@@ -35,6 +35,8 @@ public sealed interface StreamQuery extends Query {
         R inspect(Inspect query, T context);
 
         R delivered(Delivered query, T context);
+
+        R lag(Lag query, T context);
     }
 
     /**
@@ -122,6 +124,19 @@ public sealed interface StreamQuery extends Query {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.delivered(this, context);
+        }
+    }
+
+    /** Measures the records of a shard from a number on, without reading them. */
+    record Lag(ResourceId stream, int shard, long from) implements StreamQuery {
+        @Override
+        public int formatMin() {
+            return Format.FOURTH;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.lag(this, context);
         }
     }
 }

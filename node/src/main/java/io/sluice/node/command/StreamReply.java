@@ -37,6 +37,8 @@ public sealed interface StreamReply extends Reply {
         R resharding(Resharding reply);
 
         R configured(Configured reply);
+
+        R lag(Lag reply);
     }
 
     /** The definition of a stream. */
@@ -186,6 +188,20 @@ public sealed interface StreamReply extends Reply {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.configured(this);
+        }
+    }
+
+    /**
+     * Unread records that have not expired.
+     *
+     * @param first the number of the first; without any, the next number of the shard
+     * @param ageMillis of the first; 0 without any
+     */
+    record Lag(long first, long records, long ageMillis) implements StreamReply {
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.lag(this);
         }
     }
 }

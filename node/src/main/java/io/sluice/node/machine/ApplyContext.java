@@ -1,5 +1,6 @@
 package io.sluice.node.machine;
 
+import io.sluice.node.command.ConsumerGroup;
 import io.sluice.node.command.MessageOrigin;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.machine.part.Outbox;
@@ -25,6 +26,7 @@ public final class ApplyContext {
     private final SortedMap<ResourceId, Effect> undelivered = new TreeMap<>();
     private final SortedMap<Keys.InResource, Effect> outbound = new TreeMap<>();
     private final SortedMap<Keys.InResource, Effect> shards = new TreeMap<>();
+    private final List<Effect> groups = new ArrayList<>();
     private final LocalDelivery local;
     private final List<ResourceName> changedNames = new ArrayList<>();
     private boolean catalogChanged;
@@ -80,6 +82,10 @@ public final class ApplyContext {
 
     public void shardChanged(ResourceId stream, int shard) {
         shards.put(new Keys.InResource(stream, shard), new Effect.ShardChanged(stream, shard));
+    }
+
+    public void groupChanged(ResourceId stream, ConsumerGroup group) {
+        groups.add(new Effect.GroupChanged(stream, group));
     }
 
     public void gone(ResourceId resource) {
@@ -151,6 +157,7 @@ public final class ApplyContext {
         effects.addAll(undelivered.values());
         effects.addAll(outbound.values());
         effects.addAll(shards.values());
+        effects.addAll(groups);
         if (catalogChanged) {
             effects.add(new Effect.CatalogChanged(List.copyOf(changedNames)));
         }

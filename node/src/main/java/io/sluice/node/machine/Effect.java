@@ -1,5 +1,6 @@
 package io.sluice.node.machine;
 
+import io.sluice.node.command.ConsumerGroup;
 import io.sluice.node.command.ThrottleReason;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
@@ -68,4 +69,7 @@ public sealed interface Effect {
 
     /** A shard has new records or was closed. Readers wait for it on every replica. */
     record ShardChanged(ResourceId resource, int shard) implements Effect {}
+
+    /** The members or owners of a consumer group have changed. A deleted group has no members. */
+    record GroupChanged(ResourceId resource, ConsumerGroup group) implements Effect {}
 }

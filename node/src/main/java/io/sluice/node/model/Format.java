@@ -14,8 +14,11 @@ public final class Format {
     /** Adds journals, topics and streams. */
     public static final int THIRD = 3;
 
+    /** Adds consumer groups, pipes and item tables. */
+    public static final int FOURTH = 4;
+
     /** The newest version that this release supports. */
-    public static final int NEWEST = THIRD;
+    public static final int NEWEST = FOURTH;
 
     private Format() {}
 

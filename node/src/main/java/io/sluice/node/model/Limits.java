@@ -266,5 +266,26 @@ public final class Limits {
 
     public static final int SHARD_RECORDS_PER_SECOND = 1_000;
 
+    /** Consumer groups of a stream, with those of its pipes. */
+    public static final int CONSUMER_GROUPS_MAX = 2_000;
+
+    /** Members of a consumer group. */
+    public static final int GROUP_MEMBERS_MAX = 1_000;
+
+    /** Pipes of a cluster. */
+    public static final int PIPES_MAX = 200;
+
+    /** Item tables of an account. */
+    public static final int ITEM_TABLES_MAX = 1_000;
+
+    /** Indexes of an item table. */
+    public static final int ITEM_INDEXES_MAX = 20;
+
+    /** Items of a table. */
+    public static final int ITEMS_MAX = 10_000;
+
+    /** Names and values of an item, as they are stored. */
+    public static final int ITEM_BYTES_MAX = 64 * 1024;
+
     private Limits() {}
 }

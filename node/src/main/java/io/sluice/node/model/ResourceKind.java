@@ -9,7 +9,9 @@ public enum ResourceKind {
     /** A stream as in Amazon Kinesis Data Streams. */
     STREAM(3, "kinesis"),
     /** A hidden topic for each account, which holds its devices and sends its direct messages. */
-    TOPIC_ACCOUNT(4, "sns");
+    TOPIC_ACCOUNT(4, "sns"),
+    /** A table of items. It has an ARN, but no row in the catalog. */
+    ITEMS(5, "dynamodb");
 
     private final int number;
     private final String service;
@@ -40,7 +42,11 @@ public enum ResourceKind {
 
     /** What stands before the name in an ARN. */
     public String arnPrefix() {
-        return this == STREAM ? "stream/" : "";
+        return switch (this) {
+            case STREAM -> "stream/";
+            case ITEMS -> "table/";
+            case QUEUE, TOPIC, TOPIC_ACCOUNT -> "";
+        };
     }
 
     public static ResourceKind of(int number) {

@@ -139,7 +139,13 @@ public enum TableId {
     SHARD_PAYLOADS(115, false),
     SHARD_STATES(116, false),
     STREAM_CONSUMERS(117, false),
-    RECORD_PIECES(118, true);
+    RECORD_PIECES(118, true),
+    CONSUMER_GROUPS(119, false),
+    SHARD_LEASES(120, false),
+    PIPES(121, false),
+
+    ITEM_TABLES(144, false),
+    ITEMS(145, false);
 
     private final int number;
     private final boolean packed;

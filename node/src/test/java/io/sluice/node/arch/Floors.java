@@ -20,7 +20,7 @@ final class Floors {
     static final List<String> ALL =
             List.of("model", "command", "state", "machine", "storage", "raft", "cluster", "leader", "edge", "app");
 
-    static final List<String> KINDS = List.of("queue", "topic", "stream", "catalog");
+    static final List<String> KINDS = List.of("queue", "topic", "stream", "item", "catalog");
     static final List<String> KIND_BLIND = List.of("storage", "raft", "cluster", "leader");
 
     /** A kind as one word of a camel-case name, also at its start and in the plural. */

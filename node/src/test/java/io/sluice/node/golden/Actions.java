@@ -65,6 +65,7 @@ final class Actions {
                         .or(() -> groups.query(line))
                         .or(() -> delivery.query(line))
                         .or(() -> new JournalActions(queues).query(line))
+                        .or(() -> new LeaseActions(queues).query(line))
                         .or(() -> KeyActions.query(line));
         };
     }
@@ -115,6 +116,7 @@ final class Actions {
                         .or(() -> groups.command(line))
                         .or(() -> delivery.command(line))
                         .or(() -> new JournalActions(queues).command(line))
+                        .or(() -> new LeaseActions(queues).command(line))
                         .orElseGet(() -> catalog(line));
         };
     }

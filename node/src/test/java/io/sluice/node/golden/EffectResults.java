@@ -1,5 +1,6 @@
 package io.sluice.node.golden;
 
+import io.sluice.node.command.GroupMember;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.ResourceId;
 import java.util.function.Function;
@@ -30,6 +31,10 @@ record EffectResults(Function<ResourceId, String> names, LongFunction<String> ti
         }
         if (effect instanceof Effect.ShardChanged changed) {
             return "wake the readers of shard " + changed.shard();
+        }
+        if (effect instanceof Effect.GroupChanged changed) {
+            return "watch members "
+                    + changed.group().members().stream().map(GroupMember::id).toList();
         }
         if (effect instanceof Effect.Undelivered undelivered) {
             return "deliver " + names.apply(undelivered.resource());

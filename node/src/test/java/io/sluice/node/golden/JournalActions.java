@@ -126,6 +126,7 @@ record JournalActions(Function<String, ResourceId> ids) {
                     case "routes" -> new TopicQuery.Routes(id());
                     case "stream-describe" -> new StreamQuery.Describe(id(), true);
                     case "consumers" -> new StreamQuery.Consumers(id());
+                    case "lag" -> new StreamQuery.Lag(id(), 0, line.number("from", 0));
                     case "seek" ->
                         new StreamQuery.Seek(
                                 id(),

@@ -160,4 +160,10 @@ record JournalResults(LongFunction<String> time) implements TopicReply.Visitor<S
     private static <T> String lines(List<T> items, Function<T, String> show) {
         return items.stream().map(item -> "\n  " + show.apply(item)).collect(Collectors.joining());
     }
+
+    @Override
+    public String lag(StreamReply.Lag reply) {
+        return "%d records from %d, %s old"
+                .formatted(reply.records(), reply.first(), ScriptLine.seconds(reply.ageMillis()));
+    }
 }

@@ -2,8 +2,10 @@ package io.sluice.node.golden;
 
 import io.sluice.node.command.BrowseEntry;
 import io.sluice.node.command.CatalogReply;
+import io.sluice.node.command.ConsumerReply;
 import io.sluice.node.command.DeadLetterInfo;
 import io.sluice.node.command.DeliverySettings;
+import io.sluice.node.command.ItemReply;
 import io.sluice.node.command.MessageOrigin;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.ReceiveFailure;
@@ -462,5 +464,15 @@ final class Results
 
     String of(Effect effect) {
         return new EffectResults(names, this::time).of(effect);
+    }
+
+    @Override
+    public String consumer(ConsumerReply reply) {
+        return LeaseActions.shown(reply);
+    }
+
+    @Override
+    public String item(ItemReply reply) {
+        return reply.toString().replaceAll("Item\\[attributes=(.*?)]", "$1");
     }
 }

@@ -22,7 +22,7 @@ record Script(Path path, List<Step> steps) {
 
     static List<Path> all() {
         Path root = Golden.resources();
-        Set<String> kinds = Set.of("catalog", "fifo", "queue", "schedule", "stream", "topic");
+        Set<String> kinds = Set.of("catalog", "fifo", "item", "queue", "schedule", "stream", "topic");
         try (Stream<Path> paths = Files.walk(root)) {
             return paths.filter(path ->
                             kinds.contains(root.relativize(path).getName(0).toString()))

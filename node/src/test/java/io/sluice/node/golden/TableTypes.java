@@ -2,6 +2,7 @@ package io.sluice.node.golden;
 
 import io.sluice.node.state.Table;
 import io.sluice.node.state.catalog.CatalogTables;
+import io.sluice.node.state.item.ItemTables;
 import io.sluice.node.state.journal.JournalTables;
 import io.sluice.node.state.queue.FifoTables;
 import io.sluice.node.state.queue.QueueTables;
@@ -37,7 +38,8 @@ final class TableTypes {
                         TraceTables.class,
                         JournalTables.class,
                         TopicTables.class,
-                        StreamTables.class)
+                        StreamTables.class,
+                        ItemTables.class)
                 .flatMap(holder -> Stream.of(holder.getDeclaredFields()))
                 .filter(field -> field.getType().equals(Table.class))
                 .<Typed<?, ?>>map(TableTypes::typed)

@@ -4,12 +4,15 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.sluice.node.command.AttemptReport;
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
+import io.sluice.node.command.ConsumerCommand;
 import io.sluice.node.command.DeliveryBatch;
 import io.sluice.node.command.DeliveryItem;
 import io.sluice.node.command.Entry;
+import io.sluice.node.command.LeaseState;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.ShardBatch;
+import io.sluice.node.command.ShardLease;
 import io.sluice.node.command.ShardPlacement;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamQuery;
@@ -235,6 +238,43 @@ enum JournalMutation implements Mistake {
             return reply instanceof StreamReply.Batches read && !read.batches().isEmpty()
                     ? new StreamReply.Batches(read.batches(), read.next() + 1, read.nowMillis(), read.closed())
                     : reply;
+        }
+    },
+    IGNORES_FENCING_NUMBERS(Rule.S7_GROUP_LEASES) {
+        @Override
+        public Command command(Command command, Tx tx) {
+            if (!(command instanceof ConsumerCommand.Checkpoint asked)) {
+                return command;
+            }
+            long group = tx.get(StreamTables.GROUPS, new Keys.TextIn(asked.stream(), asked.group()))
+                    .orElseThrow()
+                    .id();
+            ShardLease lease = tx.get(
+                            StreamTables.LEASES,
+                            new Keys.InLine(
+                                    asked.stream(), group, asked.position().shard()))
+                    .orElseThrow();
+            return new ConsumerCommand.Checkpoint(
+                    asked.stream(),
+                    asked.group(),
+                    asked.member(),
+                    lease.fencingNumber(),
+                    asked.position(),
+                    asked.after());
+        }
+    },
+    ENDS_RELEASED_SHARDS(Rule.S8_NO_ORPHANS) {
+        @Override
+        public Command command(Command command, Tx tx) {
+            return command instanceof ConsumerCommand.Checkpoint asked && asked.after() == LeaseState.FREE
+                    ? new ConsumerCommand.Checkpoint(
+                            asked.stream(),
+                            asked.group(),
+                            asked.member(),
+                            asked.fencingNumber(),
+                            asked.position(),
+                            LeaseState.DONE)
+                    : command;
         }
     },
     TRIMS_EARLY(Rule.S11_RETENTION) {

@@ -50,6 +50,15 @@ final class JournalSimulationTest {
     }
 
     @ParameterizedTest
+    @MethodSource("seeds")
+    void eachShardOfAGroupHasOneOwnerAfterItsParents(long seed) {
+        GroupSimulation.Result result = new GroupSimulation(seed, Machines::create).run();
+
+        assertThat(result.finishedShards()).isPositive();
+        assertThat(result.fencedCheckpoints()).isPositive();
+    }
+
+    @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void endpointsAreRetriedAndReplaysAreWhole(long seed) {
         assertThat(new EndpointSimulation(seed, Machines::create, MemoryReplicaStore::new).run())
@@ -86,6 +95,8 @@ final class JournalSimulationTest {
             new EndpointSimulation(seed, mutation::machine, MemoryReplicaStore::new).run();
         } else if (mutation.broken().get(0).name().matches("S(3|4|9|10)_.*")) {
             new ReshardSimulation(seed, mutation::machine).run();
+        } else if (mutation.broken().get(0).name().matches("S[78]_.*")) {
+            new GroupSimulation(seed, mutation::machine).run();
         } else if (mutation.isOfTopics()) {
             new TopicSimulation(seed, mutation::machine, MemoryReplicaStore::new).run();
         } else {

@@ -66,6 +66,10 @@ enum Rule {
     S5_BATCH_ORDER,
     /** An iterator begins exactly where it was asked to. */
     S6_ITERATORS,
+    /** A stale owner cannot checkpoint, and only a reset moves a checkpoint back. */
+    S7_GROUP_LEASES,
+    /** A shard has an owner exactly while its parents are done, it is not, and there are members. */
+    S8_NO_ORPHANS,
     /** A consumer that subscribes again and again gets each record once. */
     S9_FAN_OUT,
     /** The lag is exact, and 0 ms only with nothing to read. */

@@ -2,6 +2,8 @@ package io.sluice.node.command.codec;
 
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.Command;
+import io.sluice.node.command.ConsumerCommand;
+import io.sluice.node.command.ItemCommand;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.ScheduleCommand;
 import io.sluice.node.command.StreamCommand;
@@ -32,6 +34,20 @@ final class CommandCodec {
         public CommandRecord topic(TopicCommand command) {
             return CommandRecord.newBuilder()
                     .setTopic(TopicCommandCodec.toRecord(command))
+                    .build();
+        }
+
+        @Override
+        public CommandRecord consumer(ConsumerCommand command) {
+            return CommandRecord.newBuilder()
+                    .setConsumer(ConsumerCommandCodec.toRecord(command))
+                    .build();
+        }
+
+        @Override
+        public CommandRecord item(ItemCommand command) {
+            return CommandRecord.newBuilder()
+                    .setItem(ItemCommandCodec.toRecord(command))
                     .build();
         }
 
@@ -91,6 +107,8 @@ final class CommandCodec {
                     QUEUE_POLICY -> QueueCommandCodec.fromRecord(record);
             case SCHEDULE, SCHEDULE_CANCEL, RESCHEDULE, SCHEDULE_RUN -> ScheduleCodec.fromRecord(record);
             case TOPIC -> TopicCommandCodec.fromRecord(record.getTopic());
+            case CONSUMER -> ConsumerCommandCodec.fromRecord(record.getConsumer());
+            case ITEM -> ItemCommandCodec.fromRecord(record.getItem());
             case STREAM -> StreamCommandCodec.fromRecord(record.getStream());
             case COMMAND_NOT_SET -> throw new LaterFormatException("a command is unknown here");
         };

@@ -3,6 +3,8 @@ package io.sluice.node.command.codec;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.ConsumerQuery;
+import io.sluice.node.command.ItemQuery;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.StreamQuery;
@@ -39,6 +41,8 @@ public final class QueryCodec {
                         BROWSE,
                         GRAVES -> QueueQueryCodec.fromRecord(record);
                 case TOPIC -> TopicQueryCodec.fromRecord(record.getTopic());
+                case CONSUMER -> ConsumerQueryCodec.fromRecord(record.getConsumer());
+                case ITEM -> ItemQueryCodec.fromRecord(record.getItem());
                 case STREAM -> StreamQueryCodec.fromRecord(record.getStream());
                 case QUERY_NOT_SET -> throw new LaterFormatException("a query is unknown here");
             };
@@ -59,6 +63,20 @@ public final class QueryCodec {
         public QueryRecord topic(TopicQuery query) {
             return QueryRecord.newBuilder()
                     .setTopic(TopicQueryCodec.toRecord(query))
+                    .build();
+        }
+
+        @Override
+        public QueryRecord consumer(ConsumerQuery query) {
+            return QueryRecord.newBuilder()
+                    .setConsumer(ConsumerQueryCodec.toRecord(query))
+                    .build();
+        }
+
+        @Override
+        public QueryRecord item(ItemQuery query) {
+            return QueryRecord.newBuilder()
+                    .setItem(ItemQueryCodec.toRecord(query))
                     .build();
         }
 

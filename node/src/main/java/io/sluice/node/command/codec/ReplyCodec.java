@@ -3,6 +3,8 @@ package io.sluice.node.command.codec;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.CatalogReply;
+import io.sluice.node.command.ConsumerReply;
+import io.sluice.node.command.ItemReply;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamReply;
@@ -60,6 +62,8 @@ public final class ReplyCodec {
                     TRACED,
                     BROWSED -> QueueReplyCodec.fromRecord(record);
             case TOPIC -> TopicReplyCodec.fromRecord(record.getTopic());
+            case CONSUMER -> ConsumerReplyCodec.fromRecord(record.getConsumer());
+            case ITEM -> ItemReplyCodec.fromRecord(record.getItem());
             case STREAM -> StreamReplyCodec.fromRecord(record.getStream());
             case REPLY_NOT_SET -> throw new LaterFormatException("a reply is unknown here");
         };
@@ -77,6 +81,20 @@ public final class ReplyCodec {
         public ReplyRecord topic(TopicReply reply) {
             return ReplyRecord.newBuilder()
                     .setTopic(TopicReplyCodec.toRecord(reply))
+                    .build();
+        }
+
+        @Override
+        public ReplyRecord consumer(ConsumerReply reply) {
+            return ReplyRecord.newBuilder()
+                    .setConsumer(ConsumerReplyCodec.toRecord(reply))
+                    .build();
+        }
+
+        @Override
+        public ReplyRecord item(ItemReply reply) {
+            return ReplyRecord.newBuilder()
+                    .setItem(ItemReplyCodec.toRecord(reply))
                     .build();
         }
 

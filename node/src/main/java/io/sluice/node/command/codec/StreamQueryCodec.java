@@ -8,6 +8,7 @@ import io.sluice.record.v1.StreamDeliveredQuery;
 import io.sluice.record.v1.StreamDescribeQuery;
 import io.sluice.record.v1.StreamInspectQuery;
 import io.sluice.record.v1.StreamInventoryQuery;
+import io.sluice.record.v1.StreamLagQuery;
 import io.sluice.record.v1.StreamQueryRecord;
 import io.sluice.record.v1.StreamReadQuery;
 import io.sluice.record.v1.StreamSeekQuery;
@@ -31,6 +32,7 @@ final class StreamQueryCodec {
             case INVENTORY -> inventory(record.getInventory());
             case INSPECT -> inspect(record.getInspect());
             case DELIVERED -> delivered(record.getDelivered());
+            case LAG -> lag(record.getLag());
             case QUERY_NOT_SET -> throw new LaterFormatException("a query is unknown here");
         };
     }
@@ -67,6 +69,10 @@ final class StreamQueryCodec {
     private static StreamQuery delivered(StreamDeliveredQuery record) {
         return new StreamQuery.Delivered(
                 new ResourceId(record.getStream()), new ResourceId(record.getTopic()), record.getCursorsList());
+    }
+
+    private static StreamQuery lag(StreamLagQuery record) {
+        return new StreamQuery.Lag(new ResourceId(record.getStream()), record.getShard(), record.getFrom());
     }
 
     private enum ToRecord implements StreamQuery.Rules<StreamQueryRecord.Builder, StreamQueryRecord> {
@@ -132,6 +138,15 @@ final class StreamQueryCodec {
                             .setStream(query.stream().value())
                             .setTopic(query.topic().value())
                             .addAllCursors(query.cursors()))
+                    .build();
+        }
+
+        @Override
+        public StreamQueryRecord lag(StreamQuery.Lag query, StreamQueryRecord.Builder record) {
+            return record.setLag(StreamLagQuery.newBuilder()
+                            .setStream(query.stream().value())
+                            .setShard(query.shard())
+                            .setFrom(query.from()))
                     .build();
         }
     }

@@ -11,6 +11,7 @@ import io.sluice.record.v1.StreamDeliveredReply;
 import io.sluice.record.v1.StreamDescribedReply;
 import io.sluice.record.v1.StreamInspectedReply;
 import io.sluice.record.v1.StreamInventoryReply;
+import io.sluice.record.v1.StreamLagReply;
 import io.sluice.record.v1.StreamPositionReply;
 import io.sluice.record.v1.StreamReplyRecord;
 import io.sluice.record.v1.StreamReshardingReply;
@@ -37,6 +38,7 @@ final class StreamReplyCodec {
             case DELIVERED -> delivered(record.getDelivered());
             case RESHARDING -> resharding(record.getResharding());
             case CONFIGURED -> configured(record.getConfigured());
+            case LAG -> lag(record.getLag());
             case REPLY_NOT_SET -> throw new LaterFormatException("a reply is unknown here");
         };
     }
@@ -93,6 +95,10 @@ final class StreamReplyCodec {
 
     private static StreamReply configured(StreamConfiguredReply record) {
         return new StreamReply.Configured(NamedValuesCodec.fromRecords(record.getBeforeList()));
+    }
+
+    private static StreamReply lag(StreamLagReply record) {
+        return new StreamReply.Lag(record.getFirst(), record.getRecords(), record.getAgeMillis());
     }
 
     private enum ToRecord implements StreamReply.Visitor<StreamReplyRecord> {
@@ -197,6 +203,16 @@ final class StreamReplyCodec {
             return StreamReplyRecord.newBuilder()
                     .setConfigured(
                             StreamConfiguredReply.newBuilder().addAllBefore(NamedValuesCodec.toRecords(reply.before())))
+                    .build();
+        }
+
+        @Override
+        public StreamReplyRecord lag(StreamReply.Lag reply) {
+            return StreamReplyRecord.newBuilder()
+                    .setLag(StreamLagReply.newBuilder()
+                            .setFirst(reply.first())
+                            .setRecords(reply.records())
+                            .setAgeMillis(reply.ageMillis()))
                     .build();
         }
     }

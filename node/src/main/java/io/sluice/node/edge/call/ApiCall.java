@@ -120,4 +120,9 @@ public final class ApiCall {
     public boolean isGrpc() {
         return grpc;
     }
+
+    /** This call as a request for another permission. */
+    public ApiCall as(Action other) {
+        return new ApiCall(deadlineNanos, caller, other, origin, grpc);
+    }
 }

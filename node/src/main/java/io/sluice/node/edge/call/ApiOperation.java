@@ -60,7 +60,15 @@ public enum ApiOperation {
     CONFIGURE_STREAM(55),
     REGISTER_CONSUMER(56),
     DEREGISTER_CONSUMER(57),
-    SUBSCRIBE_TO_SHARD(58);
+    SUBSCRIBE_TO_SHARD(58),
+    CONSUME_STREAM(59),
+    RESET_CONSUMER_GROUP(60),
+    DELETE_CONSUMER_GROUP(61),
+    CREATE_PIPE(62),
+    CREATE_TABLE(63),
+    UPDATE_TABLE(64),
+    DELETE_TABLE(65),
+    WRITE_ITEMS(66);
 
     /** The operation takes seven bits of a request id. */
     static final int NUMBER_MAX = 127;

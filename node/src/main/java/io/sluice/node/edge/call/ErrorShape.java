@@ -88,7 +88,9 @@ public enum ErrorShape {
     REPLAY_LIMIT_EXCEEDED("ReplayLimitExceededException", "ReplayLimitExceeded", true),
     ENDPOINT_DISABLED("EndpointDisabledException", "EndpointDisabled", true),
     PLATFORM_APPLICATION_DISABLED("PlatformApplicationDisabledException", "PlatformApplicationDisabled", true),
-    VERIFICATION("VerificationException", "Verification", true);
+    VERIFICATION("VerificationException", "Verification", true),
+    CONDITIONAL_CHECK_FAILED("ConditionalCheckFailedException", "ConditionalCheckFailed", true),
+    TRANSACTION_CANCELED("TransactionCanceledException", "TransactionCanceled", true);
 
     private final String shapeName;
     private final String queryCode;

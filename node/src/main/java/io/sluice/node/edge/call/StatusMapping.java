@@ -50,6 +50,8 @@ public final class StatusMapping {
                     REQUEST_EXPIRED -> Status.Code.UNAUTHENTICATED;
             case QUEUE_NAME_EXISTS, RESOURCE_IN_USE -> Status.Code.ALREADY_EXISTS;
             case QUEUE_DELETED_RECENTLY,
+                    CONDITIONAL_CHECK_FAILED,
+                    TRANSACTION_CANCELED,
                     PURGE_QUEUE_IN_PROGRESS,
                     MESSAGE_NOT_INFLIGHT,
                     OVER_LIMIT,

@@ -35,7 +35,7 @@ public class ResourceRouting {
     private final Router router;
     private final ResourceAuthorizer authorizer;
 
-    protected ResourceRouting(Router router, ResourceAuthorizer authorizer) {
+    public ResourceRouting(Router router, ResourceAuthorizer authorizer) {
         this.router = router;
         this.authorizer = authorizer;
     }

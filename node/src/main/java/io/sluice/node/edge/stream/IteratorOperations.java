@@ -2,6 +2,7 @@ package io.sluice.node.edge.stream;
 
 import io.sluice.api.v1.GetShardIteratorRequest;
 import io.sluice.api.v1.GetShardIteratorResponse;
+import io.sluice.api.v1.StartingPosition;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.edge.call.ApiCall;
@@ -50,6 +51,17 @@ final class IteratorOperations {
         return routing.query(call, tablet, new StreamQuery.Seek(stream.id(), shard, timeToSeek(request)))
                 .thenApply(reply -> answer(
                         request, stream, shard, StreamErrors.expect(StreamReply.Position.class, reply, stream.name())));
+    }
+
+    CompletableFuture<ShardIterator> seek(ApiCall call, ShardMap map, int shard, StartingPosition start) {
+        return seek(call, map, shard, position(start));
+    }
+
+    private static GetShardIteratorRequest position(StartingPosition start) {
+        GetShardIteratorRequest.Builder request = GetShardIteratorRequest.newBuilder()
+                .setShardIteratorType(start.getType())
+                .setStartingSequenceNumber(start.getSequenceNumber());
+        return (start.hasTimestamp() ? request.setTimestamp(start.getTimestamp()) : request).build();
     }
 
     private static long timeToSeek(GetShardIteratorRequest request) {

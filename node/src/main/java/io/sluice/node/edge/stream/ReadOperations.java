@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -85,18 +86,34 @@ final class ReadOperations {
 
     /** Fills a page for a call that is authorized. */
     CompletableFuture<GetRecordsResponse> read(ApiCall call, ShardMap map, RecordPage page, int waitMillis) {
+        return read(
+                call,
+                map,
+                page,
+                read -> waitMillis == 0
+                        ? fill(read, () -> !page.isFull())
+                        : await(read, page.nextRead().shard(), waitMillis));
+    }
+
+    private CompletableFuture<GetRecordsResponse> read(
+            ApiCall call, ShardMap map, RecordPage page, Function<Read, CompletableFuture<Void>> filling) {
         int shard = page.nextRead().shard();
         Read read = new Read(call, map, map.tabletOf(shard), page);
         if (!room.tryAcquire()) {
             throw new ApiFailure(ErrorShape.REQUEST_THROTTLED, "Request is throttled: too many reads are waiting.");
         }
-        return (waitMillis == 0 ? fill(read, () -> !page.isFull()) : await(read, shard, waitMillis))
+        return filling.apply(read)
                 .whenComplete((done, thrown) -> room.release())
                 .thenCompose(done -> page.hasEnded() && map.children(shard).isEmpty()
                         ? routing.maps().settle(map.stream())
                         : CompletableFuture.completedFuture(map))
                 .thenApply(newest -> measured(
                         page.finish(page.hasEnded() ? newest.children(shard) : List.of(), clockMillis.getAsLong())));
+    }
+
+    /** Reads this node's replica, and asks the leader only if that has nothing. */
+    CompletableFuture<GetRecordsResponse> readNearby(ApiCall call, ShardMap map, RecordPage page) {
+        return read(call, map, page, read -> fill(read, page::isEmpty));
     }
 
     private record Read(ApiCall call, ShardMap map, TabletId tablet, RecordPage page) {}

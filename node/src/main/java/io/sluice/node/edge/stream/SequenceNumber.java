@@ -1,5 +1,6 @@
 package io.sluice.node.edge.stream;
 
+import io.sluice.api.v1.ShardRecord;
 import io.sluice.node.model.ResourceId;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -31,5 +32,9 @@ record SequenceNumber(ResourceId stream, int shard, long number) {
     static LongFunction<String> writer(ResourceId stream, int shard) {
         String prefix = "49" + ShardIds.padded(stream.value(), DIGITS) + ShardIds.padded(shard, DIGITS);
         return number -> prefix + ShardIds.padded(number, DIGITS);
+    }
+
+    static SequenceNumber of(ShardRecord record) {
+        return parse(record.getSequenceNumber()).orElseThrow();
     }
 }

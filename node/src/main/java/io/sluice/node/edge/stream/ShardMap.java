@@ -128,4 +128,9 @@ final class ShardMap {
                 .setEndingHashKey(shard.lastHashKey())
                 .build();
     }
+
+    /** Of all shards, also those that have expired and are not forgotten yet. */
+    List<Integer> indexes() {
+        return List.copyOf(shards.keySet());
+    }
 }

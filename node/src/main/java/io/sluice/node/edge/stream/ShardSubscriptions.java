@@ -1,8 +1,6 @@
 package io.sluice.node.edge.stream;
 
 import io.sluice.api.v1.GetRecordsResponse;
-import io.sluice.api.v1.GetShardIteratorRequest;
-import io.sluice.api.v1.StartingPosition;
 import io.sluice.api.v1.SubscribeToShardRequest;
 import io.sluice.api.v1.SubscribeToShardResponse;
 import io.sluice.node.command.Query;
@@ -73,7 +71,7 @@ final class ShardSubscriptions {
                 .get(stream, call.deadlineNanos())
                 .thenCompose(map -> routing.maps().having(map, shard, call.deadlineNanos()))
                 .thenCompose(map -> iterators
-                        .seek(call, map, shard, position(request.getStartingPosition()))
+                        .seek(call, map, shard, request.getStartingPosition())
                         .thenCompose(start -> {
                             StreamErrors.stopIfDryRun(request.getDryRun(), "SubscribeToShard");
                             return routing.execute(call, map.tabletOf(shard), id.only(), claim)
@@ -84,13 +82,6 @@ final class ShardSubscriptions {
     /** Subscriptions end within a second, as if their time were over. */
     void stop() {
         stopping = true;
-    }
-
-    private static GetShardIteratorRequest position(StartingPosition start) {
-        GetShardIteratorRequest.Builder request = GetShardIteratorRequest.newBuilder()
-                .setShardIteratorType(start.getType())
-                .setStartingSequenceNumber(start.getSequenceNumber());
-        return (start.hasTimestamp() ? request.setTimestamp(start.getTimestamp()) : request).build();
     }
 
     /** Takes one step at a time. */

@@ -4,9 +4,11 @@ import io.grpc.ServerServiceDefinition;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.api.v1.StreamServiceGrpc;
 import io.sluice.node.edge.resource.PolicyCache;
+import io.sluice.node.edge.resource.ResourceRouting;
 import io.sluice.node.edge.resource.ServiceBinder;
 import io.sluice.node.edge.resource.ServiceEndpoint;
 import io.sluice.node.edge.resource.ServiceParts;
+import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceKind;
 
 /** The API of streams. */
@@ -14,6 +16,7 @@ public final class StreamEndpoint implements ServiceEndpoint {
     private final ServiceParts parts;
     private final StreamRouting routing;
     private final Targets targets;
+    private final LocalShards local;
     private final PutOperations puts;
     private final IteratorOperations iterators;
     private final ReadOperations reads;
@@ -23,6 +26,7 @@ public final class StreamEndpoint implements ServiceEndpoint {
     public StreamEndpoint(ServiceParts parts, LocalShards local, MeterRegistry registry) {
         StreamMeters meters = StreamMeters.of(registry);
         this.parts = parts;
+        this.local = local;
         this.routing = new StreamRouting(parts, new ShardMaps(parts.router(), local, parts.clockMillis()));
         this.targets = new Targets(routing, parts.authorizer(PolicyCache.STREAMS));
         this.puts = new PutOperations(routing, local, meters);
@@ -44,6 +48,13 @@ public final class StreamEndpoint implements ServiceEndpoint {
     @Override
     public void stopWaiting() {
         subscriptions.stop();
+    }
+
+    /** The service of consumer groups, which reads through this one. */
+    public GroupEndpoint groups(NodeId node, PolicyCache.Source queuePolicies, MeterRegistry registry) {
+        ResourceRouting queues = new ResourceRouting(parts.router(), parts.authorizer(queuePolicies));
+        return new GroupEndpoint(
+                new GroupServices(parts, routing, local, iterators, reads, queues, GroupMeters.of(registry)), node);
     }
 
     private void bindStreams(ServiceBinder service) {

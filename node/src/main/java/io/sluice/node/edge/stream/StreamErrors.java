@@ -1,5 +1,6 @@
 package io.sluice.node.edge.stream;
 
+import io.sluice.node.command.Pipe;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamDefinition;
@@ -145,6 +146,13 @@ final class StreamErrors {
                 invalid("Shard " + ShardIds.of(Integer.parseInt(rejected.detail())) + " in stream " + named(stream)
                         + " has already been merged or split, and thus is not eligible for merging or splitting.");
             case CONSUMER_MISSING -> missingConsumer(stream, rejected.detail());
+            case CONSUMER_GROUP_MISSING ->
+                new ApiFailure(ErrorShape.RESOURCE_NOT_FOUND, group(rejected, stream) + " not found.");
+            case CONSUMER_GROUP_EXISTS ->
+                new ApiFailure(ErrorShape.RESOURCE_IN_USE, group(rejected, stream) + " already exists.");
+            case CONSUMER_GROUP_IN_USE ->
+                new ApiFailure(ErrorShape.RESOURCE_IN_USE, group(rejected, stream) + " has members. Stop them first.");
+            case LIMIT_REACHED -> new ApiFailure(ErrorShape.LIMIT_EXCEEDED, rejected.detail());
             case ATTRIBUTE_INVALID -> invalid(AUTO_NEEDS_ON_DEMAND);
             case UPLOAD_REFUSED ->
                 new ApiFailure(
@@ -157,5 +165,13 @@ final class StreamErrors {
                 new ApiFailure(ErrorShape.SERVICE_UNAVAILABLE, "No tablet is ready to take a stream yet.");
             default -> new IllegalStateException("not a rejection of streams: " + rejected);
         };
+    }
+
+    private static String group(Reply.Rejected rejected, ResourceName stream) {
+        String name = rejected.detail();
+        return (name.startsWith(Pipe.GROUP_PREFIX)
+                        ? "Pipe " + name.substring(Pipe.GROUP_PREFIX.length())
+                        : "Consumer group " + name)
+                + " of stream " + named(stream);
     }
 }

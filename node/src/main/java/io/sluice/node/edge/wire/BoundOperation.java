@@ -8,6 +8,7 @@ import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.EventCalls;
 import io.sluice.node.edge.call.UnaryCalls;
+import io.sluice.node.edge.wire.shape.ServiceModel;
 import io.sluice.node.edge.wire.shape.ServiceModel.Operation;
 import io.sluice.node.edge.wire.shape.Structure;
 import io.sluice.node.edge.wire.shape.StructureShape;
@@ -32,32 +33,32 @@ final class BoundOperation {
             Operation operation,
             ServerMethodDefinition<?, ?> definition,
             UnaryCalls<Message, ?> calls,
-            boolean emptyLists) {
+            ServiceModel model) {
         this.operation = operation;
         this.method = definition.getMethodDescriptor();
         this.calls = calls;
-        this.emptyLists = emptyLists;
+        this.emptyLists = model.writesEmptyLists();
         this.prototype = prototype(method.getRequestMarshaller());
-        this.request = MessagePlan.of(operation.input(), prototype.getDescriptorForType());
+        this.request = MessagePlan.of(operation.input(), prototype.getDescriptorForType(), model.isPartial());
         this.response = operation
                 .output()
                 .map(shape -> method.getType().serverSendsOneMessage() ? shape : eventOf(shape))
                 .map(shape -> MessagePlan.of(
-                        shape, prototype(method.getResponseMarshaller()).getDescriptorForType()));
+                        shape, prototype(method.getResponseMarshaller()).getDescriptorForType(), model.isPartial()));
         this.trace = TraceCarrier.of(prototype.getDescriptorForType());
         this.requestId = prototype.getDescriptorForType().findFieldByName(REQUEST_ID);
     }
 
     /** Binds an operation to a method, which must be unary and have a field for each member. */
     @SuppressWarnings("unchecked") // generated methods have messages on both sides
-    static BoundOperation of(Operation operation, ServerMethodDefinition<?, ?> definition, boolean emptyLists) {
+    static BoundOperation of(Operation operation, ServerMethodDefinition<?, ?> definition, ServiceModel model) {
         Object handler = definition.getServerCallHandler() instanceof EventCalls<?, ?> events
                 ? events.opening()
                 : definition.getServerCallHandler();
         if (!(handler instanceof UnaryCalls<?, ?> calls)) {
             throw new IllegalArgumentException(operation.name() + " is not a unary call");
         }
-        return new BoundOperation(operation, definition, (UnaryCalls<Message, ?>) calls, emptyLists);
+        return new BoundOperation(operation, definition, (UnaryCalls<Message, ?>) calls, model);
     }
 
     private static Message prototype(MethodDescriptor.Marshaller<?> marshaller) {
@@ -66,6 +67,10 @@ final class BoundOperation {
             return message;
         }
         throw new IllegalArgumentException("a marshaller that does not tell its message");
+    }
+
+    boolean answersWith(Message message) {
+        return prototype(method.getResponseMarshaller()).getClass().isInstance(message);
     }
 
     Operation operation() {

@@ -2,6 +2,7 @@ package io.sluice.node.edge.wire;
 
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
+import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.wire.shape.ServiceModel;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,7 +25,7 @@ record BoundService(ServiceModel model, Map<String, BoundOperation> operations, 
         model.operations().forEach((name, operation) -> {
             ServerMethodDefinition<?, ?> method = methods.get(name);
             if (method != null) {
-                operations.put(name, BoundOperation.of(operation, method, model.writesEmptyLists()));
+                operations.put(name, BoundOperation.of(operation, method, model));
             }
         });
         return new BoundService(model, Map.copyOf(operations), new ErrorNames(model));
@@ -39,5 +40,15 @@ record BoundService(ServiceModel model, Map<String, BoundOperation> operations, 
         return model.operations().containsKey(name) && !operations.containsKey(name)
                 ? errors.unsupported(name)
                 : errors.unknownOperation(shown);
+    }
+
+    /** The details of an error are a response of this service, whose members are added to the error. */
+    WireError error(ApiError error) {
+        return errors.of(error)
+                .with(error.details()
+                        .flatMap(details -> operations.values().stream()
+                                .filter(operation -> operation.answersWith(details))
+                                .findAny()
+                                .flatMap(operation -> operation.output(details))));
     }
 }

@@ -4,6 +4,7 @@ import com.linecorp.armeria.common.HttpData;
 import io.sluice.node.edge.wire.codec.DocumentCodec;
 import io.sluice.node.edge.wire.codec.MalformedInputException;
 import io.sluice.node.edge.wire.shape.Bounds;
+import io.sluice.node.edge.wire.shape.ServiceModel;
 import io.sluice.node.edge.wire.shape.ServiceModel.Json;
 import io.sluice.node.edge.wire.shape.ServiceModel.Operation;
 import io.sluice.node.edge.wire.shape.Shape;
@@ -11,17 +12,20 @@ import io.sluice.node.edge.wire.shape.Structure;
 import io.sluice.node.edge.wire.shape.StructureShape;
 import io.sluice.node.edge.wire.shape.Value;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * The protocols awsJson 1.0 and 1.1, and the CBOR variant of the latter.
  *
- * @param json the JSON protocol of the service
+ * @param model the service
  * @param body body of the request
  * @param queryMode whether the client expects the statuses and error codes of the query protocol
  */
-record DocumentProtocol(DocumentCodec codec, String contentType, Json json, HttpData body, boolean queryMode)
+record DocumentProtocol(DocumentCodec codec, String contentType, ServiceModel model, HttpData body, boolean queryMode)
         implements Protocol {
     private static final int OK = 200;
     private static final int BAD_REQUEST = 400;
@@ -51,7 +55,7 @@ record DocumentProtocol(DocumentCodec codec, String contentType, Json json, Http
     @Override
     public WireResponse success(Operation operation, Optional<Structure> output, String requestId) {
         // Without output, Kinesis sends an empty body, and SQS an empty structure.
-        boolean silent = output.isEmpty() && json == Json.V1_1;
+        boolean silent = output.isEmpty() && model.json() == Json.V1_1;
         Structure said = output.orElseGet(() -> new Structure(new StructureShape("Nothing", List.of())));
         return WireResponse.of(OK, contentType, silent ? NOTHING : codec.write(said));
     }
@@ -66,14 +70,36 @@ record DocumentProtocol(DocumentCodec codec, String contentType, Json json, Http
         }
         boolean own = queryMode || fault.status() >= INTERNAL || fault.type().endsWith(MISSING_RESOURCE);
         int status = own ? fault.status() : BAD_REQUEST;
-        Optional<String> queryError = json == Json.V1_0
+        Optional<String> queryError = !model.namespace().isEmpty()
                 ? Optional.of(fault.code() + (fault.sender() ? ";Sender" : ";Receiver"))
                 : Optional.empty();
-        return new WireResponse(status, contentType, HttpData.wrap(codec.write(said)), queryError);
+        return new WireResponse(
+                status,
+                contentType,
+                HttpData.wrap(codec.write(
+                        fault.details().map(details -> joined(said, details)).orElse(said))),
+                queryError);
     }
 
     /** Replaces unpaired surrogates, which a text can contain because it quotes client input. */
     private static String wellFormed(String text) {
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+    }
+
+    private static Structure joined(Structure first, Structure second) {
+        List<Shape.Member> members = new ArrayList<>();
+        Map<String, Value> values = new HashMap<>();
+        for (Structure part : List.of(first, second)) {
+            for (Shape.Member member : part.shape().members()) {
+                Value value = part.of(member);
+                if (value != null) {
+                    members.add(new Shape.Member(member.name(), members.size(), member.shape(), false, member.name()));
+                    values.put(member.name(), value);
+                }
+            }
+        }
+        Structure joined = new Structure(new StructureShape("Error", members));
+        values.forEach(joined::put);
+        return joined;
     }
 }

@@ -5,12 +5,15 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageOrBuilder;
+import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.EmptyTexts;
+import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.wire.shape.Shape;
 import io.sluice.node.edge.wire.shape.Structure;
 import io.sluice.node.edge.wire.shape.StructureShape;
 import io.sluice.node.edge.wire.shape.Value;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +29,8 @@ final class MessagePlan {
     private static final String ONLY_AT_SHARD_END = "ChildShards";
 
     private final StructureShape shape;
-    private final List<Part> parts;
+    private final List<Part> parts = new ArrayList<>();
+    private final List<Shape.Member> unsupported = new ArrayList<>();
 
     /**
      * A member and its field. {@code inner} converts structures, whether single or elements of a list or map; null for
@@ -38,39 +42,60 @@ final class MessagePlan {
             Shape element,
             @Nullable MessagePlan inner) {}
 
-    private MessagePlan(StructureShape shape, List<Part> parts) {
+    /** The plans that are made or being made: a structure may contain itself. */
+    private record Plans(Map<List<Object>, MessagePlan> made, boolean partial) {}
+
+    private MessagePlan(StructureShape shape) {
         this.shape = shape;
-        this.parts = parts;
     }
 
     /** Creates the plan for a shape and a message type. */
-    static MessagePlan of(StructureShape shape, Descriptor message) {
-        List<Part> parts = new ArrayList<>();
-        for (Shape.Member member : shape.members()) {
-            FieldDescriptor field = message.findFieldByName(fieldName(member.name()));
-            if (field == null) {
-                throw new IllegalArgumentException(message.getName() + " has no field for " + member.name());
-            }
-            parts.add(part(member, field));
-        }
-        return new MessagePlan(shape, List.copyOf(parts));
+    static MessagePlan of(StructureShape shape, Descriptor message, boolean partial) {
+        return of(shape, message, new Plans(new HashMap<>(), partial));
     }
 
-    private static Part part(Shape.Member member, FieldDescriptor field) {
+    private static MessagePlan of(Shape shape, Descriptor message, Plans plans) {
+        // A list or map is the only field of a message where Protobuf could not nest it, or tell empty from absent.
+        MessagePlan plan = new MessagePlan(
+                shape instanceof StructureShape structure
+                        ? structure
+                        : new StructureShape(
+                                shape.name(),
+                                List.of(new Shape.Member(
+                                        message.getFields().get(0).getName(), 0, shape, true, ""))));
+        MessagePlan known = plans.made().putIfAbsent(List.of(shape, message), plan);
+        if (known != null) {
+            return known;
+        }
+        for (Shape.Member member : plan.shape.members()) {
+            FieldDescriptor field = message.findFieldByName(fieldName(member.name()));
+            if (field != null) {
+                plan.parts.add(part(member, field, plans));
+            } else if (plans.partial()) {
+                plan.unsupported.add(member);
+            } else {
+                throw new IllegalArgumentException(message.getName() + " has no field for " + member.name());
+            }
+        }
+        return plan;
+    }
+
+    private static Part part(Shape.Member member, FieldDescriptor field, Plans plans) {
         Shape element = member.shape();
         FieldDescriptor target = field;
-        if (element instanceof Shape.Sequence list) {
+        if (field.isRepeated() && element instanceof Shape.Sequence list) {
             element = list.element();
-        } else if (element instanceof Shape.Table map) {
+        } else if (field.isMapField() && element instanceof Shape.Table map) {
             element = map.value();
             target = valueOf(field);
         }
         boolean many = member.shape() != element;
-        boolean fits = field.isRepeated() == many && field.isMapField() == member.shape() instanceof Shape.Table;
+        boolean fits =
+                field.isRepeated() == many && field.isMapField() == (many && member.shape() instanceof Shape.Table);
         if (!fits || target.getJavaType() != javaType(element)) {
             throw new IllegalArgumentException(field.getFullName() + " does not fit " + member.name());
         }
-        MessagePlan inner = element instanceof StructureShape structure ? of(structure, target.getMessageType()) : null;
+        MessagePlan inner = element instanceof Shape.Simple ? null : of(element, target.getMessageType(), plans);
         return new Part(member, field, element, inner);
     }
 
@@ -109,14 +134,19 @@ final class MessagePlan {
 
     /** Copies all members of a structure into a message. */
     void fill(Structure structure, Message.Builder message) {
+        for (Shape.Member member : unsupported) {
+            if (structure.of(member) != null) {
+                throw new ApiFailure(ErrorShape.VALIDATION, "Sluice does not support " + member.name() + ".");
+            }
+        }
         for (Part part : parts) {
             Value value = structure.of(part.member());
             FieldDescriptor field = part.field();
-            if (value instanceof Value.Sequence sequence) {
+            if (value instanceof Value.Sequence sequence && field.isRepeated()) {
                 for (Value element : sequence.elements()) {
                     message.addRepeatedField(field, plain(part, element, field, message));
                 }
-            } else if (value instanceof Value.Table table) {
+            } else if (value instanceof Value.Table table && field.isRepeated()) {
                 for (Map.Entry<String, Value> entry : table.entries().entrySet()) {
                     Message.Builder made = message.newBuilderForField(field);
                     FieldDescriptor target = valueOf(field);
@@ -133,9 +163,15 @@ final class MessagePlan {
     }
 
     private static Object plain(Part part, Value value, FieldDescriptor field, Message.Builder parent) {
-        if (value instanceof Structure structure && part.inner() != null) {
+        if (part.inner() != null) {
             Message.Builder made = parent.newBuilderForField(field);
-            part.inner().fill(structure, made);
+            StructureShape inner = part.inner().shape;
+            part.inner()
+                    .fill(
+                            value instanceof Structure structure
+                                    ? structure
+                                    : new Structure(inner).put(inner.members().get(0), value),
+                            made);
             return made.build();
         }
         if (value instanceof Value.Text text) {
@@ -204,7 +240,9 @@ final class MessagePlan {
 
     private static Value value(Part part, Object plain, boolean emptyLists) {
         if (part.inner() != null) {
-            return part.inner().read((Message) plain, emptyLists);
+            return part.element() instanceof StructureShape
+                    ? part.inner().read((Message) plain, emptyLists)
+                    : many(part.inner().parts.get(0), (Message) plain, emptyLists);
         }
         if (plain instanceof String text) {
             return new Value.Text(text);

@@ -118,10 +118,10 @@ final class RequestRouter {
         boolean queryMode = spoken == Json.V1_0 && request.header(QUERY_MODE).isPresent();
         String own = spoken == Json.V1_0 ? "application/x-amz-json-1.0" : "application/x-amz-json-1.1";
         if (type.equals(own) || type.equals("application/json")) {
-            return Optional.of(new DocumentProtocol(json, type, spoken, request.body(), queryMode));
+            return Optional.of(new DocumentProtocol(json, type, service.model(), request.body(), queryMode));
         }
         return type.equals(CBOR) && spoken == Json.V1_1
-                ? Optional.of(new DocumentProtocol(cbor, type, spoken, request.body(), queryMode))
+                ? Optional.of(new DocumentProtocol(cbor, type, service.model(), request.body(), queryMode))
                 : Optional.empty();
     }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.call.EventSource;
 import io.sluice.node.edge.call.Failures;
@@ -44,7 +45,12 @@ record WireCall(RoutedRequest.Call choice, String requestId, ApiMetrics metrics)
                 return refused(measure, errors.invalid(violated.get()));
             }
         }
-        Begun<?> begun = choice.operation().begin(input, invocation, traceHeader, caller, origin);
+        Begun<?> begun;
+        try {
+            begun = choice.operation().begin(input, invocation, traceHeader, caller, origin);
+        } catch (ApiFailure unsupported) {
+            return refused(measure, errors.of(unsupported.error()));
+        }
         CompletableFuture<WireResponse> response =
                 begun.reply().handle((reply, thrown) -> answer(measure, reply, thrown));
         return new Running(response, () -> {
@@ -63,7 +69,7 @@ record WireCall(RoutedRequest.Call choice, String requestId, ApiMetrics metrics)
         if (reply == null) {
             ApiError error = Failures.error(thrown == null ? new IllegalStateException("no reply") : thrown);
             measure.end(StatusMapping.status(error).getCode());
-            return choice.protocol().failure(choice.service().errors().of(error), requestId);
+            return choice.protocol().failure(choice.service().error(error), requestId);
         }
         if (reply instanceof EventSource<?> events) {
             return new EventStream(choice.operation(), choice.service().errors(), measure).response(events);

@@ -34,7 +34,7 @@ public final class StreamDuties implements KindDuties {
     @Override
     public List<Duty> create(LeaderContext context, OutboxDispatcher outbox) {
         return context.tablet().equals(TabletId.CATALOG)
-                ? List.of(new TimedDuty(context, TICK_MILLIS, new Takeover(context)))
+                ? List.of(new TimedDuty(context, TICK_MILLIS, new Takeover(context)), new GroupDuty(context))
                 : List.of();
     }
 

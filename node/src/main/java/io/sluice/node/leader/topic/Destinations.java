@@ -11,6 +11,7 @@ import io.sluice.node.command.DeliveryTarget;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TabletReply;
 import io.sluice.node.command.TopicCommand;
+import io.sluice.node.leader.DeliveryBatches;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;

@@ -10,6 +10,7 @@ import io.sluice.node.command.ShardLayout;
 import io.sluice.node.command.ShardPlacement;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
+import io.sluice.node.leader.DeliveryBatches;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import java.math.BigInteger;

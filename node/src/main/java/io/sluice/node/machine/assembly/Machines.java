@@ -5,13 +5,16 @@ import io.sluice.node.machine.PayloadFilter;
 import io.sluice.node.machine.TabletMachine;
 import io.sluice.node.machine.catalog.CatalogInbox;
 import io.sluice.node.machine.catalog.CatalogMachine;
+import io.sluice.node.machine.item.ItemMachine;
 import io.sluice.node.machine.queue.QueueInbox;
 import io.sluice.node.machine.queue.QueueMachine;
+import io.sluice.node.machine.stream.GroupMachine;
 import io.sluice.node.machine.stream.StreamMachine;
 import io.sluice.node.machine.topic.TopicMachine;
 import io.sluice.node.model.Format;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.catalog.CatalogTables;
+import io.sluice.node.state.item.ItemTables;
 import io.sluice.node.state.journal.JournalTables;
 import io.sluice.node.state.queue.FifoTables;
 import io.sluice.node.state.queue.QueueTables;
@@ -39,7 +42,8 @@ public final class Machines {
                     TraceTables.ALL,
                     JournalTables.ALL,
                     TopicTables.ALL,
-                    StreamTables.ALL)
+                    StreamTables.ALL,
+                    ItemTables.ALL)
             .flatMap(List::stream)
             .toList();
 
@@ -60,7 +64,13 @@ public final class Machines {
      */
     public static Machine create(PayloadFilter.Maker filters, int firstFormat) {
         return new TabletMachine(
-                List.of(new QueueMachine(filters), new TopicMachine(), new StreamMachine(), new CatalogMachine()),
+                List.of(
+                        new QueueMachine(filters),
+                        new TopicMachine(),
+                        new StreamMachine(),
+                        new GroupMachine(),
+                        new ItemMachine(),
+                        new CatalogMachine()),
                 List.of(new QueueInbox(), new CatalogInbox()),
                 firstFormat);
     }

@@ -2,7 +2,10 @@ package io.sluice.node.machine.assembly;
 
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.Command;
+import io.sluice.node.command.DeliveryBatch;
 import io.sluice.node.command.Membership;
+import io.sluice.node.command.Pipe;
+import io.sluice.node.command.ShardLease;
 import io.sluice.node.command.StreamDefinition;
 import io.sluice.node.command.StreamRevision;
 import io.sluice.node.command.TabletCommand;
@@ -79,6 +82,12 @@ public final class TabletCuts {
         boolean owed = false;
         if (command instanceof TabletCommand.Accept accept) {
             owed = accept.first() < channel(accept.from().value(), to.value()).first();
+        } else if (command instanceof TabletCommand.Deliver piped
+                && isStream(piped.batch().source())) {
+            DeliveryBatch batch = piped.batch();
+            owed = lease(batch.source(), batch.targets().get(0).cursor())
+                    .filter(lease -> batch.items().get(0).number() < lease.next())
+                    .isPresent();
         } else if (command instanceof TabletCommand.Deliver deliver) {
             ResourceId source = deliver.batch().source();
             long first = journal(source)
@@ -164,8 +173,10 @@ public final class TabletCuts {
                 JournalTables.CURSORS,
                 new Keys.InLine(Keys.OfResource.FIRST.resource(), 0, 0),
                 new Keys.InLine(Keys.OfResource.END.resource(), 0, 0))) {
-            long next =
-                    journal(new ResourceId(key.line())).map(JournalRow::next).orElse(0L);
+            ResourceId source = new ResourceId(key.line());
+            long next = isStream(source)
+                    ? pipedEnd(source, Pipe.Cursor.of(key.number()))
+                    : journal(source).map(JournalRow::next).orElse(0L);
             if (get(tablet, JournalTables.CURSORS, key).orElseThrow().next() > next) {
                 tablet.write(tx -> tx.put(JournalTables.CURSORS, key, new CursorRow(next)));
             }
@@ -182,6 +193,7 @@ public final class TabletCuts {
         Optional<StreamDefinition> stream = get(catalog(), StreamTables.DEFINITIONS, key);
         if (stream.isPresent()) {
             reopenShards(key, stream.get());
+            rewindCheckpoints(key.resource());
         } else if (get(home, QueueTables.SETTINGS, key).isEmpty()
                 && get(home, TopicTables.STATES, key)
                         .map(TopicStateRow::deleted)
@@ -207,6 +219,44 @@ public final class TabletCuts {
                     .write(tx -> tx.put(
                             StreamTables.DEFINITIONS, key, stream.withRevision(revision.after(numbers.getMax()))));
         }
+    }
+
+    /** A checkpoint beyond the end of its shard would skip new records. */
+    private void rewindCheckpoints(ResourceId stream) {
+        for (Keys.InLine key :
+                keys(catalog(), StreamTables.LEASES, new Keys.InLine(stream, 0, 0), new Keys.InLine(stream, -1L, 0))) {
+            ShardLease lease = get(catalog(), StreamTables.LEASES, key).orElseThrow();
+            long end = shardEnd(stream, lease.shard());
+            if (lease.next() > end) {
+                catalog().write(tx -> tx.put(StreamTables.LEASES, key, lease.withNext(end)));
+            }
+        }
+    }
+
+    /** The id of a group that the catalog has not seen will be given again. */
+    private long pipedEnd(ResourceId stream, Pipe.Cursor cursor) {
+        long nextGroup = get(catalog(), StreamTables.DEFINITIONS, new Keys.OfResource(stream))
+                .orElseThrow()
+                .version();
+        return cursor.group() < nextGroup ? shardEnd(stream, cursor.shard()) : 0;
+    }
+
+    private long shardEnd(ResourceId stream, int shard) {
+        Keys.InResource key = new Keys.InResource(stream, shard);
+        return get(catalog(), StreamTables.SHARDS, key)
+                .flatMap(placed -> get(tablets.get(placed.tablet().value()), JournalTables.JOURNALS, key))
+                .map(JournalRow::next)
+                .orElse(0L);
+    }
+
+    private Optional<ShardLease> lease(ResourceId stream, long cursorNumber) {
+        Pipe.Cursor cursor = Pipe.Cursor.of(cursorNumber);
+        return get(catalog(), StreamTables.LEASES, new Keys.InLine(stream, cursor.group(), cursor.shard()));
+    }
+
+    private boolean isStream(ResourceId resource) {
+        return get(catalog(), StreamTables.DEFINITIONS, new Keys.OfResource(resource))
+                .isPresent();
     }
 
     private OutboxChannelRow channel(int from, int to) {

@@ -219,4 +219,9 @@ public final class Journal {
     private Keys.InLine key(long number) {
         return new Keys.InLine(resource, index, number);
     }
+
+    /** When a stored record arrived. */
+    public long millisOf(long number) {
+        return rows(number, 1).get(0).millis();
+    }
 }

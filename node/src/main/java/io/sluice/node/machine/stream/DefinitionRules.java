@@ -156,7 +156,7 @@ final class DefinitionRules {
         return save(stream, definition.withRevision(revision.after(revision.number())), context);
     }
 
-    private static Reply save(ResourceId stream, StreamDefinition definition, ApplyContext context) {
+    static Reply save(ResourceId stream, StreamDefinition definition, ApplyContext context) {
         context.tx()
                 .put(
                         StreamTables.DEFINITIONS,

@@ -123,6 +123,17 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
                 .toList());
     }
 
+    @Override
+    public Reply lag(StreamQuery.Lag query, ReadContext context) {
+        return withShard(query.stream(), query.shard(), context, (hosted, journal) -> {
+            long first = Math.min(
+                    journal.next(), Math.max(query.from(), journal.seek(hosted.horizonMillis(context.nowMillis()))));
+            long records = journal.next() - first;
+            return new StreamReply.Lag(
+                    first, records, records == 0 ? 0 : context.nowMillis() - journal.millisOf(first));
+        });
+    }
+
     private static Reply withShard(
             ResourceId stream, int shard, ReadContext context, BiFunction<HostedShardsRow, Journal, Reply> rule) {
         return ShardRules.find(context.view(), stream)

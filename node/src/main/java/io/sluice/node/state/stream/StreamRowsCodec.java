@@ -1,15 +1,22 @@
 package io.sluice.node.state.stream;
 
+import io.sluice.node.command.ConsumerGroup;
+import io.sluice.node.command.Pipe;
 import io.sluice.node.command.RegisteredConsumer;
+import io.sluice.node.command.ShardLease;
 import io.sluice.node.command.ShardPlacement;
 import io.sluice.node.command.StreamDefinition;
+import io.sluice.node.command.codec.ConsumerCodec;
 import io.sluice.node.command.codec.NamedValuesCodec;
 import io.sluice.node.command.codec.StreamCodec;
 import io.sluice.node.state.ProtobufRowCodec;
 import io.sluice.node.state.RowCodec;
+import io.sluice.record.v1.ConsumerGroupRecord;
 import io.sluice.record.v1.HostedShardsRowRecord;
+import io.sluice.record.v1.PipeRecord;
 import io.sluice.record.v1.RegisteredConsumerRecord;
 import io.sluice.record.v1.ShardClaimRecord;
+import io.sluice.record.v1.ShardLeaseRecord;
 import io.sluice.record.v1.ShardPlacementRecord;
 import io.sluice.record.v1.ShardStateRowRecord;
 import io.sluice.record.v1.StreamDefinitionRecord;
@@ -37,6 +44,19 @@ final class StreamRowsCodec {
             StreamCodec::toRecord,
             bytes -> StreamCodec.fromRecord(RegisteredConsumerRecord.parseFrom(bytes)),
             row -> 256 + row.policy().length() + NamedValuesCodec.weight(row.tags()));
+
+    static final RowCodec<ConsumerGroup> GROUP = ProtobufRowCodec.of(
+            ConsumerCodec::toRecord,
+            bytes -> ConsumerCodec.fromRecord(ConsumerGroupRecord.parseFrom(bytes)),
+            row -> 256 + 192 * row.members().size());
+
+    static final RowCodec<ShardLease> LEASE = ProtobufRowCodec.of(
+            ConsumerCodec::toRecord, bytes -> ConsumerCodec.fromRecord(ShardLeaseRecord.parseFrom(bytes)), row -> 64);
+
+    static final RowCodec<Pipe> PIPE = ProtobufRowCodec.of(
+            ConsumerCodec::toRecord,
+            bytes -> ConsumerCodec.fromRecord(PipeRecord.parseFrom(bytes)),
+            row -> 512 + row.filterPolicy().length());
 
     private StreamRowsCodec() {}
 

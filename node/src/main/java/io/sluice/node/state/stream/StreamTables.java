@@ -1,7 +1,10 @@
 package io.sluice.node.state.stream;
 
 import io.sluice.node.command.Bytes;
+import io.sluice.node.command.ConsumerGroup;
+import io.sluice.node.command.Pipe;
 import io.sluice.node.command.RegisteredConsumer;
+import io.sluice.node.command.ShardLease;
 import io.sluice.node.command.ShardPlacement;
 import io.sluice.node.command.StreamDefinition;
 import io.sluice.node.state.Keys;
@@ -36,7 +39,19 @@ public final class StreamTables {
     public static final Table<Keys.InLine, Bytes> PIECES =
             new Table<>(TableId.RECORD_PIECES, Keys.IN_LINE, RowCodec.BYTES);
 
-    public static final List<Table<?, ?>> ALL = List.of(DEFINITIONS, SHARDS, HOSTED, CONSUMERS, STATES, PIECES);
+    /** In the catalog, by stream and name. */
+    public static final Table<Keys.TextIn, ConsumerGroup> GROUPS =
+            new Table<>(TableId.CONSUMER_GROUPS, Keys.TEXT_IN, StreamRowsCodec.GROUP);
+
+    /** In the catalog, by stream, id of the group and shard. */
+    public static final Table<Keys.InLine, ShardLease> LEASES =
+            new Table<>(TableId.SHARD_LEASES, Keys.IN_LINE, StreamRowsCodec.LEASE);
+
+    /** In the catalog, under the keys of their groups. */
+    public static final Table<Keys.TextIn, Pipe> PIPES = new Table<>(TableId.PIPES, Keys.TEXT_IN, StreamRowsCodec.PIPE);
+
+    public static final List<Table<?, ?>> ALL =
+            List.of(DEFINITIONS, SHARDS, HOSTED, CONSUMERS, STATES, PIECES, GROUPS, LEASES, PIPES);
 
     private StreamTables() {}
 }

@@ -5,6 +5,8 @@ import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
+import io.sluice.node.command.ConsumerCommand;
+import io.sluice.node.command.ItemCommand;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueQuery;
@@ -209,6 +211,16 @@ public final class FakeRouter implements Router {
         return new Command.Cases<>() {
             @Override
             public Reply topic(TopicCommand command) {
+                throw new AssertionError("queues send no " + command);
+            }
+
+            @Override
+            public Reply consumer(ConsumerCommand command) {
+                throw new AssertionError("queues send no " + command);
+            }
+
+            @Override
+            public Reply item(ItemCommand command) {
                 throw new AssertionError("queues send no " + command);
             }
 

@@ -6,6 +6,7 @@ import io.sluice.node.command.Bytes;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.ClusterMember;
 import io.sluice.node.command.Command;
+import io.sluice.node.command.ConsumerCommand;
 import io.sluice.node.command.DeliveryBatch;
 import io.sluice.node.command.DeliveryItem;
 import io.sluice.node.command.DeliveryTarget;
@@ -15,7 +16,9 @@ import io.sluice.node.command.MessageOrigin;
 import io.sluice.node.command.MessageSnapshot;
 import io.sluice.node.command.NodeAddress;
 import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.command.Pipe;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.ShardPosition;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TopicCommand;
@@ -109,6 +112,37 @@ final class TabletCutsTest {
 
     @Test
     void aStreamWhoseShardsAreMissingIsSetUpAgain() {
+        ResourceId stream = createStream();
+        refound();
+        assertThat(catalog.row(StreamTables.DEFINITIONS, stream)
+                        .orElseThrow()
+                        .revision()
+                        .confirmed())
+                .isFalse();
+    }
+
+    @Test
+    void aPipeLosesNothingAndIsNotAheadOfItsShard() {
+        ResourceId stream = createStream();
+        long group = catalog.row(StreamTables.DEFINITIONS, stream).orElseThrow().version();
+        catalog.apply(new ConsumerCommand.CreatePipe(
+                new Pipe(stream, "0", "s", "p", "q", ""), List.of(new ShardPosition(1, 2))));
+        long cursor = new Pipe.Cursor(group, 1).number();
+
+        cuts.completeDelivery(RECEIVER, deliver(stream, 1, cursor));
+        cuts.completeDelivery(RECEIVER, deliver(stream, 2, cursor));
+        assertThat(messages()).as("only what is before the checkpoint").isEqualTo(1);
+
+        refound();
+        receiver.apply(deliver(stream, 1, cursor));
+        assertThat(messages()).as("the empty shard gives that number again").isEqualTo(2);
+        assertThat(catalog.read(view -> view.get(StreamTables.LEASES, new Keys.InLine(stream, group, 1)))
+                        .orElseThrow()
+                        .next())
+                .isZero();
+    }
+
+    private ResourceId createStream() {
         ResourceId stream = new ResourceId(3);
         List.of(
                         new CatalogCommand.Reserve(new ResourceName(ResourceKind.STREAM, "0", "s")),
@@ -116,12 +150,7 @@ final class TabletCutsTest {
                         new CatalogCommand.Activate(stream),
                         new StreamCommand.Confirm(stream, 1))
                 .forEach(catalog::apply);
-        refound();
-        assertThat(catalog.row(StreamTables.DEFINITIONS, stream)
-                        .orElseThrow()
-                        .revision()
-                        .confirmed())
-                .isFalse();
+        return stream;
     }
 
     private void refound() {
@@ -141,8 +170,12 @@ final class TabletCutsTest {
     }
 
     private static Command deliver(long number, long cursor) {
+        return deliver(TOPIC, number, cursor);
+    }
+
+    private static Command deliver(ResourceId source, long number, long cursor) {
         return new TabletCommand.Deliver(new DeliveryBatch(
-                TOPIC,
+                source,
                 List.of(new DeliveryItem(number, Bytes.EMPTY, "")),
                 List.of(new DeliveryTarget(QUEUE, cursor, Bytes.EMPTY, false, List.of(0)))));
     }

@@ -10,12 +10,10 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -27,7 +25,6 @@ import java.util.regex.Pattern;
 public final class Models {
     private final JsonNode root;
     private final Map<String, Shape> made = new HashMap<>();
-    private final Set<String> open = new HashSet<>();
 
     private Models(JsonNode root) {
         this.root = root;
@@ -44,6 +41,10 @@ public final class Models {
 
     public static ServiceModel kinesis() {
         return read("kinesis.json");
+    }
+
+    public static ServiceModel dynamodb() {
+        return read("dynamodb.json");
     }
 
     static ServiceModel read(String file) {
@@ -105,11 +106,11 @@ public final class Models {
             return known;
         }
         JsonNode said = root.path("shapes").path(name);
-        if (!open.add(name) || said.isMissingNode()) {
-            throw new IllegalArgumentException("shape " + name + " contains itself, or is not there");
+        if (said.isMissingNode()) {
+            throw new IllegalArgumentException("shape " + name + " is not there");
         }
         Shape shape = make(name, said);
-        open.remove(name);
+
         made.put(name, shape);
         return shape;
     }
@@ -141,7 +142,11 @@ public final class Models {
                         said.path("flat").asBoolean(),
                         said.path("names").path(0).asText("key"),
                         said.path("names").path(1).asText("value"));
-            case "structure" -> new StructureShape(name, members(said));
+            case "structure" ->
+                new StructureShape(name, self -> {
+                    made.put(name, self);
+                    return members(said);
+                });
             default -> throw new IllegalArgumentException("shape " + name + " is of type " + type);
         };
     }

@@ -67,4 +67,9 @@ public record ServiceModel(
     public boolean writesEmptyLists() {
         return json != Json.V1_0;
     }
+
+    /** Whether only some members are served. A request with any other is refused. */
+    public boolean isPartial() {
+        return name.equals("DynamoDB");
+    }
 }

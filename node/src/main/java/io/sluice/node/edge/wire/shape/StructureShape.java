@@ -3,6 +3,7 @@ package io.sluice.node.edge.wire.shape;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A structure type with its members in model order. Equality is identity. */
@@ -13,8 +14,13 @@ public final class StructureShape implements Shape {
 
     /** Creates a shape; the index of each member must be its position in the list. */
     public StructureShape(String name, List<Member> members) {
+        this(name, self -> members);
+    }
+
+    /** For a structure that may contain itself. */
+    StructureShape(String name, Function<StructureShape, List<Member>> members) {
         this.name = name;
-        this.members = List.copyOf(members);
+        this.members = List.copyOf(members.apply(this));
         for (int i = 0; i < this.members.size(); i++) {
             Member member = this.members.get(i);
             if (member.index() != i || byName.put(member.name(), member) != null) {

@@ -67,12 +67,13 @@ final class DerivedModelsTest {
                 published("sqs.json"),
                 published("sns.json"),
                 published("kinesis.json"),
+                published("dynamodb.json"),
                 "--query",
                 "sqs=" + published("sqs-query.json"));
 
         assertThat(ended.output()).isEmpty();
         assertThat(ended.code()).isZero();
-        for (String model : List.of("sqs.json", "sns.json", "kinesis.json")) {
+        for (String model : List.of("sqs.json", "sns.json", "kinesis.json", "dynamodb.json")) {
             assertThat(target.resolve(model)).hasSameTextualContentAs(DERIVED.resolve(model));
         }
     }

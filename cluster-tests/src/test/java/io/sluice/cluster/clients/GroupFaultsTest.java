@@ -1,0 +1,145 @@
+package io.sluice.cluster.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.client.ConsumerGroupClient;
+import io.sluice.client.ReceivedMessage;
+import io.sluice.client.SluiceClient;
+import io.sluice.client.StartPosition;
+import io.sluice.client.StreamConsumer;
+import io.sluice.client.StreamConsumerOptions;
+import io.sluice.cluster.harness.Cluster;
+import io.sluice.cluster.harness.ClusterExtension;
+import io.sluice.cluster.harness.Endpoint;
+import io.sluice.cluster.harness.NodeProcess;
+import io.sluice.cluster.harness.NumberedRecords;
+import io.sluice.cluster.harness.Topics;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * Members in Java, Python and JavaScript share a stream while they and nodes fail, and shards split and merge. A pipe
+ * runs beside them.
+ */
+@Tag("cluster")
+final class GroupFaultsTest {
+    @RegisterExtension
+    static final ClusterExtension CLUSTER = ClusterExtension.sharedByFaults();
+
+    private static final String STREAM = "shared-out";
+    private static final String GROUP = "workers";
+    private static final String QUEUE = "piped.fifo";
+
+    private final Cluster cluster = CLUSTER.get();
+
+    @AutoClose
+    private final SluiceClient client = cluster.client();
+
+    @AutoClose("shutdownNow")
+    private final ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor();
+
+    private final ConsumerGroupClient groups = client.consumerGroups();
+    private final NumberedRecords records = new NumberedRecords(client, STREAM, 5);
+    private final GroupHistory history = new GroupHistory();
+
+    @Test
+    @Timeout(600)
+    void eachRecordIsProcessedInOrderAndRepeatedOnlyAfterItsCheckpoint() throws Exception {
+        cluster.createQueue(QUEUE, Map.of("FifoQueue", "true"));
+        groups.createPipe(STREAM, new ConsumerGroupClient.Pipe("p", QUEUE, ""), StartPosition.oldest());
+        Future<?> writing = writer.scheduleWithFixedDelay(records::put, 0, 300, TimeUnit.MILLISECONDS);
+        String all = cluster.endpoints().stream().map(Endpoint::address).collect(Collectors.joining(","));
+        ForeignClient python = PythonClient.ready("group_consumer.py");
+        try (CuttableLink link = new CuttableLink(cluster.node(2).grpcPort());
+                ConsumerProcess near = start(python, all, "near");
+                ConsumerProcess far = start(python, link.address(), "far");
+                ConsumerProcess script = start(NodeJsClient.ready("group_consumer.js"), all, "script");
+                StreamConsumer java = groups.consume(
+                        StreamConsumerOptions.of(STREAM, GROUP).withName("java"),
+                        lease -> record -> history.processed(
+                                "java",
+                                lease,
+                                record.id().sequenceNumber(),
+                                record.partitionKey(),
+                                Integer.parseInt(record.text())))) {
+            patiently().until(() -> Stream.of("near", "far", "script", "java").allMatch(history::hasProcessed));
+
+            script.signal("STOP");
+            records.split(0);
+            awaitProgress("far", "java", "near");
+            script.signal("CONT");
+            link.cut();
+            records.merge(1);
+            awaitProgress("java", "near", "script");
+            link.heal();
+            NodeProcess leader = cluster.catalogLeader();
+            near.kill();
+            leader.kill();
+            records.split(3);
+            leader.start();
+            cluster.awaitLed();
+            awaitProgress("far", "java", "script");
+            cluster.catalogLeader().whilePaused(() -> records.merge(0));
+            far.kill();
+            java.stop();
+            awaitProgress("script");
+
+            assertThat(writing).isNotDone();
+            writer.shutdown();
+            patiently()
+                    .until(() -> writer.isTerminated()
+                            && groups.describe(STREAM, GROUP).lagRecords()
+                                            + groups.describe(STREAM, "pipe:p").lagRecords()
+                                    == 0);
+        }
+        history.check(NumberedRecords.KEYS, records.numbers());
+        assertThat(drain().values()).hasSameSizeAs(NumberedRecords.KEYS).containsOnly(records.numbers());
+        client.streams().deleteStream(STREAM);
+        assertThat(cluster.awaitConverged()).isEmpty();
+    }
+
+    private ConsumerProcess start(ForeignClient program, String addresses, String name) throws IOException {
+        return program.start(
+                cluster.directory().resolve(name + ".log"),
+                line -> history.add(name, line),
+                addresses,
+                STREAM,
+                GROUP,
+                name);
+    }
+
+    private void awaitProgress(String... members) {
+        patiently().until(() -> groups.describe(STREAM, GROUP).members(), List.of(members)::equals);
+        int next = records.numbers().size() + 2;
+        patiently().until(() -> history.keysThatReached(next) == NumberedRecords.KEYS.size());
+    }
+
+    private Map<String, List<Integer>> drain() {
+        Map<String, List<Integer>> byKey = new TreeMap<>();
+        for (ReceivedMessage message : Topics.drain(client, QUEUE)) {
+            byKey.computeIfAbsent(message.systemAttributes().get("MessageGroupId"), any -> new ArrayList<>())
+                    .add(Integer.valueOf(message.body()));
+        }
+        return byKey;
+    }
+
+    private static ConditionFactory patiently() {
+        return Awaitility.await().atMost(Cluster.HEALTHY_WITHIN.multipliedBy(2));
+    }
+}

@@ -1,0 +1,164 @@
+package io.sluice.node.command;
+
+import io.sluice.node.model.Format;
+import io.sluice.node.model.ResourceId;
+import java.util.List;
+
+/** Commands of consumer groups. They go to the catalog, which has the shards. */
+public sealed interface ConsumerCommand extends Command {
+    <T, R> R accept(Rules<T, R> rules, T context);
+
+    @Override
+    default <R> R match(Cases<R> cases) {
+        return cases.consumer(this);
+    }
+
+    @Override
+    default int formatMin() {
+        return Format.FOURTH;
+    }
+
+    /** Visitor with one method per command. */
+    interface Rules<T, R> {
+
+        R create(Create command, T context);
+
+        R createPipe(CreatePipe command, T context);
+
+        R delete(Delete command, T context);
+
+        R join(Join command, T context);
+
+        R leave(Leave command, T context);
+
+        R checkpoint(Checkpoint command, T context);
+
+        R reset(Reset command, T context);
+
+        R weigh(Weigh command, T context);
+
+        R heartbeat(Heartbeat command, T context);
+    }
+
+    /**
+     * Creates a group.
+     *
+     * @param positions other shards begin with their oldest record
+     */
+    record Create(ResourceId stream, String group, List<ShardPosition> positions) implements ConsumerCommand {
+        public Create {
+            positions = List.copyOf(positions);
+        }
+
+        @Override
+        public boolean addsData() {
+            return true;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.create(this, context);
+        }
+    }
+
+    /** Creates a pipe and its group. */
+    record CreatePipe(Pipe pipe, List<ShardPosition> positions) implements ConsumerCommand {
+        public CreatePipe {
+            positions = List.copyOf(positions);
+        }
+
+        @Override
+        public boolean addsData() {
+            return true;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.createPipe(this, context);
+        }
+    }
+
+    /** Deletes a group without members, or a pipe. */
+    record Delete(ResourceId stream, String group) implements ConsumerCommand {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.delete(this, context);
+        }
+    }
+
+    /** Adds a member. It replaces a member of the same name and gets its shards. */
+    record Join(ResourceId stream, String group, GroupMember member) implements ConsumerCommand {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.join(this, context);
+        }
+    }
+
+    /** Removes a member. Idempotent. */
+    record Leave(ResourceId stream, String group, long member) implements ConsumerCommand {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.leave(this, context);
+        }
+    }
+
+    /**
+     * Moves a checkpoint forward, if the lease still holds.
+     *
+     * @param after OWNED keeps the shard, FREE releases it, DONE ends it
+     */
+    record Checkpoint(
+            ResourceId stream, String group, long member, long fencingNumber, ShardPosition position, LeaseState after)
+            implements ConsumerCommand {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.checkpoint(this, context);
+        }
+    }
+
+    /** Moves checkpoints anywhere, and assigns their shards anew. */
+    record Reset(ResourceId stream, String group, List<ShardPosition> positions) implements ConsumerCommand {
+        public Reset {
+            positions = List.copyOf(positions);
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.reset(this, context);
+        }
+    }
+
+    /**
+     * Stores the measured load of shards, and rebalances.
+     *
+     * @param weights one for each shard
+     */
+    record Weigh(ResourceId stream, String group, List<Integer> shards, List<Integer> weights)
+            implements ConsumerCommand {
+        public Weigh {
+            shards = List.copyOf(shards);
+            weights = List.copyOf(weights);
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.weigh(this, context);
+        }
+    }
+
+    /** Tells the leader that members are alive. It answers without the log. */
+    record Heartbeat(List<Long> members) implements ConsumerCommand {
+        public Heartbeat {
+            members = List.copyOf(members);
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.heartbeat(this, context);
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.sluice.node.command;
+
+import io.sluice.node.model.Format;
+import io.sluice.node.model.ResourceId;
+
+/** Queries of consumer groups. They go to the catalog, which has the shards. */
+public sealed interface ConsumerQuery extends Query {
+    <T, R> R accept(Rules<T, R> rules, T context);
+
+    @Override
+    default <R> R match(Cases<R> cases) {
+        return cases.consumer(this);
+    }
+
+    @Override
+    default int formatMin() {
+        return Format.FOURTH;
+    }
+
+    /** Visitor with one method per query. */
+    interface Rules<T, R> {
+
+        R describe(Describe query, T context);
+
+        R assignment(Assignment query, T context);
+
+        R listGroups(ListGroups query, T context);
+
+        R listPipes(ListPipes query, T context);
+    }
+
+    /** Reads a group and the leases of all shards. */
+    record Describe(ResourceId stream, String group) implements ConsumerQuery {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.describe(this, context);
+        }
+    }
+
+    /** Reads a group with only one member, if it is there, and its leases. */
+    record Assignment(ResourceId stream, String group, long member) implements ConsumerQuery {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.assignment(this, context);
+        }
+    }
+
+    /** Lists the groups of a stream. */
+    record ListGroups(ResourceId stream) implements ConsumerQuery {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.listGroups(this, context);
+        }
+    }
+
+    /** Lists the pipes of all streams. */
+    record ListPipes() implements ConsumerQuery {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.listPipes(this, context);
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package io.sluice.node.command;
+
+import io.sluice.node.model.Format;
+import java.util.List;
+
+/** Commands of item tables. A table is named account/name; all live on one tablet. */
+public sealed interface ItemCommand extends Command {
+    <T, R> R accept(Rules<T, R> rules, T context);
+
+    @Override
+    default <R> R match(Cases<R> cases) {
+        return cases.item(this);
+    }
+
+    @Override
+    default int formatMin() {
+        return Format.FOURTH;
+    }
+
+    /** Visitor with one method per command. */
+    interface Rules<T, R> {
+
+        R createTable(CreateTable command, T context);
+
+        R addIndex(AddIndex command, T context);
+
+        R protect(Protect command, T context);
+
+        R deleteTable(DeleteTable command, T context);
+
+        R write(Write command, T context);
+    }
+
+    /** Creates an empty table. */
+    record CreateTable(String table, ItemTable definition) implements ItemCommand {
+
+        @Override
+        public boolean addsData() {
+            return true;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.createTable(this, context);
+        }
+    }
+
+    /** Adds an index. */
+    record AddIndex(String table, ItemIndex index) implements ItemCommand {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.addIndex(this, context);
+        }
+    }
+
+    /** Allows or forbids the deletion of a table. */
+    record Protect(String table, boolean deletionProtected) implements ItemCommand {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.protect(this, context);
+        }
+    }
+
+    /** Deletes a table and its items. */
+    record DeleteTable(String table) implements ItemCommand {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.deleteTable(this, context);
+        }
+    }
+
+    /**
+     * Applies all writes or none.
+     *
+     * @param returnsItems whether the reply has the first item before and after
+     */
+    record Write(List<ItemWrite> writes, boolean returnsItems) implements ItemCommand {
+        public Write {
+            writes = List.copyOf(writes);
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.write(this, context);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.sluice.node.command;
+
+import io.sluice.node.model.Format;
+import java.util.List;
+
+/** Queries of item tables. A table is named account/name; all live on one tablet. */
+public sealed interface ItemQuery extends Query {
+    <T, R> R accept(Rules<T, R> rules, T context);
+
+    @Override
+    default <R> R match(Cases<R> cases) {
+        return cases.item(this);
+    }
+
+    @Override
+    default int formatMin() {
+        return Format.FOURTH;
+    }
+
+    /** Visitor with one method per query. */
+    interface Rules<T, R> {
+
+        R describe(Describe query, T context);
+
+        R listTables(ListTables query, T context);
+
+        R get(Get query, T context);
+
+        R scan(Scan query, T context);
+    }
+
+    /** Reads the definition of a table. */
+    record Describe(String table) implements ItemQuery {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.describe(this, context);
+        }
+    }
+
+    /** Lists the tables of an account. */
+    record ListTables(String account) implements ItemQuery {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.listTables(this, context);
+        }
+    }
+
+    /** Reads one item. */
+    record Get(String table, Item key) implements ItemQuery {
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.get(this, context);
+        }
+    }
+
+    /**
+     * Reads items in the order of their keys.
+     *
+     * @param after key of the last item of the page before
+     */
+    record Scan(String table, Item after, List<ItemCondition> conditions, int segment, int segments, int countMax)
+            implements ItemQuery {
+        public Scan {
+            conditions = List.copyOf(conditions);
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.scan(this, context);
+        }
+    }
+}

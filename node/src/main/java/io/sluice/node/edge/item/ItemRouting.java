@@ -1,0 +1,91 @@
+package io.sluice.node.edge.item;
+
+import io.sluice.node.command.Command;
+import io.sluice.node.command.ItemQuery;
+import io.sluice.node.command.ItemReply;
+import io.sluice.node.command.Query;
+import io.sluice.node.command.Reply;
+import io.sluice.node.edge.access.Action;
+import io.sluice.node.edge.access.RequestContext;
+import io.sluice.node.edge.call.Access;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.ApiOperation;
+import io.sluice.node.edge.resource.Arn;
+import io.sluice.node.edge.resource.ServiceParts;
+import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+
+/** Names tables, checks the caller's scope, and reaches the tablet of items. Rejections become errors. */
+final class ItemRouting {
+    /** Every cluster has it. One tablet for all tables makes a transaction one command. */
+    private static final TabletId TABLET = new TabletId(1);
+
+    private static final Pattern NAME = Pattern.compile("[\\w.-]{3,255}");
+
+    private final ServiceParts parts;
+
+    ItemRouting(ServiceParts parts) {
+        this.parts = parts;
+    }
+
+    static String checked(String name) {
+        ItemErrors.require(
+                NAME.matcher(name).matches(),
+                "A name of a table or an index has 3 to 255 letters, digits, hyphens, underscores and dots.");
+        return name;
+    }
+
+    /** As commands and queries name it. */
+    static String stored(ApiCall call, String table) {
+        return call.account() + "/" + checked(table);
+    }
+
+    String arn(ApiCall call, String table) {
+        return Arn.of(parts.region(), resource(call, table));
+    }
+
+    CompletableFuture<Action> permit(ApiCall call, String table) {
+        return Access.ofResource(
+                        new RequestContext(
+                                call.caller(),
+                                call.action(),
+                                arn(call, table),
+                                call.account(),
+                                Instant.ofEpochMilli(parts.clockMillis().getAsLong())),
+                        Optional.empty())
+                .compose(CompletableFuture::completedFuture);
+    }
+
+    CompletableFuture<Reply> execute(
+            ApiCall call, String table, ApiOperation operation, String requestId, Command command) {
+        RequestId id = parts.ids()
+                .of(requestId, operation, resource(call, table))
+                .orThrow()
+                .only();
+        return permit(call, table)
+                .thenCompose(allowed -> call.await(
+                        parts.router().execute(TABLET, id, command, call.deadlineNanos(), OptionalLong.empty())))
+                .thenApply(ItemErrors::accepted);
+    }
+
+    <R extends Reply> CompletableFuture<R> query(ApiCall call, String table, Query query, Class<R> type) {
+        return permit(call, table)
+                .thenCompose(allowed -> call.await(parts.router().query(TABLET, query, call.deadlineNanos())))
+                .thenApply(reply -> type.cast(ItemErrors.accepted(reply)));
+    }
+
+    CompletableFuture<ItemReply.Described> describe(ApiCall call, String table) {
+        return query(call, table, new ItemQuery.Describe(stored(call, table)), ItemReply.Described.class);
+    }
+
+    private static ResourceName resource(ApiCall call, String table) {
+        return new ResourceName(ResourceKind.ITEMS, call.account(), table);
+    }
+}

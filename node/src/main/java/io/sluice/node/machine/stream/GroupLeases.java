@@ -1,0 +1,123 @@
+package io.sluice.node.machine.stream;
+
+import io.sluice.node.command.ConsumerGroup;
+import io.sluice.node.command.GroupMember;
+import io.sluice.node.command.LeaseState;
+import io.sluice.node.command.RejectionCode;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.ShardLease;
+import io.sluice.node.command.ShardPlacement;
+import io.sluice.node.command.ShardPosition;
+import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.Tx;
+import io.sluice.node.state.View;
+import io.sluice.node.state.stream.StreamTables;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/**
+ * The leases of one group, matched with the shards that the stream has now. A reshard need not touch any group: its new
+ * shards wait until a parent is done, and that loads the leases.
+ */
+final class GroupLeases {
+    private final ResourceId stream;
+    private final ConsumerGroup group;
+    private final List<ShardPlacement> shards;
+    private final SortedMap<Integer, ShardLease> stored = new TreeMap<>();
+    private final SortedMap<Integer, ShardLease> leases = new TreeMap<>();
+
+    GroupLeases(View view, ResourceId stream, ConsumerGroup group) {
+        this.stream = stream;
+        this.group = group;
+        int layout = view.get(StreamTables.DEFINITIONS, new Keys.OfResource(stream))
+                .orElseThrow()
+                .revision()
+                .layout();
+        this.shards = ShardPlan.stored(view, stream).stream()
+                .filter(shard -> shard.fromLayout() <= layout)
+                .toList();
+        stored(view, stream, group).forEach(lease -> stored.put(lease.shard(), lease));
+        shards.forEach(shard ->
+                leases.put(shard.index(), stored.getOrDefault(shard.index(), ShardLease.unread(shard.index()))));
+    }
+
+    static Reply withGroup(View view, ResourceId stream, String name, Function<ConsumerGroup, Reply> rule) {
+        return view.get(StreamTables.GROUPS, new Keys.TextIn(stream, name))
+                .map(rule)
+                .orElse(new Reply.Rejected(RejectionCode.CONSUMER_GROUP_MISSING, name));
+    }
+
+    static List<ShardLease> stored(View view, ResourceId stream, ConsumerGroup group) {
+        List<ShardLease> all = new ArrayList<>();
+        view.scan(
+                StreamTables.LEASES,
+                new Keys.InLine(stream, group.id(), 0),
+                new Keys.InLine(stream, group.id(), -1L),
+                (key, lease) -> all.add(lease));
+        return all;
+    }
+
+    /** Does nothing if the shard has expired. */
+    void change(int shard, UnaryOperator<ShardLease> change) {
+        leases.computeIfPresent(shard, (same, lease) -> change.apply(lease));
+    }
+
+    void moveTo(List<ShardPosition> positions) {
+        positions.forEach(to -> change(to.shard(), lease -> released(lease).withNext(to.next())));
+    }
+
+    void inherit(long former, long member) {
+        leases.replaceAll((shard, lease) -> lease.wantedOwner() == former ? lease.withWantedOwner(member) : lease);
+    }
+
+    /** Without an owner, but still meant for the same member. */
+    static ShardLease released(ShardLease lease) {
+        return lease.unowned(LeaseState.FREE).withWantedOwner(lease.wantedOwner());
+    }
+
+    /** All leases, with those waiting that have an unfinished ancestor. Parents have lower indexes than children. */
+    List<ShardLease> ordered() {
+        Set<Integer> unfinished = new TreeSet<>();
+        List<ShardLease> all = new ArrayList<>();
+        for (ShardPlacement shard : shards) {
+            ShardLease lease = Objects.requireNonNull(leases.get(shard.index()));
+            if (shard.parents().stream().anyMatch(unfinished::contains)) {
+                lease = lease.unowned(LeaseState.WAITING);
+            } else if (lease.state() == LeaseState.WAITING) {
+                lease = lease.unowned(LeaseState.FREE);
+            }
+            if (lease.state() != LeaseState.DONE) {
+                unfinished.add(shard.index());
+            }
+            all.add(lease);
+        }
+        return all;
+    }
+
+    /** Assigns the shards to these members, and stores the next version of the group. */
+    Reply store(List<GroupMember> members, ApplyContext context) {
+        // The time keeps fencing numbers rising when a group is restored, or deleted and created again.
+        ConsumerGroup changed = new ConsumerGroup(
+                group.name(), group.id(), Math.max(group.version() + 1, context.nowMillis()), members);
+        Tx tx = context.tx();
+        for (ShardLease lease : ShardAssignor.assign(changed, ordered())) {
+            if (!lease.equals(stored.remove(lease.shard()))) {
+                tx.put(StreamTables.LEASES, new Keys.InLine(stream, group.id(), lease.shard()), lease);
+            }
+        }
+        stored.keySet()
+                .forEach(expired -> tx.delete(StreamTables.LEASES, new Keys.InLine(stream, group.id(), expired)));
+        tx.put(StreamTables.GROUPS, new Keys.TextIn(stream, group.name()), changed);
+        context.groupChanged(stream, changed);
+        return Reply.Done.DONE;
+    }
+}

@@ -1,0 +1,213 @@
+package io.sluice.node.machine.stream;
+
+import io.sluice.node.command.Command;
+import io.sluice.node.command.ConsumerCommand;
+import io.sluice.node.command.ConsumerGroup;
+import io.sluice.node.command.ConsumerQuery;
+import io.sluice.node.command.GroupMember;
+import io.sluice.node.command.LeaseState;
+import io.sluice.node.command.Pipe;
+import io.sluice.node.command.Query;
+import io.sluice.node.command.RejectionCode;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.ShardLease;
+import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.machine.Effect;
+import io.sluice.node.machine.KindRules;
+import io.sluice.node.machine.ReadContext;
+import io.sluice.node.model.Limits;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.Tx;
+import io.sluice.node.state.stream.StreamTables;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The commands of consumer groups and pipes. */
+public final class GroupMachine implements KindRules, ConsumerCommand.Rules<ApplyContext, Reply> {
+    private final GroupQueries queries = new GroupQueries();
+
+    @Override
+    public Optional<Reply> apply(Command command, ApplyContext context) {
+        return command instanceof ConsumerCommand own ? Optional.of(own.accept(this, context)) : Optional.empty();
+    }
+
+    @Override
+    public Optional<Reply> query(Query query, ReadContext context) {
+        return query instanceof ConsumerQuery own ? Optional.of(own.accept(queries, context.view())) : Optional.empty();
+    }
+
+    @Override
+    public Reply create(ConsumerCommand.Create command, ApplyContext context) {
+        Tx tx = context.tx();
+        return DefinitionRules.with(tx, command.stream(), definition -> {
+            if (tx.get(StreamTables.GROUPS, new Keys.TextIn(command.stream(), command.group()))
+                    .isPresent()) {
+                return new Reply.Rejected(RejectionCode.CONSUMER_GROUP_EXISTS, command.group());
+            }
+            if (GroupQueries.groups(tx, command.stream()).size() >= Limits.CONSUMER_GROUPS_MAX) {
+                return limit("stream", Limits.CONSUMER_GROUPS_MAX, "consumer groups");
+            }
+            // Saving raises the version, which makes it a unique id.
+            DefinitionRules.save(command.stream(), definition, context);
+            GroupLeases leases = new GroupLeases(
+                    tx, command.stream(), new ConsumerGroup(command.group(), definition.version(), 0, List.of()));
+            leases.moveTo(command.positions());
+            return leases.store(List.of(), context);
+        });
+    }
+
+    @Override
+    public Reply createPipe(ConsumerCommand.CreatePipe command, ApplyContext context) {
+        if (GroupQueries.pipes(context.tx()).size() >= Limits.PIPES_MAX) {
+            return limit("cluster", Limits.PIPES_MAX, "pipes");
+        }
+        Pipe pipe = command.pipe();
+        Reply created = create(new ConsumerCommand.Create(pipe.stream(), pipe.group(), command.positions()), context);
+        if (created instanceof Reply.Done) {
+            context.tx().put(StreamTables.PIPES, new Keys.TextIn(pipe.stream(), pipe.group()), pipe);
+        }
+        return created;
+    }
+
+    @Override
+    public Reply delete(ConsumerCommand.Delete command, ApplyContext context) {
+        return GroupLeases.withGroup(context.tx(), command.stream(), command.group(), group -> {
+            if (!group.members().isEmpty() && !group.name().startsWith(Pipe.GROUP_PREFIX)) {
+                return new Reply.Rejected(RejectionCode.CONSUMER_GROUP_IN_USE, group.name());
+            }
+            forget(command.stream(), group, context);
+            context.tx()
+                    .deleteRange(
+                            StreamTables.LEASES,
+                            new Keys.InLine(command.stream(), group.id(), 0),
+                            new Keys.InLine(command.stream(), group.id(), -1L));
+            return Reply.Done.DONE;
+        });
+    }
+
+    @Override
+    public Reply join(ConsumerCommand.Join command, ApplyContext context) {
+        return GroupLeases.withGroup(context.tx(), command.stream(), command.group(), group -> {
+            GroupMember joining = command.member();
+            GroupLeases leases = new GroupLeases(context.tx(), command.stream(), group);
+            List<GroupMember> members = new ArrayList<>();
+            for (GroupMember member : group.members()) {
+                if (member.name().equals(joining.name())) {
+                    leases.inherit(member.id(), joining.id());
+                } else {
+                    members.add(member);
+                }
+            }
+            members.add(joining);
+            return members.size() > Limits.GROUP_MEMBERS_MAX
+                    ? limit("consumer group", Limits.GROUP_MEMBERS_MAX, "members")
+                    : leases.store(members, context);
+        });
+    }
+
+    @Override
+    public Reply leave(ConsumerCommand.Leave command, ApplyContext context) {
+        return GroupLeases.withGroup(
+                context.tx(),
+                command.stream(),
+                command.group(),
+                group -> new GroupLeases(context.tx(), command.stream(), group)
+                        .store(
+                                group.members().stream()
+                                        .filter(member -> member.id() != command.member())
+                                        .toList(),
+                                context));
+    }
+
+    @Override
+    public Reply checkpoint(ConsumerCommand.Checkpoint command, ApplyContext context) {
+        Tx tx = context.tx();
+        return GroupLeases.withGroup(tx, command.stream(), command.group(), group -> {
+            Keys.InLine key = new Keys.InLine(
+                    command.stream(), group.id(), command.position().shard());
+            Optional<ShardLease> held = tx.get(StreamTables.LEASES, key)
+                    .filter(lease ->
+                            lease.owner() == command.member() && lease.fencingNumber() == command.fencingNumber());
+            if (held.isEmpty()) {
+                return new Reply.Rejected(RejectionCode.FENCED);
+            }
+            ShardLease moved = held.get()
+                    .withNext(Math.max(held.get().next(), command.position().next()));
+            if (command.after() == LeaseState.OWNED) {
+                tx.put(StreamTables.LEASES, key, moved);
+                return Reply.Done.DONE;
+            }
+            GroupLeases leases = new GroupLeases(tx, command.stream(), group);
+            leases.change(
+                    moved.shard(),
+                    before -> command.after() == LeaseState.DONE
+                            ? moved.unowned(LeaseState.DONE)
+                            : GroupLeases.released(moved));
+            return leases.store(group.members(), context);
+        });
+    }
+
+    @Override
+    public Reply reset(ConsumerCommand.Reset command, ApplyContext context) {
+        return GroupLeases.withGroup(context.tx(), command.stream(), command.group(), group -> {
+            GroupLeases leases = new GroupLeases(context.tx(), command.stream(), group);
+            leases.moveTo(command.positions());
+            return leases.store(group.members(), context);
+        });
+    }
+
+    @Override
+    public Reply weigh(ConsumerCommand.Weigh command, ApplyContext context) {
+        return GroupLeases.withGroup(context.tx(), command.stream(), command.group(), group -> {
+            GroupLeases leases = new GroupLeases(context.tx(), command.stream(), group);
+            for (int i = 0; i < command.shards().size(); i++) {
+                int weight = command.weights().get(i);
+                leases.change(command.shards().get(i), lease -> lease.withWeight(weight));
+            }
+            return leases.store(group.members(), context);
+        });
+    }
+
+    @Override
+    public Reply heartbeat(ConsumerCommand.Heartbeat command, ApplyContext context) {
+        return new Reply.Rejected(RejectionCode.NOT_READY, "only the leader of the catalog takes heartbeats");
+    }
+
+    @Override
+    public void drop(ResourceId resource, ApplyContext context) {
+        List<ConsumerGroup> groups = GroupQueries.groups(context.tx(), resource);
+        groups.forEach(group -> forget(resource, group, context));
+        if (!groups.isEmpty()) {
+            context.tx()
+                    .deleteRange(
+                            StreamTables.LEASES, new Keys.InLine(resource, 0, 0), new Keys.InLine(resource, -1L, 0));
+        }
+    }
+
+    @Override
+    public void hints(ReadContext context, Consumer<Effect> consumer) {
+        context.view().scan(StreamTables.GROUPS, GroupQueries.FIRST, GroupQueries.END, (key, group) -> {
+            if (!group.members().isEmpty()) {
+                consumer.accept(new Effect.GroupChanged(key.resource(), group));
+            }
+            return true;
+        });
+    }
+
+    private static void forget(ResourceId stream, ConsumerGroup group, ApplyContext context) {
+        Keys.TextIn key = new Keys.TextIn(stream, group.name());
+        context.tx().delete(StreamTables.GROUPS, key);
+        if (group.name().startsWith(Pipe.GROUP_PREFIX)) {
+            context.tx().delete(StreamTables.PIPES, key);
+        }
+        context.groupChanged(stream, new ConsumerGroup(group.name(), group.id(), group.version() + 1, List.of()));
+    }
+
+    private static Reply limit(String whole, int max, String parts) {
+        return new Reply.Rejected(
+                RejectionCode.LIMIT_REACHED, "A " + whole + " can have at most " + max + " " + parts + ".");
+    }
+}

@@ -1,0 +1,72 @@
+package io.sluice.node.machine.stream;
+
+import io.sluice.node.command.ConsumerGroup;
+import io.sluice.node.command.ConsumerQuery;
+import io.sluice.node.command.ConsumerReply;
+import io.sluice.node.command.Pipe;
+import io.sluice.node.command.Reply;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.View;
+import io.sluice.node.state.stream.StreamTables;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The queries of consumer groups and pipes. */
+final class GroupQueries implements ConsumerQuery.Rules<View, Reply> {
+    static final Keys.TextIn FIRST = new Keys.TextIn(Keys.OfResource.FIRST.resource(), "");
+    static final Keys.TextIn END = new Keys.TextIn(Keys.OfResource.END.resource(), "");
+
+    static List<ConsumerGroup> groups(View view, ResourceId stream) {
+        List<ConsumerGroup> groups = new ArrayList<>();
+        view.scan(
+                StreamTables.GROUPS,
+                new Keys.TextIn(stream, ""),
+                new Keys.TextIn(new ResourceId(stream.value() + 1), ""),
+                (key, group) -> groups.add(group));
+        return groups;
+    }
+
+    static List<Pipe> pipes(View view) {
+        List<Pipe> pipes = new ArrayList<>();
+        view.scan(StreamTables.PIPES, FIRST, END, (key, pipe) -> pipes.add(pipe));
+        return pipes;
+    }
+
+    @Override
+    public Reply describe(ConsumerQuery.Describe query, View view) {
+        return GroupLeases.withGroup(
+                view,
+                query.stream(),
+                query.group(),
+                group -> new ConsumerReply.Described(group, new GroupLeases(view, query.stream(), group).ordered()));
+    }
+
+    @Override
+    public Reply assignment(ConsumerQuery.Assignment query, View view) {
+        return GroupLeases.withGroup(
+                view,
+                query.stream(),
+                query.group(),
+                group -> new ConsumerReply.Described(
+                        new ConsumerGroup(
+                                group.name(),
+                                group.id(),
+                                group.version(),
+                                group.member(query.member()).stream().toList()),
+                        GroupLeases.stored(view, query.stream(), group).stream()
+                                .filter(lease -> lease.owner() == query.member())
+                                .toList()));
+    }
+
+    @Override
+    public Reply listGroups(ConsumerQuery.ListGroups query, View view) {
+        return new ConsumerReply.Groups(
+                groups(view, query.stream()).stream().map(ConsumerGroup::name).toList());
+    }
+
+    @Override
+    public Reply listPipes(ConsumerQuery.ListPipes query, View view) {
+        return new ConsumerReply.Pipes(pipes(view));
+    }
+}

@@ -1,0 +1,114 @@
+package io.sluice.node.golden;
+
+import io.sluice.node.command.Command;
+import io.sluice.node.command.ConsumerCommand;
+import io.sluice.node.command.ConsumerQuery;
+import io.sluice.node.command.ConsumerReply;
+import io.sluice.node.command.GroupMember;
+import io.sluice.node.command.Item;
+import io.sluice.node.command.ItemAction;
+import io.sluice.node.command.ItemCommand;
+import io.sluice.node.command.ItemCondition;
+import io.sluice.node.command.ItemQuery;
+import io.sluice.node.command.ItemTable;
+import io.sluice.node.command.ItemWrite;
+import io.sluice.node.command.LeaseState;
+import io.sluice.node.command.Query;
+import io.sluice.node.command.ShardLease;
+import io.sluice.node.command.ShardPosition;
+import io.sluice.node.model.ResourceId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The verbs of scripts about consumer groups of the stream "t", and about item tables. */
+record LeaseActions(Function<String, ResourceId> ids) {
+    private static final String GROUP = "g";
+    private static final String TABLE = "0/t";
+
+    Optional<Command> command(ScriptLine line) {
+        return Optional.ofNullable(
+                switch (line.verb()) {
+                    case "consumers-create" -> new ConsumerCommand.Create(id(), GROUP, List.of());
+                    case "consumers-delete" -> new ConsumerCommand.Delete(id(), GROUP);
+                    case "consumers-reset" -> new ConsumerCommand.Reset(id(), GROUP, List.of(position(line)));
+                    case "join" ->
+                        new ConsumerCommand.Join(
+                                id(), GROUP, new GroupMember(line.number("member", 0), line.text("name"), 3_000));
+                    case "leave" -> new ConsumerCommand.Leave(id(), GROUP, line.number("member", 0));
+                    case "weigh" ->
+                        new ConsumerCommand.Weigh(
+                                id(), GROUP, List.of(line.number("shard", 0)), List.of(line.number("weight", 1)));
+                    case "checkpoint" ->
+                        new ConsumerCommand.Checkpoint(
+                                id(),
+                                GROUP,
+                                line.number("member", 0),
+                                Stage.BEGIN_MILLIS + line.number("fence", 0),
+                                position(line),
+                                LeaseState.valueOf(line.find("then").orElse("OWNED")));
+                    case "table-create" ->
+                        new ItemCommand.CreateTable(
+                                TABLE, new ItemTable("id", List.of(), false, 0, line.number("counted", 0), 0));
+                    case "write" ->
+                        new ItemCommand.Write(
+                                line.list("keys").stream()
+                                        .map(key -> write(line, key))
+                                        .toList(),
+                                true);
+                    default -> null;
+                });
+    }
+
+    Optional<Query> query(ScriptLine line) {
+        return Optional.ofNullable(
+                switch (line.verb()) {
+                    case "leases" -> new ConsumerQuery.Describe(id(), GROUP);
+                    case "items" ->
+                        new ItemQuery.Scan(TABLE, item(line, "after"), List.of(), 0, 1, line.number("max", 100));
+                    default -> null;
+                });
+    }
+
+    static String shown(ConsumerReply reply) {
+        return ((ConsumerReply.Described) reply)
+                .leases().stream().map(LeaseActions::shown).collect(Collectors.joining("\n"));
+    }
+
+    private static String shown(ShardLease lease) {
+        return "shard %d at %d %s".formatted(lease.shard(), lease.next(), lease.state())
+                + (lease.owner() == 0
+                        ? ""
+                        : " by %d, fence %d".formatted(lease.owner(), lease.fencingNumber() - Stage.BEGIN_MILLIS));
+    }
+
+    private static ItemWrite write(ScriptLine line, String key) {
+        return new ItemWrite(
+                TABLE,
+                ItemAction.valueOf(line.find("action").orElse("UPDATE")),
+                new Item(new TreeMap<>(Map.of("id", Item.STRING + key))),
+                item(line, "if").attributes().entrySet().stream()
+                        .map(one -> new ItemCondition(one.getKey(), true, one.getValue()))
+                        .toList(),
+                item(line, "set"),
+                item(line, "add"));
+    }
+
+    private static Item item(ScriptLine line, String name) {
+        return line.find(name)
+                .map(pair -> pair.split(":", 2))
+                .map(pair -> new Item(new TreeMap<>(Map.of(pair[0], pair[1]))))
+                .orElse(Item.NONE);
+    }
+
+    private static ShardPosition position(ScriptLine line) {
+        return new ShardPosition(line.number("shard", 0), line.number("next", 0));
+    }
+
+    private ResourceId id() {
+        return ids.apply("t");
+    }
+}
