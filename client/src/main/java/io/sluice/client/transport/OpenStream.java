@@ -29,9 +29,9 @@ public final class OpenStream<Q, R> {
 
     void start(MethodDescriptor<Q, R> method) {
         ClientCall<Q, R> opened = endpoint.channel().newCall(method, CallOptions.DEFAULT);
-        endpoint.hold(leave);
         synchronized (lock) {
             call = opened;
+            endpoint.hold(leave); // under the lock, so that leaving finds a call to cancel
             opened.start(new Ear(opened), new Metadata());
             opened.request(READ_AHEAD);
         }

@@ -24,7 +24,7 @@ final class UnaryRun<Q, R> implements Connections.Retry {
     // Written by one attempt at a time; each attempt happens-before the next.
     private int failedAttempts;
     private @Nullable Endpoint avoided;
-    private volatile @Nullable ClientCall<Q, R> open;
+    private volatile @Nullable CompletableFuture<ClientCall<Q, R>> open;
 
     UnaryRun(Connections connections, MethodDescriptor<Q, R> method, Q request, CallSpec spec) {
         this.connections = connections;
@@ -61,8 +61,10 @@ final class UnaryRun<Q, R> implements Connections.Retry {
                         method,
                         CallOptions.DEFAULT.withDeadlineAfter(
                                 Math.min(remainingNanos, attemptNanos), TimeUnit.NANOSECONDS));
-        open = call;
-        Runnable leave = () -> call.cancel("the node is in doubt", null);
+        // Other threads cancel the call only once it is sent: gRPC throws at a sender whose call was cancelled.
+        CompletableFuture<ClientCall<Q, R>> sent = new CompletableFuture<>();
+        open = sent;
+        Runnable leave = () -> cancel(sent, "the node is in doubt");
         if (!spec.heldFor().isZero()) {
             endpoint.hold(leave);
         }
@@ -71,6 +73,7 @@ final class UnaryRun<Q, R> implements Connections.Retry {
         call.request(2);
         call.sendMessage(request);
         call.halfClose();
+        sent.complete(call);
     }
 
     @Override
@@ -79,10 +82,14 @@ final class UnaryRun<Q, R> implements Connections.Retry {
     }
 
     private void abandon() {
-        @Nullable ClientCall<Q, R> call = open;
-        if (call != null) {
-            call.cancel("given up by the caller", null);
+        @Nullable CompletableFuture<ClientCall<Q, R>> sent = open;
+        if (sent != null) {
+            cancel(sent, "given up by the caller");
         }
+    }
+
+    private void cancel(CompletableFuture<ClientCall<Q, R>> sent, String why) {
+        var unused = sent.thenAccept(call -> call.cancel(why, null));
     }
 
     private void failed(Endpoint endpoint, Status status, Metadata trailers) {
