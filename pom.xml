@@ -78,6 +78,9 @@
     <lint.newer.jdk></lint.newer.jdk>
     <test.newer.jdk></test.newer.jdk>
     <test.heap>1g</test.heap>
+    <!-- Most test code runs too briefly to repay the optimizing compiler, which would take half of the CPU.
+         For thousands of seeds, give -Dtest.jvm= to get it back. -->
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC</test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -358,7 +361,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.6</version>
           <configuration>
-            <argLine>-Xmx${test.heap} -XX:+EnableDynamicAgentLoading ${test.newer.jdk}</argLine>
+            <argLine>-Xmx${test.heap} ${test.jvm} -XX:+EnableDynamicAgentLoading ${test.newer.jdk}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <sluice.root>${maven.multiModuleProjectDirectory}</sluice.root>

@@ -28,7 +28,7 @@ final class GuideTest {
     private static final int FIRST_PORT = 4565;
 
     @ParameterizedTest
-    @Timeout(600)
+    @Timeout(1_200)
     @ValueSource(strings = {"README.md", "node/docs/guide.md"})
     void everyShownCommandWorks(String page) throws IOException {
         Launcher launcher = Launcher.forNodes(3, "GuideTest", Map.of());

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.extension.TestWatcher;
  * One cluster for all tests of a class, or one after the other for classes of the same habits; whole again before
  * each test. Its files are deleted afterwards unless a test failed; then their path is printed.
  */
-public final class ClusterExtension implements BeforeAllCallback, BeforeEachCallback, TestWatcher {
+public final class ClusterExtension implements BeforeAllCallback, BeforeEachCallback, AfterAllCallback, TestWatcher {
     private static final ExtensionContext.Namespace NAMESPACE =
             ExtensionContext.Namespace.create(ClusterExtension.class);
 
@@ -129,12 +130,21 @@ public final class ClusterExtension implements BeforeAllCallback, BeforeEachCall
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        // The store closes what it holds at the end of the whole run.
-        Standing standing = context.getRoot()
-                .getStore(NAMESPACE)
-                .computeIfAbsent("standing", key -> new Standing(), Standing.class);
-        running = standing.of(
-                sharing == Sharing.NONE ? name(context) : sharing.name().toLowerCase(Locale.ROOT), plan);
+        running = standing(context)
+                .of(sharing == Sharing.NONE ? name(context) : sharing.name().toLowerCase(Locale.ROOT), plan);
+    }
+
+    /** Idle nodes would take CPU from following classes that start clusters by themselves. */
+    @Override
+    public void afterAll(ExtensionContext context) {
+        if (sharing == Sharing.NONE) {
+            standing(context).close();
+        }
+    }
+
+    /** The store closes what it holds at the end of the whole run. */
+    private static Standing standing(ExtensionContext context) {
+        return context.getRoot().getStore(NAMESPACE).computeIfAbsent("standing", key -> new Standing(), Standing.class);
     }
 
     private static String name(ExtensionContext context) {

@@ -122,8 +122,9 @@ final class CodecGoldenTest {
     @ValueSource(longs = {1, 2, 3})
     void commandsSurviveTheirCodec(long seed) {
         Records records = new Records(RandomValues.random(new Random(seed)));
+        List<Class<?>> types = Records.family(Command.class);
         for (int i = 0; i < ROUNDS; i++) {
-            for (Class<?> type : Records.family(Command.class)) {
+            for (Class<?> type : types) {
                 Entry.Item item = new Entry.Item(records.of(RequestId.class), (Command) records.of(type));
                 byte[] bytes = EntryCodec.encodeItem(item.requestId(), item.command());
                 assertThat(EntryCodec.decodeItem(bytes)).isEqualTo(item);
@@ -137,8 +138,9 @@ final class CodecGoldenTest {
     @ValueSource(longs = {1, 2, 3})
     void repliesSurviveTheirCodec(long seed) {
         Records records = new Records(RandomValues.random(new Random(seed)));
+        List<Class<?>> types = Records.family(Reply.class);
         for (int i = 0; i < ROUNDS; i++) {
-            for (Class<?> type : Records.family(Reply.class)) {
+            for (Class<?> type : types) {
                 Reply reply = (Reply) records.of(type);
                 assertThat(ReplyCodec.decode(ReplyCodec.encode(reply))).isEqualTo(reply);
             }

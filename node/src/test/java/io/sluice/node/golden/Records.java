@@ -18,7 +18,9 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -31,6 +33,21 @@ final class Records {
             List.of(Reply.Done.class, QueueReply.SentOne.class, Reply.Rejected.class);
 
     private final RandomValues randomValues;
+
+    /** Kept because reflection on records and sealed types is slow. */
+    private final Map<Class<?>, Shape> shapes = new HashMap<>();
+
+    private final Map<Class<?>, List<Class<?>>> families = new HashMap<>();
+
+    private record Shape(Constructor<?> constructor, List<Type> components) {
+        static Shape of(Class<?> type) throws NoSuchMethodException {
+            RecordComponent[] components = type.getRecordComponents();
+            return new Shape(
+                    type.getDeclaredConstructor(
+                            Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new)),
+                    Stream.of(components).map(RecordComponent::getGenericType).toList());
+        }
+    }
 
     Records(RandomValues randomValues) {
         this.randomValues = randomValues;
@@ -105,19 +122,20 @@ final class Records {
             return value(randomValues.one(ENTRIES_OF_BATCHES));
         }
         if (type.equals(Command.class) || type.equals(OutboxMessage.class) || type.equals(GroupChange.class)) {
-            return value(randomValues.one(family(type)));
+            return value(randomValues.one(families.computeIfAbsent(type, Records::family)));
         }
         return record(type);
     }
 
     private Object record(Class<?> type) {
-        RecordComponent[] components = type.getRecordComponents();
-        Class<?>[] types = Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
-        Object[] values =
-                Stream.of(components).map(one -> value(one.getGenericType())).toArray();
         try {
-            Constructor<?> constructor = type.getDeclaredConstructor(types);
-            return constructor.newInstance(values);
+            Shape shape = shapes.get(type);
+            if (shape == null) {
+                shape = Shape.of(type);
+                shapes.put(type, shape);
+            }
+            return shape.constructor()
+                    .newInstance(shape.components().stream().map(this::value).toArray());
         } catch (ReflectiveOperationException e) {
             throw new LinkageError("no value of " + type, e);
         }
