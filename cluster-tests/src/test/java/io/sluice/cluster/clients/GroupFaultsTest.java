@@ -3,22 +3,19 @@ package io.sluice.cluster.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.client.ConsumerGroupClient;
-import io.sluice.client.ReceivedMessage;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.StartPosition;
 import io.sluice.client.StreamConsumer;
 import io.sluice.client.StreamConsumerOptions;
+import io.sluice.cluster.check.GroupHistory;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.Endpoint;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.NumberedRecords;
-import io.sluice.cluster.harness.Topics;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -71,13 +68,7 @@ final class GroupFaultsTest {
                 ConsumerProcess far = start(python, link.address(), "far");
                 ConsumerProcess script = start(NodeJsClient.ready("group_consumer.js"), all, "script");
                 StreamConsumer java = groups.consume(
-                        StreamConsumerOptions.of(STREAM, GROUP).withName("java"),
-                        lease -> record -> history.processed(
-                                "java",
-                                lease,
-                                record.id().sequenceNumber(),
-                                record.partitionKey(),
-                                Integer.parseInt(record.text())))) {
+                        StreamConsumerOptions.of(STREAM, GROUP).withName("java"), history.processors("java"))) {
             patiently().until(() -> Stream.of("near", "far", "script", "java").allMatch(history::hasProcessed));
 
             script.signal("STOP");
@@ -109,7 +100,7 @@ final class GroupFaultsTest {
                                     == 0);
         }
         history.check(NumberedRecords.KEYS, records.numbers());
-        assertThat(drain().values()).hasSameSizeAs(NumberedRecords.KEYS).containsOnly(records.numbers());
+        records.checkPiped(QUEUE);
         client.streams().deleteStream(STREAM);
         assertThat(cluster.awaitConverged()).isEmpty();
     }
@@ -128,15 +119,6 @@ final class GroupFaultsTest {
         patiently().until(() -> groups.describe(STREAM, GROUP).members(), List.of(members)::equals);
         int next = records.numbers().size() + 2;
         patiently().until(() -> history.keysThatReached(next) == NumberedRecords.KEYS.size());
-    }
-
-    private Map<String, List<Integer>> drain() {
-        Map<String, List<Integer>> byKey = new TreeMap<>();
-        for (ReceivedMessage message : Topics.drain(client, QUEUE)) {
-            byKey.computeIfAbsent(message.systemAttributes().get("MessageGroupId"), any -> new ArrayList<>())
-                    .add(Integer.valueOf(message.body()));
-        }
-        return byKey;
     }
 
     private static ConditionFactory patiently() {

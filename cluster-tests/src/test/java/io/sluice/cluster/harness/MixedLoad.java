@@ -11,7 +11,7 @@ import io.sluice.client.bench.TopicTarget;
 import java.time.Duration;
 import java.util.List;
 
-/** Loads a FIFO queue, a FIFO topic and a stream at once, and runs the checker of each. */
+/** Loads a FIFO queue, a FIFO topic, a stream, a consumer group, a pipe and an item table, and checks each. */
 public final class MixedLoad {
     private static final FanoutOptions LOAD = new FanoutOptions(1, 4, 512, 20, 0, 86_400, 120, true);
     private static final WorkloadPlan QUEUE =
@@ -24,12 +24,14 @@ public final class MixedLoad {
         try (SluiceClient client = cluster.client();
                 FanoutLoad topic = FanoutLoad.start(
                         new TopicTarget(client, new TopicTarget.Shape(2, 1, TopicTarget.Delivery.RAW, true)), LOAD);
-                FanoutLoad stream = FanoutLoad.start(new StreamTarget(client, 3, 1, Duration.ofMillis(500)), LOAD)) {
+                FanoutLoad stream = FanoutLoad.start(new StreamTarget(client, 3, 1, Duration.ofMillis(500)), LOAD);
+                GroupLoad group = new GroupLoad(cluster, client, name + "-group")) {
             new FaultRun(cluster, name + ".fifo", QUEUE).run(load -> {
                 faults.make(load);
                 new Operator(cluster).awaitSettled();
                 topic.stop();
                 stream.stop();
+                group.finish();
                 for (FanoutLoad each : List.of(topic, stream)) {
                     FanoutResult result = each.await(line -> {});
                     System.out.println(name + ": " + result.acknowledged() + " acknowledged, " + result.faults());

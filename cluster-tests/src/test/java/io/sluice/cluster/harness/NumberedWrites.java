@@ -2,6 +2,7 @@ package io.sluice.cluster.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.client.ConsumerGroupClient;
 import io.sluice.client.OutgoingMessage;
 import io.sluice.client.OutgoingRecord;
 import io.sluice.client.ShardReader;
@@ -18,12 +19,13 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 
 /**
- * Writes 0, 1, 2 and so on to a queue, a topic and a stream, and consumes nothing, so that a copy of the cluster can be
- * checked.
+ * Writes 0, 1, 2 and so on to a queue, a topic and a piped stream, counts them in an item table, and consumes
+ * nothing, so that a copy of the cluster can be checked.
  */
 public final class NumberedWrites implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(50);
     private static final List<String> SUBSCRIBERS = List.of("-a", "-b");
+    private static final String PIPED = "-piped";
 
     private final SluiceClient client;
     private final String name;
@@ -42,11 +44,17 @@ public final class NumberedWrites implements AutoCloseable {
             client.queues().createQueue(name + suffix);
             client.topics().subscribe(name, name + suffix, Map.of("RawMessageDelivery", "true"));
         }
+        client.queues().createQueue(name + PIPED);
+        client.consumerGroups()
+                .createPipe(name, new ConsumerGroupClient.Pipe("p", name + PIPED, ""), StartPosition.oldest());
+        ItemCounter counter = new ItemCounter(cluster, name);
+        counter.createTable();
         this.writing = CompletableFuture.runAsync(
                 () -> {
                     while (!stop.within(PAUSE)) {
                         if (!paused) {
                             write(client, acknowledged.get());
+                            assertThat(counter.increment()).isEqualTo(acknowledged.get() + 1);
                             acknowledged.incrementAndGet();
                         }
                     }
@@ -87,6 +95,12 @@ public final class NumberedWrites implements AutoCloseable {
                 return records.contains("-1");
             });
             all.add(records);
+            Awaitility.await()
+                    .atMost(Cluster.HEALTHY_WITHIN)
+                    .until(() ->
+                            reader.consumerGroups().describe(name, "pipe:p").lagRecords() == 0);
+            assertThat(Topics.bodies(reader, name, name + PIPED)).containsExactlyInAnyOrderElementsOf(records);
+            assertThat(new ItemCounter(copy, name).increment() - 1).isBetween(atLeast, atMost);
             for (List<String> found : all) {
                 assertThat(found.size() - 1).isBetween(atLeast, atMost);
                 assertThat(found.stream().map(Integer::valueOf).sorted().toList())

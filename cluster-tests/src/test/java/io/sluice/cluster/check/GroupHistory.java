@@ -1,8 +1,9 @@
-package io.sluice.cluster.clients;
+package io.sluice.cluster.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.client.RecordProcessor;
 import io.sluice.client.ShardLease;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,10 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** What the members of a consumer group processed and checkpointed. Thread-safe. */
-final class GroupHistory {
+public final class GroupHistory {
     private final List<Processed> records = new ArrayList<>();
     private final List<Place> checkpoints = new ArrayList<>();
     private final Map<ShardLease, Set<String>> owners = new HashMap<>();
@@ -32,7 +34,14 @@ final class GroupHistory {
         checkpoints.add(new Place(lease, sequence));
     }
 
-    void add(String member, JsonNode line) {
+    /** The processors of a member in Java, whose records are numbers. */
+    public Function<ShardLease, RecordProcessor> processors(String member) {
+        return lease -> record -> processed(
+                member, lease, record.id().sequenceNumber(), record.partitionKey(), Integer.parseInt(record.text()));
+    }
+
+    /** Adds a line that a member in another language printed. */
+    public void add(String member, JsonNode line) {
         ShardLease lease = new ShardLease(
                 line.path("shard").asText(), line.path("fencing_number").asLong());
         if (line.has("checkpoint")) {
@@ -47,7 +56,7 @@ final class GroupHistory {
         }
     }
 
-    synchronized long keysThatReached(int number) {
+    public synchronized long keysThatReached(int number) {
         return records.stream()
                 .filter(one -> one.number() >= number)
                 .map(Processed::key)
@@ -55,12 +64,12 @@ final class GroupHistory {
                 .count();
     }
 
-    synchronized boolean hasProcessed(String member) {
+    public synchronized boolean hasProcessed(String member) {
         return owners.values().stream().anyMatch(members -> members.contains(member));
     }
 
     /** Fencing numbers give the order of assignments, which the arrival of lines from several processes does not. */
-    synchronized void check(List<String> keys, List<Integer> numbers) {
+    public synchronized void check(List<String> keys, List<Integer> numbers) {
         assertThat(owners.values()).as("owners of a lease").allMatch(members -> members.size() == 1);
         List<Processed> ordered = records.stream()
                 .sorted(Comparator.comparingLong(one -> one.place().lease().fencingNumber()))

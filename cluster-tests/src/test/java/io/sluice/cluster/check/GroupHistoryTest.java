@@ -1,4 +1,4 @@
-package io.sluice.cluster.clients;
+package io.sluice.cluster.check;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
