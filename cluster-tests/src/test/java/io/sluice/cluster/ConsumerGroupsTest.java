@@ -24,6 +24,7 @@ import io.sluice.client.StreamRecord;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.ManualMember;
+import io.sluice.cluster.harness.Metrics;
 import io.sluice.cluster.harness.NumberedRecords;
 import io.sluice.cluster.harness.Topics;
 import java.io.IOException;
@@ -77,6 +78,7 @@ final class ConsumerGroupsTest {
     void deleteStream() {
         closeConsumers();
         client.streams().deleteStream(stream);
+        until(() -> Metrics.of(cluster).sum("sluice_stream_read_buffered_bytes") == 0);
     }
 
     @Test
@@ -117,6 +119,7 @@ final class ConsumerGroupsTest {
         }
         assertThat(described().lagRecords()).isEqualTo(1);
         assertThat(described().lag()).isPositive();
+        until(() -> gauge("sluice_stream_group_lag_records") == 1 && gauge("sluice_stream_group_lag_seconds") > 0);
         assertThatThrownBy(consume(StreamConsumerOptions.of(stream, "pipe:p"))::await)
                 .hasMessageContaining("groupName");
         assertThatThrownBy(consume(options.withBatch(10_001))::await).hasMessageContaining("maxRecords");
@@ -311,6 +314,10 @@ final class ConsumerGroupsTest {
 
     private ConsumerGroupInfo described() {
         return groups.describe(stream, GROUP);
+    }
+
+    private double gauge(String name) throws InterruptedException {
+        return Metrics.of(cluster).sum(name, "stream=\"" + stream + "\"", "group=\"" + GROUP + "\"");
     }
 
     private List<String> leases() {

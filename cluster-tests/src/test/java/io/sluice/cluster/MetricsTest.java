@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.api.v1.SendMessageRequest;
+import io.sluice.client.ConsumerGroupClient;
 import io.sluice.client.SluiceClient;
+import io.sluice.client.StartPosition;
 import io.sluice.client.TopicMessage;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
@@ -110,6 +112,11 @@ final class MetricsTest {
         try (SluiceClient client = cluster.client()) {
             client.topics().publish(client.topics().createTopic("metrics-asked"), TopicMessage.of("body"));
             client.streams().createStream("metrics-asked", 1);
+            client.consumerGroups()
+                    .createPipe(
+                            "metrics-asked",
+                            new ConsumerGroupClient.Pipe("p", "metrics-asked", ""),
+                            StartPosition.oldest());
         }
         Set<String> asked = new TreeSet<>(asked(DEPLOY.resolve("prometheus/alerts.yaml")));
         asked.addAll(asked(DEPLOY.resolve("grafana/sluice.json")));

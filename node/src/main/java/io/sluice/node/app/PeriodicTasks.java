@@ -5,16 +5,16 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 
-/** Runs tasks periodically, up to four at the same time. A failed run does not cancel the following ones. */
+/** Runs tasks periodically, several at the same time. A failed run does not cancel the following ones. */
 final class PeriodicTasks implements AutoCloseable {
-    private static final int KINDS_MAX = 8;
+    private static final int THREADS = 8;
 
     private final Logger log;
     private final ScheduledThreadPoolExecutor executor;
 
     PeriodicTasks(Logger log) {
         this.log = log;
-        this.executor = new ScheduledThreadPoolExecutor(KINDS_MAX, task -> {
+        this.executor = new ScheduledThreadPoolExecutor(THREADS, task -> {
             Thread thread = new Thread(task, "rounds");
             thread.setDaemon(true);
             return thread;

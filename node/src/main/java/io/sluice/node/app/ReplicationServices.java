@@ -235,6 +235,7 @@ final class ReplicationServices {
         shutdown.add("rounds", tasks::close);
         tasks.every(METERS_MILLIS, "queue-meters", new QueueMeters(leadership, host, meters)::measure);
         tasks.every(METERS_MILLIS, "journal-meters", new JournalMeters(host, meters)::measure);
+        tasks.every(METERS_MILLIS, "group-lag-meters", new GroupLagMeters(host, meters)::measure);
         Started started = new Started(formation, links, timer, host, catalog, router, tasks);
         followMembers(started, reachability);
         return startDuties(started, new StatusPoll(members, links, peers), digests, clock);

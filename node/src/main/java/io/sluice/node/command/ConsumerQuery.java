@@ -27,6 +27,8 @@ public sealed interface ConsumerQuery extends Query {
         R listGroups(ListGroups query, T context);
 
         R listPipes(ListPipes query, T context);
+
+        R listStreams(ListStreams query, T context);
     }
 
     /** Reads a group and the leases of all shards. */
@@ -62,6 +64,14 @@ public sealed interface ConsumerQuery extends Query {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.listPipes(this, context);
+        }
+    }
+
+    /** Lists the streams that have groups. */
+    record ListStreams() implements ConsumerQuery {
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.listStreams(this, context);
         }
     }
 }

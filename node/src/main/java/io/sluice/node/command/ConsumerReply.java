@@ -1,5 +1,6 @@
 package io.sluice.node.command;
 
+import io.sluice.node.model.ResourceId;
 import java.util.List;
 
 /** Replies of consumer groups. */
@@ -21,6 +22,8 @@ public sealed interface ConsumerReply extends Reply {
         R pipes(Pipes reply);
 
         R versions(Versions reply);
+
+        R streams(Streams reply);
     }
 
     /**
@@ -76,6 +79,18 @@ public sealed interface ConsumerReply extends Reply {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.versions(this);
+        }
+    }
+
+    /** Streams that have groups, in order. */
+    record Streams(List<ResourceId> streams) implements ConsumerReply {
+        public Streams {
+            streams = List.copyOf(streams);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.streams(this);
         }
     }
 }

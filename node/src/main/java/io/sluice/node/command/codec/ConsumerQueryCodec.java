@@ -7,6 +7,7 @@ import io.sluice.record.v1.ConsumerAssignmentQuery;
 import io.sluice.record.v1.ConsumerDescribeQuery;
 import io.sluice.record.v1.ConsumerListGroupsQuery;
 import io.sluice.record.v1.ConsumerListPipesQuery;
+import io.sluice.record.v1.ConsumerListStreamsQuery;
 import io.sluice.record.v1.ConsumerQueryRecord;
 
 /** Converts queries of consumer groups to records and back. */
@@ -23,6 +24,7 @@ final class ConsumerQueryCodec {
             case ASSIGNMENT -> assignment(record.getAssignment());
             case LIST_GROUPS -> listGroups(record.getListGroups());
             case LIST_PIPES -> new ConsumerQuery.ListPipes();
+            case LIST_STREAMS -> new ConsumerQuery.ListStreams();
             case QUERY_NOT_SET -> throw new LaterFormatException("a query is unknown here");
         };
     }
@@ -69,6 +71,12 @@ final class ConsumerQueryCodec {
         @Override
         public ConsumerQueryRecord listPipes(ConsumerQuery.ListPipes query, ConsumerQueryRecord.Builder record) {
             return record.setListPipes(ConsumerListPipesQuery.getDefaultInstance())
+                    .build();
+        }
+
+        @Override
+        public ConsumerQueryRecord listStreams(ConsumerQuery.ListStreams query, ConsumerQueryRecord.Builder record) {
+            return record.setListStreams(ConsumerListStreamsQuery.getDefaultInstance())
                     .build();
         }
     }

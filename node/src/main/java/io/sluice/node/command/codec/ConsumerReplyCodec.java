@@ -2,10 +2,12 @@ package io.sluice.node.command.codec;
 
 import io.sluice.node.command.ConsumerReply;
 import io.sluice.node.model.LaterFormatException;
+import io.sluice.node.model.ResourceId;
 import io.sluice.record.v1.ConsumerDescribedReply;
 import io.sluice.record.v1.ConsumerGroupsReply;
 import io.sluice.record.v1.ConsumerPipesReply;
 import io.sluice.record.v1.ConsumerReplyRecord;
+import io.sluice.record.v1.ConsumerStreamsReply;
 import io.sluice.record.v1.ConsumerVersionsReply;
 
 /** Converts replies of consumer groups to records and back. */
@@ -22,6 +24,7 @@ final class ConsumerReplyCodec {
             case GROUPS -> groups(record.getGroups());
             case PIPES -> pipes(record.getPipes());
             case VERSIONS -> versions(record.getVersions());
+            case STREAMS -> streams(record.getStreams());
             case REPLY_NOT_SET -> throw new LaterFormatException("a reply is unknown here");
         };
     }
@@ -43,6 +46,11 @@ final class ConsumerReplyCodec {
 
     private static ConsumerReply versions(ConsumerVersionsReply record) {
         return new ConsumerReply.Versions(record.getVersionsList());
+    }
+
+    private static ConsumerReply streams(ConsumerStreamsReply record) {
+        return new ConsumerReply.Streams(
+                record.getStreamsList().stream().map(ResourceId::new).toList());
     }
 
     private enum ToRecord implements ConsumerReply.Visitor<ConsumerReplyRecord> {
@@ -80,6 +88,16 @@ final class ConsumerReplyCodec {
         public ConsumerReplyRecord versions(ConsumerReply.Versions reply) {
             return ConsumerReplyRecord.newBuilder()
                     .setVersions(ConsumerVersionsReply.newBuilder().addAllVersions(reply.versions()))
+                    .build();
+        }
+
+        @Override
+        public ConsumerReplyRecord streams(ConsumerReply.Streams reply) {
+            return ConsumerReplyRecord.newBuilder()
+                    .setStreams(ConsumerStreamsReply.newBuilder()
+                            .addAllStreams(reply.streams().stream()
+                                    .map(ResourceId::value)
+                                    .toList()))
                     .build();
         }
     }

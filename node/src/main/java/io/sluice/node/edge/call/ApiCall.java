@@ -22,6 +22,7 @@ public final class ApiCall {
     private volatile @Nullable CompletableFuture<?> awaited;
     private volatile @Nullable TabletId tablet;
     private final AtomicReference<@Nullable Runnable> undo = new AtomicReference<>();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
     /**
      * Begins a call of this caller.
@@ -107,6 +108,17 @@ public final class ApiCall {
             step.cancel(false);
         }
         undo();
+        end();
+    }
+
+    /** Registers an action that runs when the response has left this node or is given up; at once if it has. */
+    public void whenEnded(Runnable action) {
+        var unused = ended.thenRun(action);
+    }
+
+    /** Tells that this node no longer buffers the response. Can be repeated. */
+    public void end() {
+        ended.complete(null);
     }
 
     private void undo() {

@@ -143,6 +143,14 @@ public final class UnaryCalls<Q, R> implements ServerCallHandler<Q, R> {
             }
         }
 
+        @Override
+        public void onComplete() {
+            ApiCall begun = work;
+            if (begun != null) {
+                begun.end();
+            }
+        }
+
         private void answer(ApiCall begun, @Nullable R response, @Nullable Throwable thrown) {
             if (call.isCancelled()) {
                 return;

@@ -121,9 +121,9 @@ record GroupServices(
                         .thenApply(found -> new ShardPosition(shard, found.number())));
     }
 
-    /** Reads without waiting for records. Empty if the shard has expired. */
-    CompletableFuture<Optional<GetRecordsResponse>> read(LocatedResource stream, ShardPosition from, int countMax) {
-        ApiCall call = step();
+    /** Reads without waiting for records. Empty if the shard has expired. The caller must end the call. */
+    CompletableFuture<Optional<GetRecordsResponse>> read(
+            ApiCall call, LocatedResource stream, ShardPosition from, int countMax) {
         ShardIterator start = new ShardIterator(stream.name(), stream.id(), from.shard(), from.next(), 0);
         return routing.maps()
                 .get(stream, call.deadlineNanos())

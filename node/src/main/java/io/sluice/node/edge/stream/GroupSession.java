@@ -233,6 +233,7 @@ final class GroupSession {
         }
         ended = true;
         shards.values().forEach(OwnedShard::release);
+        polls.release();
         return services.execute(new ConsumerCommand.Leave(stream.id(), join.group(), memberId()));
     }
 

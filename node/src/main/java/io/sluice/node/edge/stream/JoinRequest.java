@@ -13,6 +13,7 @@ import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.ShardPosition;
 import io.sluice.node.edge.access.Caller;
+import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
@@ -85,13 +86,15 @@ record JoinRequest(GroupServices services, Supplier<CompletableFuture<Caller>> c
         StreamErrors.require(!given.getDeadLetterQueue().isEmpty(), "A failure needs a dead-letter queue.");
         SequenceNumber failed =
                 SequenceNumber.parse(checkpoint.getSequenceNumber()).orElseThrow();
-        return services.read(stream, new ShardPosition(failed.shard(), failed.number()), 1)
+        ApiCall call = services.step();
+        return services.read(call, stream, new ShardPosition(failed.shard(), failed.number()), 1)
                 .thenCompose(read -> Futures.each(
                         read.stream()
                                 .flatMap(page -> page.getRecordsList().stream())
                                 .filter(record -> SequenceNumber.of(record).equals(failed))
                                 .toList(),
-                        record -> send(stream, record, checkpoint)));
+                        record -> send(stream, record, checkpoint)))
+                .whenComplete((sent, thrown) -> call.end());
     }
 
     private CompletableFuture<Void> send(LocatedResource stream, ShardRecord record, ShardCheckpoint checkpoint) {

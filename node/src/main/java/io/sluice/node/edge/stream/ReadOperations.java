@@ -34,6 +34,7 @@ final class ReadOperations {
     private final LocalShards local;
     private final LongSupplier clockMillis;
     private final StreamMeters meters;
+    private final ResponseBuffers buffers;
     private final ReadLimits limits = new ReadLimits();
     private final Semaphore room = new Semaphore(WAITING_MAX);
 
@@ -42,6 +43,7 @@ final class ReadOperations {
         this.local = local;
         this.clockMillis = clockMillis;
         this.meters = meters;
+        this.buffers = new ResponseBuffers(meters.bufferedBytes());
     }
 
     CompletableFuture<GetRecordsResponse> get(ApiCall call, GetRecordsRequest request) {
@@ -84,7 +86,7 @@ final class ReadOperations {
                 .whenComplete((response, thrown) -> limits.charge(iterator.id(), iterator.shard(), page.bytes()));
     }
 
-    /** Fills a page for a call that is authorized. */
+    /** Fills a page for a call that is authorized. Its records count as buffered until the call ends. */
     CompletableFuture<GetRecordsResponse> read(ApiCall call, ShardMap map, RecordPage page, int waitMillis) {
         return read(
                 call,
@@ -137,7 +139,7 @@ final class ReadOperations {
                             boolean more = true;
                             while (more) {
                                 more = local.read(read.tablet, page.nextRead(), StreamReply.Batches.class)
-                                        .map(page::add)
+                                        .map(batches -> add(read, batches))
                                         .orElse(false);
                                 if (more && local.pacer().holds(page.ageMillis())) {
                                     return local.pacer().turn(heldMillisMax(read));
@@ -148,6 +150,13 @@ final class ReadOperations {
                                     : CompletableFuture.allOf();
                         },
                         local.readers());
+    }
+
+    private boolean add(Read read, StreamReply.Batches batches) {
+        long before = read.page.bytes();
+        boolean more = read.page.add(batches, buffers.responseBytesMax());
+        buffers.hold(read.call, read.page.bytes() - before);
+        return more;
     }
 
     /** A shard that is still written must be read faster than it was written, or its reader never catches up. */
@@ -163,10 +172,12 @@ final class ReadOperations {
 
     private CompletableFuture<Void> readAtLeader(Read read) {
         return routing.query(read.call, read.tablet, read.page.nextRead())
-                .thenCompose(reply -> read.page.add(StreamErrors.expect(
-                                StreamReply.Batches.class,
-                                reply,
-                                read.map.stream().name()))
+                .thenCompose(reply -> add(
+                                read,
+                                StreamErrors.expect(
+                                        StreamReply.Batches.class,
+                                        reply,
+                                        read.map.stream().name()))
                         ? readAtLeader(read)
                         : CompletableFuture.allOf());
     }

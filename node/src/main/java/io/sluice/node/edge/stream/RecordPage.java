@@ -15,15 +15,13 @@ import java.util.function.LongFunction;
 
 /** Collects the records of one response from several reads. */
 final class RecordPage {
-    /** One more read and the sequence numbers still fit gRPC's default limit of 4 MiB. */
-    private static final int FULL_BYTES = 2 << 20;
-
     private final ShardIterator start;
     private final int limit;
     private final LongFunction<String> sequence;
     private final GetRecordsResponse.Builder response = GetRecordsResponse.newBuilder();
     private long next;
     private long bytes;
+    private boolean full;
     private boolean ended;
     private boolean ahead = true;
     private final String encryption;
@@ -37,19 +35,22 @@ final class RecordPage {
     }
 
     boolean isFull() {
-        return response.getRecordsCount() == limit || bytes >= FULL_BYTES;
+        return full;
     }
 
     StreamQuery.Read nextRead() {
         return new StreamQuery.Read(start.id(), start.shard(), next, limit - response.getRecordsCount());
     }
 
-    /** Returns whether the same replica has more records that fit. */
-    boolean add(StreamReply.Batches read) {
+    /** Adds records until the page has {@code bytesMax}. Returns whether the same replica has more that fit. */
+    boolean add(StreamReply.Batches read, int bytesMax) {
         for (JournalBatch batch : read.batches()) {
+            if (full) {
+                break;
+            }
             List<StoredRecord> records = decode(batch);
             next = Math.max(next, batch.first());
-            for (; next < batch.next() && response.getRecordsCount() < limit; next++) {
+            for (; next < batch.next() && !full; next++) {
                 StoredRecord record = records.get((int) (next - batch.first()));
                 response.addRecords(ShardRecord.newBuilder()
                         .setSequenceNumber(sequence.apply(next))
@@ -57,8 +58,9 @@ final class RecordPage {
                         .setPartitionKeyBytes(record.getPartitionKey())
                         .setData(record.getData())
                         .setEncryptionType(encryption));
+                bytes += record.getPartitionKey().size() + record.getData().size();
+                full = response.getRecordsCount() == limit || bytes >= bytesMax;
             }
-            bytes += batch.records().size();
             // Clients take 0 for the end of the shard.
             response.setMillisBehindLatest(Math.max(1, read.nowMillis() - batch.millis()));
         }
@@ -66,7 +68,7 @@ final class RecordPage {
         response.setRecordsBehindLatest(left);
         ended = read.closed() && left == 0;
         ahead = next > read.next();
-        return left > 0 && !isFull();
+        return left > 0 && !full;
     }
 
     boolean isEmpty() {

@@ -3,8 +3,11 @@ package io.sluice.node.edge.stream;
 import io.sluice.api.v1.ConsumeStreamResponse;
 import io.sluice.api.v1.GetRecordsResponse;
 import io.sluice.api.v1.ShardRecords;
+import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.resource.LocatedResource;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +31,10 @@ final class ShardPolls {
     private final SessionPeer peer;
     private final Executor serial;
     private final Set<OwnedShard> due = new LinkedHashSet<>();
+
+    /** Reads whose records are sent, but may not have left this node. */
+    private final List<ApiCall> buffered = new ArrayList<>();
+
     private int reading;
 
     ShardPolls(GroupServices services, LocatedResource stream, SessionPeer peer, Executor serial) {
@@ -42,7 +49,16 @@ final class ShardPolls {
         resume();
     }
 
+    /** Stops counting what was sent as buffered. */
+    void release() {
+        buffered.forEach(ApiCall::end);
+        buffered.clear();
+    }
+
     void resume() {
+        if (peer.isReady()) {
+            release();
+        }
         while (reading < READS_MAX && !due.isEmpty() && peer.isReady()) {
             OwnedShard shard = due.iterator().next();
             due.remove(shard);
@@ -57,10 +73,16 @@ final class ShardPolls {
         CompletableFuture<Void> change = services.local()
                 .watch()
                 .nextChange(stream.id(), shard.position().shard(), IDLE_MILLIS);
-        var unused = services.read(stream, shard.position(), peer.recordsMax())
+        ApiCall call = services.step();
+        var unused = services.read(call, stream, shard.position(), peer.recordsMax())
                 .whenCompleteAsync(
                         (read, thrown) -> {
                             reading--;
+                            if (shard.takesRecords()) {
+                                buffered.add(call);
+                            } else {
+                                call.end();
+                            }
                             if (thrown != null) {
                                 // A stream that is gone ends the session by its group.
                                 addAfter(change.completeOnTimeout(null, RETRY_MILLIS, TimeUnit.MILLISECONDS), shard);

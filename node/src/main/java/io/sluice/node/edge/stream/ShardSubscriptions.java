@@ -130,6 +130,7 @@ final class ShardSubscriptions {
                     .thenCompose(read -> send.apply(event(page, read)).orTimeout(UNREAD_SECONDS_MAX, TimeUnit.SECONDS))
                     .whenCompleteAsync(
                             (sent, thrown) -> {
+                                call.end();
                                 if (thrown != null) {
                                     ended.completeExceptionally(
                                             thrown.getCause() instanceof TimeoutException

@@ -5,13 +5,19 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** What the callers of this node do with streams. */
-record StreamMeters(Counter readRecords, Timer readLag, Counter throttled, AtomicInteger subscriptions) {
+record StreamMeters(
+        Counter readRecords, Timer readLag, Counter throttled, AtomicInteger subscriptions, AtomicLong bufferedBytes) {
     static StreamMeters of(MeterRegistry registry) {
         AtomicInteger subscriptions = new AtomicInteger();
         Gauge.builder("sluice.stream.subscriptions", subscriptions, AtomicInteger::get)
                 .description("open calls of SubscribeToShard")
+                .register(registry);
+        AtomicLong bufferedBytes = new AtomicLong();
+        Gauge.builder("sluice.stream.read.buffered.bytes", bufferedBytes, AtomicLong::get)
+                .description("records that are read and that their readers have not yet taken")
                 .register(registry);
         return new StreamMeters(
                 Counter.builder("sluice.stream.read.records")
@@ -23,6 +29,7 @@ record StreamMeters(Counter readRecords, Timer readLag, Counter throttled, Atomi
                 Counter.builder("sluice.stream.throttled")
                         .description("records and reads refused by the rate limits of shards")
                         .register(registry),
-                subscriptions);
+                subscriptions,
+                bufferedBytes);
     }
 }

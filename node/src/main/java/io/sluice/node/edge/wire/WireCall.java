@@ -20,8 +20,13 @@ import org.jspecify.annotations.Nullable;
 
 /** A single call, from decoding the request to its response. */
 record WireCall(RoutedRequest.Call choice, String requestId, ApiMetrics metrics) {
-    /** A response in progress; {@code cancel} runs when the client no longer waits for it. */
-    record Running(CompletableFuture<WireResponse> response, Runnable cancel) {}
+    /**
+     * A response in progress.
+     *
+     * @param cancel runs when the client no longer waits for it
+     * @param end runs when it is written or given up
+     */
+    record Running(CompletableFuture<WireResponse> response, Runnable cancel, Runnable end) {}
 
     /**
      * Decodes and validates the input, then begins the call.
@@ -53,16 +58,19 @@ record WireCall(RoutedRequest.Call choice, String requestId, ApiMetrics metrics)
         }
         CompletableFuture<WireResponse> response =
                 begun.reply().handle((reply, thrown) -> answer(measure, reply, thrown));
-        return new Running(response, () -> {
-            measure.end(Status.Code.CANCELLED);
-            begun.call().cancel();
-        });
+        return new Running(
+                response,
+                () -> {
+                    measure.end(Status.Code.CANCELLED);
+                    begun.call().cancel();
+                },
+                begun.call()::end);
     }
 
     private Running refused(ApiMetrics.Measure measure, WireError fault) {
         measure.end(Status.Code.INVALID_ARGUMENT);
         WireResponse response = choice.protocol().failure(fault, requestId);
-        return new Running(CompletableFuture.completedFuture(response), () -> {});
+        return new Running(CompletableFuture.completedFuture(response), () -> {}, () -> {});
     }
 
     private WireResponse answer(ApiMetrics.Measure measure, @Nullable Object reply, @Nullable Throwable thrown) {

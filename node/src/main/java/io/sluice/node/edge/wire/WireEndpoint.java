@@ -178,6 +178,7 @@ public final class WireEndpoint implements HttpService {
             String invocation = came.header(INVOCATION).orElse("");
             WireCall.Running running = new WireCall(call, id, parts.metrics())
                     .begin(invocation, came.header(TRACE).orElse(""), caller, origin);
+            var unused = context.log().whenComplete().thenRun(running.end());
             if (!running.response().isDone()) {
                 CallerWatch.begin(context, running.cancel());
             }

@@ -11,6 +11,8 @@ import io.sluice.node.state.View;
 import io.sluice.node.state.stream.StreamTables;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** The queries of consumer groups and pipes. */
 final class GroupQueries implements ConsumerQuery.Rules<View, Reply> {
@@ -68,5 +70,15 @@ final class GroupQueries implements ConsumerQuery.Rules<View, Reply> {
     @Override
     public Reply listPipes(ConsumerQuery.ListPipes query, View view) {
         return new ConsumerReply.Pipes(pipes(view));
+    }
+
+    @Override
+    public Reply listStreams(ConsumerQuery.ListStreams query, View view) {
+        SortedSet<ResourceId> streams = new TreeSet<>();
+        view.scan(StreamTables.GROUPS, FIRST, END, (key, group) -> {
+            streams.add(key.resource());
+            return true;
+        });
+        return new ConsumerReply.Streams(List.copyOf(streams));
     }
 }

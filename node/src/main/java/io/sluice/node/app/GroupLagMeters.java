@@ -1,0 +1,111 @@
+package io.sluice.node.app;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.sluice.node.command.ConsumerQuery;
+import io.sluice.node.command.ConsumerReply;
+import io.sluice.node.command.LeaseState;
+import io.sluice.node.command.Query;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.ShardPlacement;
+import io.sluice.node.command.StreamQuery;
+import io.sluice.node.command.StreamReply;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.Tablets;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Gauges of how far consumer groups and pipes are behind. The catalog's leader measures them in its own replicas. */
+final class GroupLagMeters {
+    /** Those that are furthest behind come first. */
+    private static final int SHOWN_MAX = 2_000;
+
+    private final Tablets tablets;
+    private final GaugeFamily records;
+    private final GaugeFamily seconds;
+
+    private record GroupLag(Tags tags, long records, long millis) {}
+
+    GroupLagMeters(Tablets tablets, MeterRegistry registry) {
+        this.tablets = tablets;
+        this.records = new GaugeFamily(
+                registry, "sluice.stream.group.lag.records", "records after the checkpoints of a group");
+        this.seconds = new GaugeFamily(
+                registry, "sluice.stream.group.lag.seconds", "age of the oldest record that a group has not processed");
+    }
+
+    void measure() {
+        Stream<ResourceId> streams = tablets.leads(TabletId.CATALOG)
+                ? catalog(new ConsumerQuery.ListStreams(), ConsumerReply.Streams.class)
+                        .flatMap(found -> found.streams().stream())
+                : Stream.empty();
+        Map<Tags, Number> recordsShown = new HashMap<>();
+        Map<Tags, Number> secondsShown = new HashMap<>();
+        streams.flatMap(this::lags)
+                .sorted(Comparator.comparingLong(GroupLag::millis).reversed())
+                .limit(SHOWN_MAX)
+                .forEach(lag -> {
+                    // Streams of two accounts may have the same name.
+                    recordsShown.putIfAbsent(lag.tags(), lag.records());
+                    secondsShown.putIfAbsent(lag.tags(), lag.millis() / 1000.0);
+                });
+        records.show(recordsShown);
+        seconds.show(secondsShown);
+    }
+
+    private Stream<GroupLag> lags(ResourceId stream) {
+        return catalog(new StreamQuery.Describe(stream, true), StreamReply.Described.class)
+                .map(found -> new MeasuredStream(stream, found))
+                .flatMap(measured -> catalog(new ConsumerQuery.ListGroups(stream), ConsumerReply.Groups.class)
+                        .flatMap(groups -> groups.names().stream())
+                        .map(measured::lagOf));
+    }
+
+    private <R extends Reply> Stream<R> catalog(Query query, Class<R> type) {
+        return read(TabletId.CATALOG, query, type).stream();
+    }
+
+    private <R extends Reply> Optional<R> read(TabletId tablet, Query query, Class<R> type) {
+        return tablets.queryStale(tablet, query).filter(type::isInstance).map(type::cast);
+    }
+
+    /** Measures each checkpoint once, because groups that keep up have the same ones. */
+    private final class MeasuredStream {
+        private final ResourceId stream;
+        private final String name;
+        private final Map<Integer, TabletId> tabletsOfShards;
+        private final Map<StreamQuery.Lag, Optional<StreamReply.Lag>> measured = new HashMap<>();
+
+        MeasuredStream(ResourceId stream, StreamReply.Described found) {
+            this.stream = stream;
+            this.name = found.definition().name();
+            this.tabletsOfShards =
+                    found.shards().stream().collect(Collectors.toMap(ShardPlacement::index, ShardPlacement::tablet));
+        }
+
+        GroupLag lagOf(String group) {
+            List<StreamReply.Lag> shards = catalog(
+                            new ConsumerQuery.Describe(stream, group), ConsumerReply.Described.class)
+                    .flatMap(found -> found.leases().stream())
+                    .filter(lease -> lease.state() != LeaseState.DONE)
+                    .map(lease -> new StreamQuery.Lag(stream, lease.shard(), lease.next()))
+                    .flatMap(query -> measured.computeIfAbsent(query, this::ask).stream())
+                    .toList();
+            return new GroupLag(
+                    Tags.of("stream", name, "group", group),
+                    shards.stream().mapToLong(StreamReply.Lag::records).sum(),
+                    shards.stream().mapToLong(StreamReply.Lag::ageMillis).max().orElse(0));
+        }
+
+        private Optional<StreamReply.Lag> ask(StreamQuery.Lag query) {
+            return Optional.ofNullable(tabletsOfShards.get(query.shard()))
+                    .flatMap(tablet -> read(tablet, query, StreamReply.Lag.class));
+        }
+    }
+}
