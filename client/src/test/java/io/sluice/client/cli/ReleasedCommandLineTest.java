@@ -22,7 +22,7 @@ final class ReleasedCommandLineTest {
     @Test
     void everyReleasedVerbAndFlagIsStillThere() throws IOException {
         List<String> present = new ArrayList<>();
-        describe(new CommandLine(new Main()), "sluice", present);
+        describe(Main.commandLine(), "sluice", present);
 
         if (Boolean.getBoolean("golden.rewrite")) {
             TreeSet<String> all = new TreeSet<>(Files.readAllLines(RELEASED));
