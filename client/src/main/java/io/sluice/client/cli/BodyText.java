@@ -58,14 +58,24 @@ final class BodyText {
         return SavedText.read(file);
     }
 
-    /** Like {@link #attributes}, but refuses an empty file, which would silently remove a filter or policy. */
+    /** Reads each value as a {@link #setting}. */
     static Map<String, String> settings(Map<String, String> given) throws IOException {
-        Map<String, String> read = attributes(given);
-        for (Map.Entry<String, String> entry : given.entrySet()) {
-            if (entry.getValue().startsWith("@") && "".equals(read.get(entry.getKey()))) {
-                throw new IOException("the file " + entry.getValue().substring(1) + " is empty");
-            }
+        Map<String, String> read = new LinkedHashMap<>(given);
+        for (Map.Entry<String, String> entry : read.entrySet()) {
+            entry.setValue(setting(entry.getValue()));
         }
         return read;
+    }
+
+    /** The value or its {@code @FILE}. Refuses an empty file, which would silently remove a filter or policy. */
+    static String setting(String value) throws IOException {
+        if (!value.startsWith("@")) {
+            return value;
+        }
+        String text = of(value).strip();
+        if (text.isEmpty()) {
+            throw new IOException("the file " + value.substring(1) + " is empty");
+        }
+        return text;
     }
 }

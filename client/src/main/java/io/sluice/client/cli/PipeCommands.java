@@ -1,6 +1,7 @@
 package io.sluice.client.cli;
 
 import io.sluice.client.ConsumerGroupClient;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -45,20 +46,20 @@ final class PipeCommands implements Runnable {
 
         @Option(
                 names = "--filter",
-                paramLabel = "JSON",
-                description = "A filter policy of SNS, for records that are JSON objects.")
+                paramLabel = "POLICY",
+                description = "Pipe only JSON records that match this filter policy of SNS: JSON or @FILE.")
         private String filter = "";
 
         @Option(names = "--from", paramLabel = "POSITION", description = ReadCommand.POSITIONS + " (default: oldest).")
         private String from = "oldest";
 
         @Override
-        public Integer call() {
+        public Integer call() throws IOException {
             return cluster.run((client, out) -> {
                 client.consumerGroups()
                         .createPipe(
                                 stream,
-                                new ConsumerGroupClient.Pipe(pipe, queue, filter),
+                                new ConsumerGroupClient.Pipe(pipe, queue, BodyText.setting(filter)),
                                 ReadCommand.position(from, ""));
                 out.print(() -> Fields.of("name", pipe, "queue", queue), () -> "created");
             });

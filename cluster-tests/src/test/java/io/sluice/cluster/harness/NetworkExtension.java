@@ -49,6 +49,7 @@ public final class NetworkExtension
         network = hosts;
         List<String> command = new ArrayList<>(hosts.enter(hosts.client()));
         command.add(ProcessHandle.current().info().command().orElse("java"));
+        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseParallelGC"));
         for (String property : List.of("sluice.node.jar", "sluice.cli.jar")) {
             command.add("-D" + property + "=" + System.getProperty(property));
         }
