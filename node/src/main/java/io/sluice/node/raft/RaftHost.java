@@ -29,8 +29,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -99,7 +101,9 @@ public final class RaftHost implements Tablets, AutoCloseable {
                 () -> config.peers().get().voters().size());
         RaftProperties settings = RaftSettings.of(config);
         Parameters parameters = RaftSettings.parameters(
-                config, new RaftRequestFilter(config.peers().get().self(), this::takesNoAppends, creating::contains));
+                config,
+                new RaftRequestFilter(
+                        config.peers().get().self(), this::takesNoAppends, creating::contains, this::hasConfiguration));
         connections.register(settings, parameters);
         this.server = RaftServer.newBuilder()
                 .setServerId(GroupIds.peerId(config.peers().get().self()))
@@ -370,6 +374,13 @@ public final class RaftHost implements Tablets, AutoCloseable {
         return hosted.values().stream()
                 .anyMatch(each ->
                         each.group().equals(group) && each.stateMachine().refusesAppends());
+    }
+
+    private boolean hasConfiguration(RaftGroupId group, LogEntryProto configuration) {
+        return hosted.values().stream()
+                .filter(each -> each.group().equals(group))
+                .flatMap(each -> Stream.ofNullable(each.stateMachine().division()))
+                .anyMatch(replica -> VotersRecord.isCurrent(replica, configuration));
     }
 
     private StateMachine newStateMachine(RaftGroupId group) {

@@ -1,10 +1,12 @@
 package io.sluice.node.raft;
 
 import io.sluice.node.model.PeerId;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -23,18 +25,26 @@ import org.jspecify.annotations.Nullable;
  * with an error; after a pause of at most half a second the leader opens a new one, starting at the first entry that
  * the replica lacks. Heartbeats always pass, so no election starts and the leader does not step down.
  *
- * <p>Also refuses requests that are addressed to another peer.
+ * <p>Also refuses requests that are addressed to another peer, and removes a configuration that the replica has already
+ * from each request to install a snapshot. Ratis 3.3.0 would drop it and set it again, and a replica whose election
+ * timer fires in between finds itself no voter and closes.
  */
 final class RaftRequestFilter implements ServerInterceptor {
     private final ByteString self;
     private final Predicate<RaftGroupId> full;
     private final Predicate<RaftGroupId> opening;
+    private final BiPredicate<RaftGroupId, LogEntryProto> hasConfiguration;
 
     /**
      * Creates the limit. {@code full} is called on the threads of Ratis's gRPC server, once per request that contains
      * entries.
      */
-    RaftRequestFilter(PeerId self, Predicate<RaftGroupId> full, Predicate<RaftGroupId> opening) {
+    RaftRequestFilter(
+            PeerId self,
+            Predicate<RaftGroupId> full,
+            Predicate<RaftGroupId> opening,
+            BiPredicate<RaftGroupId, LogEntryProto> hasConfiguration) {
+        this.hasConfiguration = hasConfiguration;
         this.opening = opening;
         this.self = GroupIds.peerId(self).toByteString();
         this.full = full;
@@ -72,8 +82,22 @@ final class RaftRequestFilter implements ServerInterceptor {
             } else if (message instanceof AppendEntriesRequestProto append && isTooMuch(append)) {
                 refuse(append.getServerRequest(), "the replica has too many entries to apply");
             } else {
-                super.onMessage(message);
+                super.onMessage(withoutKnownConfiguration(message));
             }
+        }
+
+        @SuppressWarnings("unchecked") // the copy has the type of the message
+        private Q withoutKnownConfiguration(Q message) {
+            return message instanceof InstallSnapshotRequestProto install
+                            && hasConfiguration.test(
+                                    RaftGroupId.valueOf(install.getServerRequest()
+                                            .getRaftGroupId()
+                                            .getId()),
+                                    install.getLastRaftConfigurationLogEntryProto())
+                    ? (Q) install.toBuilder()
+                            .clearLastRaftConfigurationLogEntryProto()
+                            .build()
+                    : message;
         }
 
         private @Nullable RaftRpcRequestProto header(Q message) {

@@ -5,9 +5,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.apache.ratis.util.ProtoUtils;
 import org.slf4j.Logger;
@@ -38,7 +41,7 @@ final class VotersRecord {
      */
     static void repair(Path replica, RaftGroup group) throws IOException {
         Path record = replica.resolve(FILE);
-        if (isReadable(record)) {
+        if (read(record).isPresent()) {
             return;
         }
         RaftConfigurationProto members = RaftConfigurationProto.newBuilder()
@@ -57,14 +60,39 @@ final class VotersRecord {
                 group.getPeers());
     }
 
-    private static boolean isReadable(Path record) throws IOException {
-        if (!Files.exists(record)) {
+    /** Whether a running replica has this configuration both in force and on its disk. False if that is unknown. */
+    static boolean isCurrent(RaftServer.Division replica, LogEntryProto configuration) {
+        if (replica.getRaftConf().getLogEntryIndex() != configuration.getIndex()) {
             return false;
         }
-        try (InputStream in = Files.newInputStream(record)) {
-            return LogEntryProto.parseFrom(in).getConfigurationEntry().getPeersCount() > 0;
-        } catch (InvalidProtocolBufferException torn) {
+        Path folder = replica.getRaftStorage().getStorageDir().getCurrentDir().toPath();
+        try {
+            return read(folder.resolve(FILE))
+                    .filter(stored -> areEqual(stored, configuration))
+                    .isPresent();
+        } catch (IOException unreadable) {
             return false;
+        }
+    }
+
+    /** Leaders send a configuration without its term, and its peers in any order. */
+    private static boolean areEqual(LogEntryProto one, LogEntryProto other) {
+        RaftConfigurationProto first = one.getConfigurationEntry();
+        RaftConfigurationProto second = other.getConfigurationEntry();
+        return one.getIndex() == other.getIndex()
+                && Set.copyOf(first.getPeersList()).equals(Set.copyOf(second.getPeersList()))
+                && Set.copyOf(first.getOldPeersList()).equals(Set.copyOf(second.getOldPeersList()));
+    }
+
+    private static Optional<LogEntryProto> read(Path record) throws IOException {
+        if (!Files.exists(record)) {
+            return Optional.empty();
+        }
+        try (InputStream in = Files.newInputStream(record)) {
+            return Optional.of(LogEntryProto.parseFrom(in))
+                    .filter(stored -> stored.getConfigurationEntry().getPeersCount() > 0);
+        } catch (InvalidProtocolBufferException torn) {
+            return Optional.empty();
         }
     }
 }

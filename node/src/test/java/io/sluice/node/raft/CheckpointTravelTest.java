@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.node.model.NodeId;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +76,45 @@ class CheckpointTravelTest {
                     .until(() -> cluster.appliedIndex(away) == cluster.appliedIndex(leader));
             assertThat(fetches).hasValue(1);
             assertThat(cluster.fatal).isEmpty();
+        }
+    }
+
+    /** While Ratis sets them again a replica has no voters, and closes itself if its election timer fires. */
+    @Test
+    void aFollowerThatNeedsACheckpointDoesNotSetTheSameVotersAgain(@TempDir Path folder) throws Exception {
+        try (TestCluster cluster = new TestCluster(folder).startAll(LIMITS)) {
+            NodeId leader = cluster.leader();
+            NodeId away = cluster.followers().get(0);
+            cluster.proposeMany(leader, 1, 10);
+            await().atMost(60, TimeUnit.SECONDS).until(() -> cluster.appliedIndex(away) > 0);
+            cluster.stop(away);
+            StoredVoters before = StoredVoters.of(cluster.directory(away));
+            while (RecoveryTest.holdsFirstSegment(cluster, leader)) {
+                writeSegment(cluster, leader);
+            }
+
+            cluster.start(away, LIMITS);
+
+            await().atMost(60, TimeUnit.SECONDS)
+                    .until(() -> cluster.appliedIndex(away) == cluster.appliedIndex(leader));
+            StoredVoters after = StoredVoters.of(cluster.directory(away));
+            if (after.index() == before.index()) { // otherwise there was an election, which stores them too
+                assertThat(after).isEqualTo(before);
+            }
+            assertThat(cluster.fatal).isEmpty();
+        }
+    }
+
+    private record StoredVoters(long index, FileTime written) {
+        static StoredVoters of(Path node) throws IOException {
+            try (Stream<Path> groups = Files.list(node)) {
+                Path file = groups.map(group -> group.resolve("current/raft-meta.conf"))
+                        .filter(Files::exists)
+                        .findFirst()
+                        .orElseThrow();
+                return new StoredVoters(
+                        LogEntryProto.parseFrom(Files.readAllBytes(file)).getIndex(), Files.getLastModifiedTime(file));
+            }
         }
     }
 
