@@ -1,5 +1,6 @@
 package io.sluice.cluster.harness;
 
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.sluice.api.v1.CreateTableRequest;
 import io.sluice.api.v1.ItemAttributes;
@@ -9,6 +10,7 @@ import io.sluice.api.v1.ItemValue;
 import io.sluice.api.v1.KeyDefinition;
 import io.sluice.api.v1.KeyElement;
 import io.sluice.api.v1.WriteItemRequest;
+import io.sluice.cluster.check.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -61,8 +63,14 @@ record ItemCounter(Cluster cluster, String table) {
                 .pollDelay(Duration.ZERO)
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions()
-                .ignoreExceptionsInstanceOf(StatusRuntimeException.class)
+                .ignoreExceptionsMatching(ItemCounter::mayPass)
                 .until(() -> attempt.apply(anyNode()), response -> true);
+    }
+
+    private static boolean mayPass(Throwable thrown) {
+        return thrown instanceof StatusRuntimeException failed
+                && (failed.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED
+                        || Retries.outcome(failed.getStatus().getCode()) == Outcome.UNKNOWN);
     }
 
     private ItemServiceBlockingStub anyNode() {
