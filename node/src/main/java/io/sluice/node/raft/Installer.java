@@ -14,8 +14,15 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.NotificationProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +34,7 @@ final class Installer {
     /** Delay after a failed fetch, because the leader requests the next one immediately. */
     private static final long RETRY_MILLIS = 1_000;
 
-    private static final long UNCLAIMED_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
+    private static final long UNCLAIMED_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
     private final TabletId tablet;
     private final RaftParts parts;
@@ -37,6 +44,10 @@ final class Installer {
     private volatile boolean sealed;
 
     private volatile long sealedNanos;
+
+    /** The first entry in the log of the leader that asked for the latest fetch. */
+    private volatile TermIndex leadersFirst = TermIndex.INITIAL_VALUE;
+
     private volatile boolean installing;
 
     Installer(TabletId tablet, RaftParts parts, Executor fetching) {
@@ -52,7 +63,9 @@ final class Installer {
     }
 
     /** Fetches a checkpoint from the leader; completes when it is ready for {@link #promote}. */
-    CompletableFuture<TermIndex> fetch(RaftPeerProto leader, ReplicaStore own, Supplier<LogPosition> applied) {
+    CompletableFuture<TermIndex> fetch(
+            RaftPeerProto leader, TermIndex leadersFirst, ReplicaStore own, Supplier<LogPosition> applied) {
+        this.leadersFirst = leadersFirst;
         NodeId from = PeerId.parse(leader.getId().toStringUtf8()).node();
         installing = true;
         return CompletableFuture.supplyAsync(
@@ -150,10 +163,34 @@ final class Installer {
     }
 
     /**
-     * Whether a fetched snapshot waits in vain. Ratis installs it only when a leader asks again, and takes no entries
-     * until then; a new leader with a longer log never asks.
+     * Installs a fetched snapshot that waits in vain. Ratis installs it only when a leader asks again, and takes no
+     * entries until then; a new leader with a longer log never asks. So this repeats the request in its name.
      */
-    boolean isAbandoned(long nowNanos) {
-        return sealed && nowNanos - sealedNanos > UNCLAIMED_NANOS_MAX;
+    void installIfUnclaimed(RaftServer.Division replica, long nowNanos) {
+        if (!sealed || nowNanos - sealedNanos <= UNCLAIMED_NANOS_MAX) {
+            return;
+        }
+        // The term first: if a later leader is read with it, Ratis refuses the request.
+        long term = replica.getInfo().getCurrentTerm();
+        RaftPeerId leader = replica.getInfo().getLeaderId();
+        if (leader == null || leader.equals(replica.getId())) {
+            return;
+        }
+        InstallSnapshotRequestProto request = InstallSnapshotRequestProto.newBuilder()
+                .setServerRequest(RaftRpcRequestProto.newBuilder()
+                        .setRequestorId(leader.toByteString())
+                        .setReplyId(replica.getId().toByteString())
+                        .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(
+                                replica.getMemberId().getGroupId())))
+                .setLeaderTerm(term)
+                .setNotification(NotificationProto.newBuilder().setFirstAvailableTermIndex(leadersFirst.toProto()))
+                .build();
+        try {
+            InstallSnapshotResult result =
+                    replica.getRaftServer().installSnapshot(request).getResult();
+            LOG.info("no leader asked for a fetched snapshot, installing it tablet={} result={}", tablet, result);
+        } catch (IOException | IllegalStateException e) {
+            LOG.warn("cannot install a fetched snapshot, will retry tablet={}", tablet, e);
+        }
     }
 }

@@ -101,10 +101,7 @@ final class ReplicaWatchdog {
             report("the replica of " + hosted.tablet() + " is " + state);
             return;
         }
-        if (hosted.installer().isAbandoned(nowNanos)) {
-            report("the leader of " + hosted.tablet() + " changed while a snapshot was fetched; a restart goes on");
-            return;
-        }
+        hosted.installer().installIfUnclaimed(division, nowNanos);
         if (state == LifeCycle.State.RUNNING) {
             hosted.checkForStandstill(division);
         }

@@ -257,7 +257,7 @@ final class TabletStateMachine extends BaseStateMachine {
 
     @Override
     public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(RoleInfoProto role, TermIndex first) {
-        return installer.fetch(role.getFollowerInfo().getLeaderInfo().getId(), store, this::applied);
+        return installer.fetch(role.getFollowerInfo().getLeaderInfo().getId(), first, store, this::applied);
     }
 
     @Override

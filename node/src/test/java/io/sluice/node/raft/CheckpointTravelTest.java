@@ -60,23 +60,58 @@ class CheckpointTravelTest {
                 }
                 return position;
             };
-            cluster.start(
-                    away,
-                    LIMITS,
-                    new RaftParts(
-                            parts.machines(),
-                            parts.stores(),
-                            parts.listener(),
-                            slow,
-                            parts.clockMillis(),
-                            parts.meters(),
-                            parts.fatal()));
+            cluster.start(away, LIMITS, fetchingFrom(slow, parts));
 
             await().atMost(60, TimeUnit.SECONDS)
                     .until(() -> cluster.appliedIndex(away) == cluster.appliedIndex(leader));
             assertThat(fetches).hasValue(1);
             assertThat(cluster.fatal).isEmpty();
         }
+    }
+
+    @Test
+    void aCheckpointIsInstalledAlthoughItsLeaderIsGoneAndTheNextHasALongerLog(@TempDir Path folder) throws Exception {
+        try (TestCluster cluster = new TestCluster(folder).startAll(LIMITS)) {
+            NodeId leader = cluster.leader();
+            NodeId away = cluster.followers().get(0);
+            NodeId next = cluster.followers().get(1);
+            cluster.stop(next);
+            cluster.start(next, TestCluster.LIMITS); // keeps its whole log
+            cluster.stop(away);
+            cluster.proposeAnywhere();
+            if (!cluster.leader().equals(leader)) {
+                cluster.host(next).transfer(TABLET, leader).join();
+                await().until(() -> cluster.host(leader).leads(TABLET));
+            }
+            while (RecoveryTest.holdsFirstSegment(cluster, leader)) {
+                writeSegment(cluster, leader);
+            }
+            RaftParts parts = cluster.parts(away);
+            CheckpointSource lastAct = (from, tablet, into) -> {
+                LogPosition position = parts.checkpoints().fetch(from, tablet, into);
+                cluster.stop(from);
+                return position;
+            };
+
+            cluster.start(away, LIMITS, fetchingFrom(lastAct, parts));
+
+            await().atMost(60, TimeUnit.SECONDS)
+                    .until(() -> cluster.heard.contains(away + " installed") || !cluster.fatal.isEmpty());
+            assertThat(cluster.fatal).isEmpty();
+            assertThat(cluster.hosts).containsOnlyKeys(away, next);
+            assertThat(cluster.proposeAnywhere()).isPositive();
+        }
+    }
+
+    private static RaftParts fetchingFrom(CheckpointSource source, RaftParts parts) {
+        return new RaftParts(
+                parts.machines(),
+                parts.stores(),
+                parts.listener(),
+                source,
+                parts.clockMillis(),
+                parts.meters(),
+                parts.fatal());
     }
 
     /** While Ratis sets them again a replica has no voters, and closes itself if its election timer fires. */

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +35,10 @@ final class InstallerTest {
         own.open(installer.openFolder(folder.resolve("state")).rows());
 
         var unused = installer.fetch(
-                RaftPeerProto.newBuilder().setId(ByteString.copyFromUtf8("n2")).build(), own, () -> LogPosition.START);
+                RaftPeerProto.newBuilder().setId(ByteString.copyFromUtf8("n2")).build(),
+                TermIndex.valueOf(1, 1),
+                own,
+                () -> LogPosition.START);
 
         assertThat(fatal)
                 .singleElement()
