@@ -83,7 +83,7 @@ public record MemberChanges(Membership current, Map<NodeId, StatusResponse> stat
                     .filter(leader ->
                             leader.getVotersList().contains(member.peer().toString()))
                     .count();
-            if (member.state() == MemberState.JOINING && votes == tablets) {
+            if (member.state() == MemberState.JOINING && votes == tablets && startedReplicas(member) == tablets) {
                 return current.with(member.withState(MemberState.ACTIVE));
             }
             if (member.state().isOutgoing() && votes == 0) {
@@ -93,6 +93,13 @@ public record MemberChanges(Membership current, Map<NodeId, StatusResponse> stat
             }
         }
         return current.isStable() ? admit(format) : current;
+    }
+
+    /** Replicas that know that they vote. One that does not yet would be of no use if another node died. */
+    private long startedReplicas(ClusterMember member) {
+        return statuses.getOrDefault(member.node(), StatusResponse.getDefaultInstance()).getReplicasList().stream()
+                .filter(replica -> !replica.getRole().equals("STARTING"))
+                .count();
     }
 
     private Membership admit(int format) {

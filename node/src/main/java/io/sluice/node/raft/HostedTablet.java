@@ -274,7 +274,9 @@ final class HostedTablet implements Proposer.ProposalTarget, TabletStateMachine.
         boolean running = info.getLifeCycleState() == LifeCycle.State.RUNNING;
         return Optional.of(new Tablets.Replica(
                 tablet,
-                running ? info.getCurrentRole().name() : "STARTING",
+                running && (info.isLeader() || voters.hasJoined(division))
+                        ? info.getCurrentRole().name()
+                        : "STARTING",
                 notifier.leading(),
                 info.getCurrentTerm(),
                 node(info.getLeaderId()),

@@ -23,6 +23,8 @@ final class Voters {
     /** The term in which a change is running; 0 if none is. A change ends with its leader's term. */
     private final AtomicLong changingTerm = new AtomicLong();
 
+    private volatile boolean joined;
+
     Voters(TabletStateMachine stateMachine, RaftConfig config, LogSubmit submit) {
         this.stateMachine = stateMachine;
         this.config = config;
@@ -46,6 +48,22 @@ final class Voters {
                 .map(peer -> PeerId.parse(peer.getId().toString()))
                 .sorted()
                 .toList();
+    }
+
+    /**
+     * Whether this replica's own log on disk has made it a voter. The others can commit that without it; until it
+     * knows, it casts no vote and closes itself if its leader dies.
+     */
+    boolean hasJoined(RaftServer.Division replica) {
+        if (!joined) {
+            RaftConfiguration known = replica.getRaftConf();
+            RaftPeer self = replica.getPeer();
+            joined = known.getCurrentPeers().contains(self)
+                    && (known.getPreviousPeers().isEmpty()
+                            || known.getPreviousPeers().contains(self))
+                    && known.getLogEntryIndex() <= replica.getRaftLog().getFlushIndex();
+        }
+        return joined;
     }
 
     CompletableFuture<Void> change(List<PeerId> before, List<PeerId> after) {

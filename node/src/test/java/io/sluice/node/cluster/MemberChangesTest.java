@@ -68,9 +68,16 @@ final class MemberChangesTest {
         Membership joining = advance(advance(replacing, "n1 n2", "n1 n2"), "n1 n2", "n1 n2");
         assertThat(joining.in(MemberState.JOINING)).containsExactly(PeerId.parse("n3.fresh"));
         assertThat(joining.stateOf(PeerId.parse("n3"))).isEmpty();
-        assertThat(advance(joining, "n1 n2 n3.fresh", "n1 n2")).isEqualTo(joining);
-        assertThat(advance(joining, "n1 n2 n3.fresh", "n1 n2 n3.fresh").in(MemberState.ACTIVE))
-                .hasSize(3);
+    }
+
+    @Test
+    void aNodeHasJoinedWhenTheLeadersAndItsOwnReplicasKnowThatItVotes() {
+        Membership joining = THREE.with(new ClusterMember(address(3), "fresh", MemberState.JOINING));
+        String all = "n1 n2 n3.fresh";
+        List<String> following = List.of("FOLLOWER", "FOLLOWER");
+        assertThat(advance(joining, following, all, "n1 n2")).isEqualTo(joining);
+        assertThat(advance(joining, List.of("FOLLOWER", "STARTING"), all, all)).isEqualTo(joining);
+        assertThat(advance(joining, following, all, all).in(MemberState.ACTIVE)).hasSize(3);
     }
 
     @Test
@@ -83,6 +90,14 @@ final class MemberChangesTest {
 
     /** Advances a cluster of two tablets that n1 leads with these voters, while n3 waits with an empty disk. */
     private static Membership advance(Membership current, String... voters) {
+        return advance(current, List.of(), voters);
+    }
+
+    /** The same while n3 has replicas in these roles. */
+    private static Membership advance(Membership current, List<String> roles, String... voters) {
+        StatusResponse.Builder fresh =
+                StatusResponse.newBuilder().setIncarnation("fresh").setFormat(Format.NEWEST);
+        roles.forEach(role -> fresh.addReplicasBuilder().setRole(role));
         StatusResponse.Builder leader =
                 StatusResponse.newBuilder().setFormed(true).setMembership(MembershipCodec.toRecord(current));
         for (int tablet = 0; tablet < voters.length; tablet++) {
@@ -92,16 +107,7 @@ final class MemberChangesTest {
                     .setReady(true)
                     .addAllVoters(List.of(voters[tablet].split(" "))));
         }
-        return new MemberChanges(
-                        current,
-                        Map.of(
-                                node(1),
-                                leader.build(),
-                                node(3),
-                                StatusResponse.newBuilder()
-                                        .setIncarnation("fresh")
-                                        .setFormat(Format.NEWEST)
-                                        .build()))
+        return new MemberChanges(current, Map.of(node(1), leader.build(), node(3), fresh.build()))
                 .advance(2, Format.NEWEST);
     }
 
