@@ -3,6 +3,8 @@ package io.sluice.cluster.harness;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -11,13 +13,16 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestWatcher;
+import org.opentest4j.TestAbortedException;
 
 /**
  * One cluster for all tests of a class, or one after the other for classes of the same habits; whole again before
  * each test. Its files are deleted afterwards unless a test failed; then their path is printed.
  */
-public final class ClusterExtension implements BeforeAllCallback, BeforeEachCallback, AfterAllCallback, TestWatcher {
+public final class ClusterExtension
+        implements BeforeAllCallback, BeforeEachCallback, AfterAllCallback, TestExecutionExceptionHandler, TestWatcher {
     private static final ExtensionContext.Namespace NAMESPACE =
             ExtensionContext.Namespace.create(ClusterExtension.class);
 
@@ -159,6 +164,18 @@ public final class ClusterExtension implements BeforeAllCallback, BeforeEachCall
             // The leader that a test means is that of its own queue.
             QueueSweep.deleteAll(get().endpoints().get(0));
         }
+    }
+
+    /** Adds why nodes ended to a failure, because a build server may keep nothing but its message. */
+    @Override
+    public void handleTestExecutionException(ExtensionContext context, Throwable thrown) throws Throwable {
+        List<String> ends = new ArrayList<>();
+        for (NodeProcess node : get().nodes()) {
+            node.reasonsForEnding().forEach(reason -> ends.add(node + " " + reason));
+        }
+        throw ends.isEmpty() || thrown instanceof TestAbortedException
+                ? thrown
+                : new AssertionError(thrown.getMessage() + "\nNodes that ended by themselves: " + ends, thrown);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.sluice.cluster.harness;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -148,6 +149,16 @@ public final class NodeProcess {
     /** Everything that the process printed, over all its starts. */
     public Path log() {
         return log;
+    }
+
+    /** The lines in which the process said why it ended by itself, over all its starts. */
+    List<String> reasonsForEnding() throws IOException {
+        if (!Files.exists(log)) {
+            return List.of();
+        }
+        try (Stream<String> lines = Files.lines(log, StandardCharsets.ISO_8859_1)) {
+            return lines.filter(line -> line.startsWith("sluice-node: ")).toList();
+        }
     }
 
     /** True while the process runs, paused or not. */
