@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A first start goes on where the one before it was killed. */
 @Tag("cluster")
@@ -54,6 +55,19 @@ final class InterruptedStartTest {
         cluster.awaitLed();
 
         assertThat(cluster.createQueue("first", Map.of())).endsWith("/first");
+    }
+
+    @Test
+    void noNodeOfANewClusterIsReadyBeforeAllHaveADataTablet(@TempDir Path directory) throws IOException {
+        try (Cluster cluster = Cluster.prepare(ClusterPlan.ofThree(), directory, "n")) {
+            cluster.nodes().forEach(NodeProcess::start);
+
+            await().atMost(Cluster.HEALTHY_WITHIN)
+                    .pollInterval(Duration.ofMillis(10))
+                    .until(() -> cluster.nodes().stream().anyMatch(cluster::isReady));
+
+            assertThat(cluster.nodes()).allMatch(node -> exists(node.dataDirectory(), "raft/*-*1/current"));
+        }
     }
 
     private static boolean exists(Path directory, String pattern) {

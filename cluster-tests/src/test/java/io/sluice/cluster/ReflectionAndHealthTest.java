@@ -1,6 +1,7 @@
 package io.sluice.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
@@ -46,14 +47,15 @@ final class ReflectionAndHealthTest {
     void everyNodeAndItsQueueServiceAreServing() {
         for (Endpoint endpoint : CLUSTER.get().endpoints()) {
             for (String service : List.of("", "sluice.api.v1.QueueService")) {
-                ServingStatus status = HealthGrpc.newBlockingStub(endpoint.channel())
-                        .withDeadlineAfter(20, TimeUnit.SECONDS)
-                        .check(HealthCheckRequest.newBuilder()
-                                .setService(service)
-                                .build())
-                        .getStatus();
-
-                assertThat(status).as("'%s' of %s", service, endpoint).isEqualTo(ServingStatus.SERVING);
+                HealthCheckRequest request =
+                        HealthCheckRequest.newBuilder().setService(service).build();
+                await("'" + service + "' of " + endpoint)
+                        .until(
+                                () -> HealthGrpc.newBlockingStub(endpoint.channel())
+                                        .withDeadlineAfter(20, TimeUnit.SECONDS)
+                                        .check(request)
+                                        .getStatus(),
+                                ServingStatus.SERVING::equals);
             }
         }
     }
@@ -62,7 +64,7 @@ final class ReflectionAndHealthTest {
     void theHttpFaceAnswersProbesAndScrapes() throws Exception {
         for (NodeProcess node : CLUSTER.get().nodes()) {
             assertThat(get(node, "/healthz").statusCode()).isEqualTo(200);
-            assertThat(get(node, "/readyz").statusCode()).isEqualTo(200);
+            await().until(() -> CLUSTER.get().isReady(node));
             HttpResponse<String> metrics = get(node, "/metrics");
             assertThat(metrics.statusCode()).isEqualTo(200);
             assertThat(metrics.body()).contains("# TYPE").contains("jvm_");

@@ -31,6 +31,7 @@ import io.sluice.node.cluster.StatusPoll;
 import io.sluice.node.cluster.TabletRouter;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogReply;
+import io.sluice.node.command.KnownTablet;
 import io.sluice.node.command.MemberState;
 import io.sluice.node.edge.queue.browse.PayloadFilters;
 import io.sluice.node.leader.CatalogDuties;
@@ -161,6 +162,9 @@ final class ReplicationServices {
             Optional<CatalogReply.Cluster> cluster = catalog.cluster();
             if (cluster.isEmpty()) {
                 return Optional.of("the catalog is not available yet");
+            }
+            if (cluster.get().tablets().stream().noneMatch(KnownTablet::servesData)) {
+                return Optional.of("the data tablets are being created");
             }
             List<TabletId> lost = ReplicaKeeper.lost(cluster.get(), members.self(), tablets.held());
             if (!lost.isEmpty()) {

@@ -14,4 +14,9 @@ public record KnownTablet(TabletId tablet, boolean ready, List<NodeId> confirmed
     public KnownTablet {
         confirmed = List.copyOf(confirmed);
     }
+
+    /** Whether this is a data tablet that holds resources or can take the first. */
+    public boolean servesData() {
+        return !tablet.equals(TabletId.CATALOG) && (ready || resources > 0);
+    }
 }
