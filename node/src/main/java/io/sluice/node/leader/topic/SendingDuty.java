@@ -18,11 +18,14 @@ import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -55,8 +58,12 @@ public final class SendingDuty implements Duty {
     private final LongSupplier logMillis;
     private final Executor serial;
 
-    /** Least recently served first, so that a used-up budget is shared in turns. */
     private final Map<Effect.Outbound, Endpoint> endpoints = new LinkedHashMap<>();
+
+    /** Endpoints that may have something to send. They keep their places while the budget is used up. */
+    private final Set<Endpoint> turns = new LinkedHashSet<>();
+
+    private boolean servingQueued;
 
     private final Map<String, Long> usedBytes = new HashMap<>();
     private final Map<ResourceId, List<AttemptReport>> reports = new TreeMap<>();
@@ -94,7 +101,7 @@ public final class SendingDuty implements Duty {
             later(() -> {
                 Endpoint endpoint = endpoints.computeIfAbsent(id, Endpoint::new);
                 endpoint.dueMillis = 0;
-                serve(endpoint);
+                serveInTurn(endpoint);
             });
         }
     }
@@ -114,7 +121,7 @@ public final class SendingDuty implements Duty {
                     .values()
                     .removeIf(endpoint ->
                             endpoint.dueMillis == Long.MAX_VALUE && endpoint.window.isIdleSince(idleMillis));
-            List.copyOf(endpoints.values()).forEach(this::serve);
+            endpoints.values().forEach(this::serveInTurn);
         });
     }
 
@@ -123,12 +130,35 @@ public final class SendingDuty implements Duty {
         ended = true;
     }
 
+    /** Serves after the events that are already queued, so that under load one read refills much of a window. */
+    private void serveInTurn(Endpoint endpoint) {
+        turns.add(endpoint);
+        if (!servingQueued) {
+            servingQueued = true;
+            later(this::serveTurns);
+        }
+    }
+
+    private void serveTurns() {
+        servingQueued = false;
+        for (Iterator<Endpoint> waiting = turns.iterator(); waiting.hasNext(); ) {
+            Endpoint endpoint = waiting.next();
+            if (endpoint.dueMillis == Long.MAX_VALUE || hasBudget(endpoint)) {
+                waiting.remove();
+                serve(endpoint);
+            }
+        }
+    }
+
+    private boolean hasBudget(Endpoint endpoint) {
+        Compiled known = endpoint.compiled;
+        return known == null || usedBytes.getOrDefault(known.protocol(), 0L) < BUDGET_BYTES;
+    }
+
     private void serve(Endpoint endpoint) {
         long nowMillis = logMillis.getAsLong();
         Compiled known = endpoint.compiled;
-        if (!parts.isDone()
-                || endpoint.dueMillis > nowMillis
-                || (known != null && usedBytes.getOrDefault(known.protocol(), 0L) >= BUDGET_BYTES)) {
+        if (!parts.isDone() || endpoint.dueMillis > nowMillis) {
             return;
         }
         // The first read only learns the protocol and the rate.
@@ -153,12 +183,10 @@ public final class SendingDuty implements Duty {
                     parts.join()
                             .fanouts()
                             .sender(parts.join().tablet(), endpoint.id.resource(), due.topic(), due.subscription()));
-            serve(endpoint);
+            later(() -> serveInTurn(endpoint));
             return;
         }
         endpoint.dueMillis = due.nextMillis();
-        endpoints.remove(endpoint.id);
-        endpoints.put(endpoint.id, endpoint);
         for (int i = 0; i < due.deliveries().size(); i++) {
             send(endpoint, known, due.deliveries().get(i), due.messages().get(i), nowMillis);
         }
@@ -172,7 +200,7 @@ public final class SendingDuty implements Duty {
         var unused = CompletableFuture.allOf()
                 .thenCompose(now -> compiled.sender().send(delivery, message, nowMillis))
                 .whenComplete((sent, thrown) -> later(() -> {
-                    boolean wasUsedUp = usedBytes.merge(compiled.protocol(), -cost, Long::sum) + cost >= BUDGET_BYTES;
+                    usedBytes.merge(compiled.protocol(), -cost, Long::sum);
                     endpoint.window.ended(
                             delivery, thrown == null && sent.attempt().outcome().isSuccess());
                     if (thrown != null) {
@@ -194,9 +222,7 @@ public final class SendingDuty implements Duty {
                                     delivery.dueMillis(),
                                     logMillis.getAsLong() + sent.pauseMillis(),
                                     sent.attempt()));
-                    if (!wasUsedUp) {
-                        serve(endpoint);
-                    }
+                    serveInTurn(endpoint);
                 }));
     }
 

@@ -1,0 +1,141 @@
+package io.sluice.node.leader.topic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.node.command.AttemptOutcome;
+import io.sluice.node.command.Bytes;
+import io.sluice.node.command.DeliveryAttempt;
+import io.sluice.node.command.DeliveryKind;
+import io.sluice.node.command.JournalBatch;
+import io.sluice.node.command.OutboundDelivery;
+import io.sluice.node.command.Query;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.Subscriber;
+import io.sluice.node.command.SubscriptionVersion;
+import io.sluice.node.command.TopicQuery;
+import io.sluice.node.command.TopicReply;
+import io.sluice.node.command.TopicSettings;
+import io.sluice.node.edge.queue.FakeRouter;
+import io.sluice.node.machine.Effect;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.TabletId;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Endpoints with endless backlogs, which answer in the order of the requests. */
+final class SendingDutyTest {
+    private static final ResourceId TOPIC = new ResourceId(1);
+    private static final TopicSettings SETTINGS = new TopicSettings("000000000000", "t", new TreeMap<>());
+    private static final Sender.Sent DELIVERED =
+            new Sender.Sent(new DeliveryAttempt("", 1, 0, 0, AttemptOutcome.DELIVERED, 200, ""), 0, false);
+
+    private final Queue<Runnable> tasks = new ArrayDeque<>();
+    private final Queue<CompletableFuture<Sender.Sent>> requests = new ArrayDeque<>();
+    private final Map<Long, Integer> sent = new TreeMap<>();
+    private long numbers;
+    private int reads;
+
+    private final SendingDuty duty = new SendingDuty(
+            CompletableFuture.completedFuture(new TopicDelivery.Parts(
+                    new TabletId(1),
+                    this::read,
+                    new FakeRouter(),
+                    new Endpoints(),
+                    DeliveryMeters.of(new SimpleMeterRegistry()))),
+            () -> 1_000,
+            tasks::add);
+
+    @Test
+    void endpointsShareAUsedUpBudgetInTurns() {
+        wake(2_000);
+
+        for (int i = 0; i < 20_000; i++) {
+            answer(1);
+        }
+
+        assertThat(sent).hasSize(2_000);
+        assertThat(Collections.max(sent.values())).isLessThanOrEqualTo(3 * Collections.min(sent.values()));
+    }
+
+    @Test
+    void answersThatArriveTogetherCostOneRead() {
+        wake(1);
+        for (int i = 0; i < 40; i++) {
+            answer(1);
+        }
+        int before = reads;
+
+        answer(20);
+
+        assertThat(reads - before).isOne();
+        assertThat(requests).hasSize(32);
+    }
+
+    private void wake(int endpoints) {
+        LongStream.rangeClosed(1, endpoints).forEach(id -> duty.notice(new Effect.Outbound(TOPIC, id)));
+        runTasks();
+    }
+
+    private void answer(int count) {
+        for (int i = 0; i < count; i++) {
+            requests.remove().complete(DELIVERED);
+        }
+        runTasks();
+    }
+
+    private void runTasks() {
+        while (!tasks.isEmpty()) {
+            tasks.remove().run();
+        }
+    }
+
+    private Reply read(Query query) {
+        reads++;
+        TopicQuery.DueDeliveries due = (TopicQuery.DueDeliveries) query;
+        List<OutboundDelivery> deliveries = LongStream.range(numbers, numbers + due.countMax())
+                .mapToObj(number -> new OutboundDelivery(number, DeliveryKind.NOTIFICATION, 0, 0, 1_024))
+                .toList();
+        numbers += deliveries.size();
+        return new TopicReply.DueDeliveries(
+                new SubscriptionVersion(
+                        due.subscription(), new Subscriber("", "", "http", "", ""), new TreeMap<>(), 0, Long.MAX_VALUE),
+                SETTINGS,
+                deliveries,
+                Collections.nCopies(deliveries.size(), new JournalBatch(1, 1, 0, Bytes.EMPTY)),
+                0);
+    }
+
+    private final class Endpoints implements Fanout.Factory {
+        @Override
+        public Fanout create(ResourceId topic, TopicReply.Routes routes) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Sender sender(
+                TabletId tablet, ResourceId topic, TopicSettings settings, SubscriptionVersion subscription) {
+            return new Sender() {
+                @Override
+                public int rate() {
+                    return 1_000_000;
+                }
+
+                @Override
+                public CompletableFuture<Sent> send(OutboundDelivery delivery, JournalBatch message, long nowMillis) {
+                    sent.merge(subscription.id(), 1, Integer::sum);
+                    CompletableFuture<Sent> answer = new CompletableFuture<>();
+                    requests.add(answer);
+                    return answer;
+                }
+            };
+        }
+    }
+}
