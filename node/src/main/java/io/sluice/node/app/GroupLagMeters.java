@@ -68,11 +68,7 @@ final class GroupLagMeters {
     }
 
     private <R extends Reply> Stream<R> catalog(Query query, Class<R> type) {
-        return read(TabletId.CATALOG, query, type).stream();
-    }
-
-    private <R extends Reply> Optional<R> read(TabletId tablet, Query query, Class<R> type) {
-        return tablets.queryStale(tablet, query).filter(type::isInstance).map(type::cast);
+        return tablets.queryStale(TabletId.CATALOG, query, type).stream();
     }
 
     /** Measures each checkpoint once, because groups that keep up have the same ones. */
@@ -105,7 +101,7 @@ final class GroupLagMeters {
 
         private Optional<StreamReply.Lag> ask(StreamQuery.Lag query) {
             return Optional.ofNullable(tabletsOfShards.get(query.shard()))
-                    .flatMap(tablet -> read(tablet, query, StreamReply.Lag.class));
+                    .flatMap(tablet -> tablets.queryStale(tablet, query, StreamReply.Lag.class));
         }
     }
 }

@@ -36,8 +36,8 @@ public final class CatalogCache {
             return Optional.of(known);
         }
         long before = changes.get();
-        Optional<CatalogReply.Placed> found = tablets.queryStale(TabletId.CATALOG, new CatalogQuery.Locate(name))
-                .flatMap(reply -> reply instanceof CatalogReply.Placed placed ? Optional.of(placed) : Optional.empty());
+        Optional<CatalogReply.Placed> found =
+                tablets.queryStale(TabletId.CATALOG, new CatalogQuery.Locate(name), CatalogReply.Placed.class);
         found.ifPresent(placed -> {
             if (names.size() >= NAMES_MAX) {
                 names.clear();
@@ -53,11 +53,8 @@ public final class CatalogCache {
 
     /** The cluster; empty if this node has no replica of the catalog, or if the cluster is not founded yet. */
     public Optional<CatalogReply.Cluster> cluster() {
-        return tablets.queryStale(TabletId.CATALOG, new CatalogQuery.DescribeCluster())
-                .flatMap(reply -> reply instanceof CatalogReply.Cluster cluster
-                                && !cluster.clusterId().isEmpty()
-                        ? Optional.of(cluster)
-                        : Optional.empty());
+        return tablets.queryStale(TabletId.CATALOG, new CatalogQuery.DescribeCluster(), CatalogReply.Cluster.class)
+                .filter(cluster -> !cluster.clusterId().isEmpty());
     }
 
     /** Forgets the names that an entry of the catalog has changed. */
@@ -82,10 +79,8 @@ public final class CatalogCache {
 
     /** An access key; empty if this node does not know it. */
     public Optional<AccessKey> accessKey(String id) {
-        return tablets.queryStale(TabletId.CATALOG, new CatalogQuery.FindKey(id))
-                .flatMap(reply -> reply instanceof CatalogReply.Keys found
-                        ? found.keys().stream().findFirst()
-                        : Optional.empty());
+        return tablets.queryStale(TabletId.CATALOG, new CatalogQuery.FindKey(id), CatalogReply.Keys.class)
+                .flatMap(found -> found.keys().stream().findFirst());
     }
 
     /** The members as this node's replica has them; empty if it has none. */

@@ -38,6 +38,6 @@ public record LeaderContext(TabletId tablet, Tablets tablets, Supplier<Router> r
 
     /** Reads this node's replica; empty if the reply is of another type. */
     public <R extends Reply> Optional<R> read(Query query, Class<R> type) {
-        return tablets.queryStale(tablet, query).filter(type::isInstance).map(type::cast);
+        return tablets.queryStale(tablet, query, type);
     }
 }

@@ -29,10 +29,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -101,9 +99,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
                 () -> config.peers().get().voters().size());
         RaftProperties settings = RaftSettings.of(config);
         Parameters parameters = RaftSettings.parameters(
-                config,
-                new RaftRequestFilter(
-                        config.peers().get().self(), this::takesNoAppends, creating::contains, this::hasConfiguration));
+                config, new RaftRequestFilter(config.peers().get().self(), this::stateMachineOf, creating::contains));
         connections.register(settings, parameters);
         this.server = RaftServer.newBuilder()
                 .setServerId(GroupIds.peerId(config.peers().get().self()))
@@ -370,17 +366,11 @@ public final class RaftHost implements Tablets, AutoCloseable {
         return LeadershipTransfer.toNearest(led, server, submit, space.lowPeers());
     }
 
-    private boolean takesNoAppends(RaftGroupId group) {
-        return hosted.values().stream()
-                .anyMatch(each ->
-                        each.group().equals(group) && each.stateMachine().refusesAppends());
-    }
-
-    private boolean hasConfiguration(RaftGroupId group, LogEntryProto configuration) {
+    private Optional<TabletStateMachine> stateMachineOf(RaftGroupId group) {
         return hosted.values().stream()
                 .filter(each -> each.group().equals(group))
-                .flatMap(each -> Stream.ofNullable(each.stateMachine().division()))
-                .anyMatch(replica -> VotersRecord.isCurrent(replica, configuration));
+                .findFirst()
+                .map(HostedTablet::stateMachine);
     }
 
     private StateMachine newStateMachine(RaftGroupId group) {

@@ -1,12 +1,12 @@
 package io.sluice.node.raft;
 
 import io.sluice.node.model.PeerId;
-import java.util.function.BiPredicate;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -31,23 +31,33 @@ import org.jspecify.annotations.Nullable;
  */
 final class RaftRequestFilter implements ServerInterceptor {
     private final ByteString self;
-    private final Predicate<RaftGroupId> full;
+    private final Function<RaftGroupId, Optional<TabletStateMachine>> replicas;
     private final Predicate<RaftGroupId> opening;
-    private final BiPredicate<RaftGroupId, LogEntryProto> hasConfiguration;
 
-    /**
-     * Creates the limit. {@code full} is called on the threads of Ratis's gRPC server, once per request that contains
-     * entries.
-     */
+    /** Both functions are called on the threads of Ratis's gRPC server. */
     RaftRequestFilter(
-            PeerId self,
-            Predicate<RaftGroupId> full,
-            Predicate<RaftGroupId> opening,
-            BiPredicate<RaftGroupId, LogEntryProto> hasConfiguration) {
-        this.hasConfiguration = hasConfiguration;
-        this.opening = opening;
+            PeerId self, Function<RaftGroupId, Optional<TabletStateMachine>> replicas, Predicate<RaftGroupId> opening) {
         this.self = GroupIds.peerId(self).toByteString();
-        this.full = full;
+        this.replicas = replicas;
+        this.opening = opening;
+    }
+
+    private boolean isTooMuch(AppendEntriesRequestProto append) {
+        return append.getEntriesCount() > 0
+                && replicas.apply(group(append.getServerRequest()))
+                        .filter(TabletStateMachine::refusesAppends)
+                        .isPresent();
+    }
+
+    private boolean hasKnownConfiguration(InstallSnapshotRequestProto install) {
+        return replicas.apply(group(install.getServerRequest()))
+                .map(TabletStateMachine::division)
+                .filter(replica -> VotersRecord.isCurrent(replica, install.getLastRaftConfigurationLogEntryProto()))
+                .isPresent();
+    }
+
+    private static RaftGroupId group(RaftRpcRequestProto header) {
+        return RaftGroupId.valueOf(header.getRaftGroupId().getId());
     }
 
     @Override
@@ -76,7 +86,7 @@ final class RaftRequestFilter implements ServerInterceptor {
                 refuse(header, "this is " + self.toStringUtf8());
             } else if (header != null
                     && message instanceof InstallSnapshotRequestProto
-                    && opening.test(RaftGroupId.valueOf(header.getRaftGroupId().getId()))) {
+                    && opening.test(group(header))) {
                 // Ratis would mark the installation as running, fail, and never begin another.
                 refuse(header, "the replica is being created");
             } else if (message instanceof AppendEntriesRequestProto append && isTooMuch(append)) {
@@ -88,12 +98,7 @@ final class RaftRequestFilter implements ServerInterceptor {
 
         @SuppressWarnings("unchecked") // the copy has the type of the message
         private Q withoutKnownConfiguration(Q message) {
-            return message instanceof InstallSnapshotRequestProto install
-                            && hasConfiguration.test(
-                                    RaftGroupId.valueOf(install.getServerRequest()
-                                            .getRaftGroupId()
-                                            .getId()),
-                                    install.getLastRaftConfigurationLogEntryProto())
+            return message instanceof InstallSnapshotRequestProto install && hasKnownConfiguration(install)
                     ? (Q) install.toBuilder()
                             .clearLastRaftConfigurationLogEntryProto()
                             .build()
@@ -117,12 +122,6 @@ final class RaftRequestFilter implements ServerInterceptor {
                     GrpcUtil.wrapException(new ResourceUnavailableException(reason), header.getCallId());
             Metadata trailers = error.getTrailers();
             call.close(error.getStatus(), trailers == null ? new Metadata() : trailers);
-        }
-
-        private boolean isTooMuch(AppendEntriesRequestProto append) {
-            return append.getEntriesCount() > 0
-                    && full.test(RaftGroupId.valueOf(
-                            append.getServerRequest().getRaftGroupId().getId()));
         }
 
         @Override

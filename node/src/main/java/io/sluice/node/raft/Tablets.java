@@ -56,6 +56,11 @@ public interface Tablets {
     /** Answers a query from this node's replica, which may be behind; empty if it holds none. */
     Optional<Reply> queryStale(TabletId tablet, Query query);
 
+    /** The same, but also empty if the reply is of another type, such as a rejection. */
+    default <R extends Reply> Optional<R> queryStale(TabletId tablet, Query query, Class<R> type) {
+        return queryStale(tablet, query).filter(type::isInstance).map(type::cast);
+    }
+
     /**
      * Current log time of the tablet, epoch milliseconds: the stamp that an entry proposed by this node would get now.
      * Compare due times with this and not with a clock. 0 if this node holds no replica, so that nothing is due.
@@ -82,7 +87,8 @@ public interface Tablets {
     /**
      * A replica on this node.
      *
-     * @param role {@code LEADER}, {@code FOLLOWER}, {@code CANDIDATE} or {@code STARTING}
+     * @param role {@code LEADER}, {@code FOLLOWER}, {@code CANDIDATE} or {@code STARTING}, which lasts until the
+     *     replica knows that it votes
      * @param format the format in force in its log and rows
      * @param voters empty unless the replica leads and no change of voters is running
      */
