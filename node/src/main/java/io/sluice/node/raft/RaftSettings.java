@@ -12,6 +12,7 @@ import org.apache.ratis.server.RaftServerConfigKeys.Log;
 import org.apache.ratis.server.RaftServerConfigKeys.Read;
 import org.apache.ratis.server.RaftServerConfigKeys.Rpc;
 import org.apache.ratis.server.RaftServerConfigKeys.Snapshot;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
@@ -30,12 +31,12 @@ final class RaftSettings {
     private RaftSettings() {}
 
     /**
-     * Settings that Ratis takes as objects: the append limit and TLS. The property {@code raft.grpc.tls.enabled} has no
-     * effect in 3.3.0.
+     * Settings that Ratis takes as objects: the request filter and TLS. The property {@code raft.grpc.tls.enabled} has
+     * no effect in 3.3.0.
      */
-    static Parameters parameters(RaftConfig config, RaftRequestFilter limit) {
+    static Parameters parameters(RaftConfig config, ServerInterceptor filter) {
         Parameters parameters = new Parameters();
-        GrpcConfigKeys.Server.setServicesCustomizer(parameters, (server, types) -> server.intercept(limit));
+        GrpcConfigKeys.Server.setServicesCustomizer(parameters, (server, types) -> server.intercept(filter));
         config.tls()
                 .ifPresent(tls -> GrpcConfigKeys.TLS.setConf(
                         parameters,
