@@ -23,4 +23,5 @@ else
     usual_data=$root/.sluice
     archives=$root/node/target
 fi
+# shellcheck disable=SC2034 # each script that reads this file uses some
 readonly called self node_jar cli_jar aws_jar usual_data archives

@@ -55,7 +55,8 @@ def matches(expected, actual, exact, exact_body):
         keys = expected.keys() == actual.keys() if exact else expected.keys() <= actual.keys()
         return keys and all(matches(item, actual[key], exact, exact_body) for key, item in expected.items())
     if isinstance(expected, list):
-        return len(expected) == len(actual) and all(matches(*pair, exact, exact_body) for pair in zip(expected, actual))
+        pairs = zip(expected, actual, strict=True)
+        return len(expected) == len(actual) and all(matches(*pair, exact, exact_body) for pair in pairs)
     if expected in FORMS:
         return bool(re.fullmatch(FORMS[expected], actual))
     return isinstance(actual, TYPES[expected]) if expected in TYPES else expected == actual

@@ -19,7 +19,7 @@ def refused(text, operation, **parameters):
 
 
 def schema(*names):
-    return [{"AttributeName": name, "KeyType": kind} for name, kind in zip(names, ("HASH", "RANGE"))]
+    return [{"AttributeName": name, "KeyType": "RANGE" if i else "HASH"} for i, name in enumerate(names)]
 
 
 def types(*names, kind="S"):

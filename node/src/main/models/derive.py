@@ -110,7 +110,8 @@ def derive(model, former, said_of_errors):
     kept = {name: shape(name, one, shapes, old) for name, one in shapes.items() if not one.get("exception")}
     # What only errors speak of has gone with them; what streams of errors name is kept as an empty structure.
     for name in [name for name, one in shapes.items() if one.get("exception")]:
-        if any(name in (m if isinstance(m, list) else [m]) for s in kept.values() for m in s.get("members", {}).values()):
+        members = (member for shape in kept.values() for member in shape.get("members", {}).values())
+        if any(name in (member if isinstance(member, list) else [member]) for member in members):
             kept[name] = {"type": "structure"}
     parts = [f'"service":{json.dumps(service)}', lines("operations", operations), lines("errors", errors),
              lines("shapes", kept)]
