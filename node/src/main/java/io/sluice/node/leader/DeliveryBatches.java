@@ -15,7 +15,9 @@ import java.util.List;
  * targets.
  */
 public final class DeliveryBatches {
-    private static final int TARGETS_MAX = 100;
+    /** The commands of a round are committed one after the other, so each further one delays its subscribers. */
+    static final int TARGETS_MAX = 500;
+
     private static final int COPIES_MAX = 2_000;
     private static final int COPIED_BYTES_MAX = 4 << 20;
 
@@ -36,7 +38,7 @@ public final class DeliveryBatches {
         List<Integer> indexes = new ArrayList<>();
         for (DeliveryItem item : wanted) {
             if (!places.containsKey(item)) {
-                if (carriedBytes > 0 && carriedBytes + item.payload().size() > Limits.ENTRY_BYTES_MAX) {
+                if (carriedBytes > 0 && carriedBytes + item.payload().size() > Limits.COMBINED_BYTES_MAX) {
                     targets.add(new DeliveryTarget(resource, cursor, suffix, grouped, indexes));
                     indexes.clear();
                     close();
@@ -50,7 +52,11 @@ public final class DeliveryBatches {
             copiedBytes += item.payload().size();
         }
         targets.add(new DeliveryTarget(resource, cursor, suffix, grouped, indexes));
-        if (targets.size() >= TARGETS_MAX || copies >= COPIES_MAX || copiedBytes >= COPIED_BYTES_MAX) {
+        carriedBytes += suffix.size();
+        if (targets.size() >= TARGETS_MAX
+                || carriedBytes >= Limits.COMBINED_BYTES_MAX
+                || copies >= COPIES_MAX
+                || copiedBytes >= COPIED_BYTES_MAX) {
             close();
         }
     }

@@ -2,11 +2,8 @@ package io.sluice.node.model;
 
 /** Limits that are part of the replicated rules. All replicas must agree on them, so none is configurable. */
 public final class Limits {
-    /**
-     * Encoded size up to which commands are batched into one log entry. A larger command gets an entry of its own;
-     * Ratis rejects entries above 4 MiB.
-     */
-    public static final int ENTRY_BYTES_MAX = 900 * 1024;
+    /** Bytes of the items or messages that a node combines into one command. */
+    public static final int COMBINED_BYTES_MAX = 900 * 1024;
 
     /** Encoded size of one command: a batch of messages of 1 MiB in total, plus overhead. */
     public static final int COMMAND_BYTES_MAX = (1 << 20) + 256 * 1024;

@@ -30,6 +30,12 @@ final class Proposer {
     /** Maximum number of commands in an entry; bounds the time that applying it takes. */
     static final int COMMANDS_MAX = 2_000;
 
+    /**
+     * Encoded size up to which commands share an entry. It holds four full puts of a stream, because an entry costs the
+     * same fsyncs and hand-overs whatever its size. Ratis rejects entries above 4 MiB.
+     */
+    static final int ENTRY_BYTES_MAX = (2 << 20) + 65_536;
+
     /** Commands that add no data may exceed the limit on waiting bytes by the limit divided by this. */
     private static final int RESERVE_DIVISOR = 4;
 
@@ -184,10 +190,7 @@ final class Proposer {
         }
     }
 
-    /**
-     * Assembles the next entry: as many waiting commands as fit, or a single one that is too large to share an entry.
-     * Null if nothing waits.
-     */
+    /** Assembles the next entry from as many waiting commands as fit. Null if nothing waits. */
     private @Nullable Batch assemble() {
         Proposal first = take();
         if (first == null) {
@@ -199,7 +202,7 @@ final class Proposer {
         proposals.add(first);
         items.add(first.item());
         while (proposals.size() < COMMANDS_MAX) {
-            Proposal next = takeUpTo(Limits.ENTRY_BYTES_MAX - size);
+            Proposal next = takeUpTo(ENTRY_BYTES_MAX - size);
             if (next == null) {
                 break;
             }

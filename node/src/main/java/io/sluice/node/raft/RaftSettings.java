@@ -110,13 +110,14 @@ final class RaftSettings {
     private static void log(RaftProperties settings) {
         // Direct memory per tablet; must hold the largest append plus a few bytes.
         Log.setWriteBufferSize(settings, SizeInBytes.valueOf((4L << 20) + 65_536));
-        // Ratis purges only closed segments.
-        Log.setSegmentSizeMax(settings, SizeInBytes.valueOf("16MB"));
+        // Ratis purges only closed segments, and keeps the open one on the heap.
+        Log.setSegmentSizeMax(settings, SizeInBytes.valueOf("8MB"));
         // Space that is filled with zeros ahead of the entries and fsynced with them. If it is larger than an entry at
         // full load, everything is written twice; if it is smaller, more fsyncs must also update the file's length.
         Log.setPreallocatedSize(settings, SizeInBytes.valueOf("128KB"));
-        // Heap per tablet. At startup this many segments are also read into the heap, whatever their size.
-        Log.setSegmentCacheNumMax(settings, 2);
+        // Closed segments on the heap, per tablet. Each collection copies the cached entries, so more of them mean
+        // longer pauses. At startup this many segments are also read into the heap, whatever their size.
+        Log.setSegmentCacheNumMax(settings, 1);
         Log.setSegmentCacheSizeMax(settings, SizeInBytes.valueOf("32MB"));
         // Unlimited: an append that waits for space holds the log's lock, which applying needs, while the thread that
         // frees space waits for applying. AppendThrottle bounds this queue, because it counts unapplied entries.

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 class CheckpointTravelTest {
     private static final int ENTRY_BYTES = 900_000;
 
-    /** Fill a segment of the log, 16 MB, and close it. */
-    private static final int SEGMENT_ENTRIES = 20;
+    /** Fill a segment of the log, 8 MB, and close it. */
+    private static final int SEGMENT_ENTRIES = 10;
 
     /** Keeps nothing that no follower lacks, and flushes every second. */
     private static final RaftLimits LIMITS = new RaftLimits(

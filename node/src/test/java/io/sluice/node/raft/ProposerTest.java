@@ -52,17 +52,17 @@ class ProposerTest {
     }
 
     @Test
-    void anEntryStaysWithinItsBoundUnlessOneCommandIsLarger() {
+    void anEntryStaysWithinItsBound() {
         proposeMany(2, 10);
-        proposeMany(5, Limits.ENTRY_BYTES_MAX / 2 - 100);
-        proposeMany(1, Limits.ENTRY_BYTES_MAX + 1_000);
+        proposeMany(2, Proposer.ENTRY_BYTES_MAX / 2 - 100);
+        proposeMany(1, Proposer.ENTRY_BYTES_MAX / 2 + 100);
         proposeMany(1, 10);
 
         for (int i = 0; i < log.batches.size(); i++) {
             log.apply(i, proposer);
         }
 
-        assertThat(log.batches.stream().map(Batch::commands)).containsExactly(1, 1, 2, 2, 1, 1, 1);
+        assertThat(log.batches.stream().map(Batch::commands)).containsExactly(1, 1, 2, 2);
     }
 
     @Test

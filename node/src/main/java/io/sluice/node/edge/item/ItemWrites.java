@@ -129,8 +129,8 @@ record ItemWrites(ItemRouting routing) {
                 writes.stream()
                                 .mapToLong(write -> ItemCodec.toRecord(write).getSerializedSize())
                                 .sum()
-                        <= Limits.ENTRY_BYTES_MAX,
-                "The writes of a request have at most " + Limits.ENTRY_BYTES_MAX + " bytes.");
+                        <= Limits.COMBINED_BYTES_MAX,
+                "The writes of a request have at most " + Limits.COMBINED_BYTES_MAX + " bytes.");
         return new ItemCommand.Write(writes, returnsItems);
     }
 
