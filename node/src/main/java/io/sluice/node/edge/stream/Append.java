@@ -1,5 +1,6 @@
 package io.sluice.node.edge.stream;
 
+import com.google.protobuf.ByteString;
 import io.sluice.api.v1.PutRecordsResultEntry;
 import io.sluice.node.cluster.Futures;
 import io.sluice.node.command.Bytes;
@@ -136,11 +137,11 @@ final class Append {
                 indexes.forEach(index -> results[index] = result.build());
                 return;
             }
-            LongFunction<String> sequence = SequenceNumber.writer(stream.id(), shard);
-            result.setShardId(ShardIds.of(shard));
+            LongFunction<ByteString> sequence = SequenceNumber.writer(stream.id(), shard);
+            result.setShardIdBytes(ByteString.copyFromUtf8(ShardIds.of(shard)));
             for (int index : indexes) {
                 results[index] =
-                        result.setSequenceNumber(sequence.apply(number++)).build();
+                        result.setSequenceNumberBytes(sequence.apply(number++)).build();
             }
         });
     }

@@ -150,8 +150,7 @@ record GroupOperations(GroupServices services) {
                 .setCheckpoint(
                         lease.next() <= 1
                                 ? ""
-                                : SequenceNumber.writer(map.stream().id(), lease.shard())
-                                        .apply(lease.next() - 1))
+                                : new SequenceNumber(map.stream().id(), lease.shard(), lease.next() - 1).text())
                 .setLagRecords(lag.records())
                 .setLagMillis(lag.ageMillis())
                 .build();

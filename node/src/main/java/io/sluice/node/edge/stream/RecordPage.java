@@ -1,5 +1,6 @@
 package io.sluice.node.edge.stream;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.sluice.api.v1.ChildShard;
 import io.sluice.api.v1.GetRecordsResponse;
@@ -17,17 +18,17 @@ import java.util.function.LongFunction;
 final class RecordPage {
     private final ShardIterator start;
     private final int limit;
-    private final LongFunction<String> sequence;
+    private final LongFunction<ByteString> sequence;
+    private final ByteString encryption;
     private final GetRecordsResponse.Builder response = GetRecordsResponse.newBuilder();
     private long next;
     private long bytes;
     private boolean full;
     private boolean ended;
     private boolean ahead = true;
-    private final String encryption;
 
     RecordPage(ShardIterator start, int limit, String encryption) {
-        this.encryption = encryption;
+        this.encryption = ByteString.copyFromUtf8(encryption);
         this.start = start;
         this.limit = limit;
         this.sequence = SequenceNumber.writer(start.id(), start.shard());
@@ -53,11 +54,11 @@ final class RecordPage {
             for (; next < batch.next() && !full; next++) {
                 StoredRecord record = records.get((int) (next - batch.first()));
                 response.addRecords(ShardRecord.newBuilder()
-                        .setSequenceNumber(sequence.apply(next))
+                        .setSequenceNumberBytes(sequence.apply(next))
                         .setApproximateArrivalTimestamp(batch.millis())
                         .setPartitionKeyBytes(record.getPartitionKey())
                         .setData(record.getData())
-                        .setEncryptionType(encryption));
+                        .setEncryptionTypeBytes(encryption));
                 bytes += record.getPartitionKey().size() + record.getData().size();
                 full = response.getRecordsCount() == limit || bytes >= bytesMax;
             }

@@ -1,7 +1,10 @@
 package io.sluice.node.edge.stream;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.sluice.api.v1.ShardRecord;
 import io.sluice.node.model.ResourceId;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.regex.Matcher;
@@ -28,10 +31,22 @@ record SequenceNumber(ResourceId stream, int shard, long number) {
                 : Optional.empty();
     }
 
-    /** Writes the numbers of one shard. */
-    static LongFunction<String> writer(ResourceId stream, int shard) {
-        String prefix = "49" + ShardIds.padded(stream.value(), DIGITS) + ShardIds.padded(shard, DIGITS);
-        return number -> prefix + ShardIds.padded(number, DIGITS);
+    /** Writes the numbers of one shard as bytes, which protobuf sends without encoding them. */
+    static LongFunction<ByteString> writer(ResourceId stream, int shard) {
+        byte[] zero = new SequenceNumber(stream, shard, 0).text().getBytes(StandardCharsets.US_ASCII);
+        return number -> {
+            byte[] text = zero.clone();
+            int at = text.length;
+            for (long rest = number; rest > 0; rest /= 10) {
+                text[--at] = (byte) ('0' + rest % 10);
+            }
+            return UnsafeByteOperations.unsafeWrap(text);
+        };
+    }
+
+    String text() {
+        return "49" + ShardIds.padded(stream.value(), DIGITS) + ShardIds.padded(shard, DIGITS)
+                + ShardIds.padded(number, DIGITS);
     }
 
     static SequenceNumber of(ShardRecord record) {

@@ -109,7 +109,7 @@ final class ShardMap {
     }
 
     Shard describe(ShardPlacement shard) {
-        LongFunction<String> sequence = SequenceNumber.writer(stream.id(), shard.index());
+        LongFunction<String> sequence = number -> new SequenceNumber(stream.id(), shard.index(), number).text();
         List<Integer> parents = shard.parents();
         return Shard.newBuilder()
                 .setShardId(ShardIds.of(shard.index()))

@@ -156,7 +156,7 @@ final class ShardSubscriptions {
                     .addAllChildShards(read.getChildShardsList());
             if (!shardEnded) {
                 event.setContinuationSequenceNumber(
-                        SequenceNumber.writer(claim.stream(), claim.shard()).apply(Math.max(0, position.number() - 1)));
+                        new SequenceNumber(claim.stream(), claim.shard(), Math.max(0, position.number() - 1)).text());
             }
             return event.build();
         }

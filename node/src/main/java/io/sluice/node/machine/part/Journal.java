@@ -11,7 +11,9 @@ import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
 import io.sluice.node.state.journal.JournalRow;
 import io.sluice.node.state.journal.JournalTables;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -25,7 +27,8 @@ public final class Journal {
     /** Smaller records would save less than their second row costs. */
     private static final int SEPARATE_BYTES_MIN = 512;
 
-    private static final int TAIL_RECORDS = 10;
+    /** So many of the newest batches are cheaper to look up one by one than to scan. */
+    private static final int TAIL_BATCHES = 8;
 
     private final View view;
     private final ResourceId resource;
@@ -126,25 +129,46 @@ public final class Journal {
 
     private List<JournalBatch> rows(long from, int countMax) {
         long start = Math.max(from, row.first());
-        // A reader that keeps up wants only the newest batch, and a scan would open an iterator on the disk for it.
-        if (start < row.next() && row.next() - start <= TAIL_RECORDS) {
-            JournalBatch newest =
-                    view.get(JournalTables.BATCHES, key(row.next() - 1)).orElseThrow();
-            if (newest.first() <= start) {
-                return List.of(newest);
-            }
-        }
         List<JournalBatch> batches = new ArrayList<>();
         long[] bytes = {0};
-        view.scan(JournalTables.BATCHES, key(Math.min(start, row.next())), key(row.next()), (key, batch) -> {
+        Predicate<JournalBatch> take = batch -> {
             bytes[0] += batch.size();
             if (bytes[0] > Limits.JOURNAL_READ_BYTES_MAX && !batches.isEmpty()) {
                 return false;
             }
             batches.add(batch);
             return batch.next() - start < countMax;
-        });
+        };
+        Deque<JournalBatch> tail = tail(start);
+        if (tail.isEmpty()) {
+            view.scan(
+                    JournalTables.BATCHES,
+                    key(Math.min(start, row.next())),
+                    key(row.next()),
+                    (key, batch) -> take.test(batch));
+        }
+        while (!tail.isEmpty() && take.test(tail.getFirst())) {
+            tail.removeFirst();
+        }
         return batches;
+    }
+
+    /**
+     * The batches from a record on, or none if they seem to be more than a few. A reader that keeps up finds them in
+     * the write buffer, whereas a scan would open an iterator on the disk.
+     */
+    private Deque<JournalBatch> tail(long start) {
+        Deque<JournalBatch> tail = new ArrayDeque<>();
+        long first = row.next();
+        while (first > start) {
+            JournalBatch batch = view.get(JournalTables.BATCHES, key(first - 1)).orElseThrow();
+            tail.addFirst(batch);
+            first = batch.first();
+            if (first - start > (long) batch.count() * (TAIL_BATCHES - tail.size())) {
+                return new ArrayDeque<>();
+            }
+        }
+        return tail;
     }
 
     /** The number of the first record appended at or after a log time; the next number if there is none. */

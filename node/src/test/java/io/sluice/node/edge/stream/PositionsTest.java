@@ -3,6 +3,7 @@ package io.sluice.node.edge.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
@@ -20,9 +21,12 @@ final class PositionsTest {
     void sequenceNumbersRiseAndNameTheirRecord() {
         for (int i = 0; i < 2_000; i++) {
             SequenceNumber number = new SequenceNumber(new ResourceId(large()), random.nextInt(1_000), large());
-            LongFunction<String> writer = SequenceNumber.writer(number.stream(), number.shard());
-            String text = writer.apply(number.number());
-            assertThat(text).hasSize(56).isLessThan(writer.apply(number.number() + 1));
+            LongFunction<ByteString> writer = SequenceNumber.writer(number.stream(), number.shard());
+            String text = writer.apply(number.number()).toStringUtf8();
+            assertThat(text)
+                    .hasSize(56)
+                    .isEqualTo(number.text())
+                    .isLessThan(writer.apply(number.number() + 1).toStringUtf8());
             assertThat(SequenceNumber.parse(text)).contains(number);
             assertThat(SequenceNumber.parse(text.substring(1))).isEmpty();
         }
