@@ -57,7 +57,6 @@ public final class Notifications {
                 .build();
     }
 
-    /** Keys, order and white space are those of AWS. */
     /** A JSON object of texts, laid out as SNS does it. */
     public static String json(Map<String, String> fields) {
         StringBuilder json = new StringBuilder();
@@ -65,6 +64,7 @@ public final class Notifications {
         return "{" + json.substring(1) + "\n}";
     }
 
+    /** Keys, order and white space are those of AWS. */
     private static String envelope(PayloadRecord payload, NotificationRecord notification) {
         StringBuilder json = new StringBuilder("{\n  \"Type\" : \"Notification\"");
         field(json, "MessageId", notification.getMessageId());

@@ -65,7 +65,11 @@ final class Backlog {
         tx.insert(
                 TopicTables.OUTBOUND_MESSAGES, key(number), new JournalBatch(number, 1, context.nowMillis(), payload));
         row = row.withLastNumber(number);
-        schedule(new OutboundDelivery(number, kind, context.nowMillis(), 0, Math.max(BYTES_MIN, payload.size())));
+        OutboundDelivery delivery =
+                new OutboundDelivery(number, kind, context.nowMillis(), 0, Math.max(BYTES_MIN, payload.size()));
+        // An inserted row that is delivered soon leaves no tombstone for later reads to skip.
+        tx.insert(TopicTables.WAITING, dueKey(delivery), delivery);
+        countWaiting(delivery);
         return number;
     }
 
@@ -84,7 +88,7 @@ final class Backlog {
                     count(-1, 0, waiting);
                     list(attempt);
                     if (attempt.outcome() == AttemptOutcome.RETRYING) {
-                        schedule(waiting.scheduled(report.retryMillis(), attempt.attempt()));
+                        reschedule(waiting.scheduled(report.retryMillis(), attempt.attempt()));
                     } else if (attempt.outcome() == AttemptOutcome.FAILED
                             && waiting.kind() == DeliveryKind.NOTIFICATION) {
                         keepFailed(waiting.scheduled(context.nowMillis(), attempt.attempt()));
@@ -104,7 +108,7 @@ final class Backlog {
                 .toList();
         for (OutboundDelivery failed : chosen) {
             forget(failed);
-            schedule(failed.scheduled(context.nowMillis(), 0));
+            reschedule(failed.scheduled(context.nowMillis(), 0));
         }
         return new TopicReply.Redelivered(
                 chosen.size(),
@@ -126,11 +130,12 @@ final class Backlog {
                 .withNextLive(topic.journal().next()));
     }
 
-    private void schedule(OutboundDelivery delivery) {
-        tx.put(
-                TopicTables.WAITING,
-                new Keys.DueInLine(topic.id(), subscription, delivery.dueMillis(), delivery.number()),
-                delivery);
+    private void reschedule(OutboundDelivery delivery) {
+        tx.put(TopicTables.WAITING, dueKey(delivery), delivery);
+        countWaiting(delivery);
+    }
+
+    private void countWaiting(OutboundDelivery delivery) {
         count(1, 0, delivery);
         context.outbound(topic.id(), subscription);
     }
@@ -177,6 +182,10 @@ final class Backlog {
     private void save(BacklogRow changed) {
         row = changed;
         tx.put(TopicTables.BACKLOGS, topic.key(subscription), changed);
+    }
+
+    private Keys.DueInLine dueKey(OutboundDelivery delivery) {
+        return new Keys.DueInLine(topic.id(), subscription, delivery.dueMillis(), delivery.number());
     }
 
     private Keys.InLine key(long number) {
