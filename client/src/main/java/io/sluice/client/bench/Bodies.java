@@ -2,8 +2,11 @@ package io.sluice.client.bench;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -58,6 +61,12 @@ final class Bodies {
 
     byte[] bytes(int lane, long number, long intendedNanos) {
         byte[] body = new byte[sizeBytes];
+        writeHeader(body, lane, number, intendedNanos);
+        System.arraycopy(pool, fillerAt(number), body, FILLER_AT, sizeBytes - FILLER_AT);
+        return body;
+    }
+
+    private void writeHeader(byte[] body, int lane, long number, long intendedNanos) {
         System.arraycopy(run, 0, body, 0, RUN_CHARS);
         body[RUN_CHARS] = '-';
         digits(body, LANE_AT, 3, lane);
@@ -66,8 +75,6 @@ final class Bodies {
         body[NANOS_AT - 1] = '-';
         digits(body, NANOS_AT, 16, intendedNanos - originNanos);
         body[FILLER_AT - 1] = '-';
-        System.arraycopy(pool, fillerAt(number), body, FILLER_AT, sizeBytes - FILLER_AT);
-        return body;
     }
 
     private static int fillerAt(long number) {
@@ -77,7 +84,7 @@ final class Bodies {
     private static void digits(byte[] into, int at, int count, long value) {
         long rest = value;
         for (int i = at + count - 1; i >= at; i--) {
-            into[i] = (byte) ('0' + rest % 10);
+            into[i] = (byte) ('0' + Math.floorMod(rest, 10));
             rest /= 10;
         }
     }
@@ -109,8 +116,28 @@ final class Bodies {
 
     /** Whether the body is identical to the one that was sent. */
     boolean intact(String body) {
-        return make(lane(body), number(body), intendedNanos(body))
-                .toString(StandardCharsets.US_ASCII)
-                .equals(body);
+        return check(ByteBuffer.wrap(body.getBytes(StandardCharsets.UTF_8))).isPresent();
+    }
+
+    /** What a body says about itself. */
+    record Header(int lane, long number, long intendedNanos) {}
+
+    /** The header, if the body is identical to one that this run makes. Copies no filler. */
+    Optional<Header> check(ByteBuffer body) {
+        if (body.remaining() != sizeBytes) {
+            return Optional.empty();
+        }
+        byte[] found = new byte[FILLER_AT];
+        body.get(body.position(), found);
+        String text = new String(found, StandardCharsets.ISO_8859_1);
+        Header header = new Header(lane(text), number(text), intendedNanos(text));
+        byte[] expected = new byte[FILLER_AT];
+        writeHeader(expected, header.lane(), header.number(), header.intendedNanos());
+        int fillerBytes = sizeBytes - FILLER_AT;
+        return Arrays.equals(found, expected)
+                        && body.slice(body.position() + FILLER_AT, fillerBytes)
+                                .equals(ByteBuffer.wrap(pool, fillerAt(header.number()), fillerBytes))
+                ? Optional.of(header)
+                : Optional.empty();
     }
 }

@@ -2,6 +2,7 @@ package io.sluice.client.bench;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
@@ -10,7 +11,6 @@ import java.util.stream.Stream;
 
 /** Checks that every reader gets every acknowledged message once, intact and in order. Thread-safe. */
 final class FanoutLedger {
-    private final Bodies bodies;
     private final int senders;
     private final List<Ledger> readers;
     private final Map<Sequence, AtomicLongArray> nextNumbers = new ConcurrentHashMap<>();
@@ -20,8 +20,7 @@ final class FanoutLedger {
 
     private record Sequence(int reader, int partition) {}
 
-    FanoutLedger(Bodies bodies, int senders, int readers) {
-        this.bodies = bodies;
+    FanoutLedger(int senders, int readers) {
         this.senders = senders;
         this.readers = Stream.generate(() -> new Ledger(1)).limit(readers).toList();
     }
@@ -34,17 +33,18 @@ final class FanoutLedger {
         }
     }
 
-    void received(int reader, int partition, List<String> messages, IntPredicate redelivered) {
+    /** A message without a header is damaged or foreign. */
+    void received(int reader, int partition, List<Optional<Bodies.Header>> messages, IntPredicate redelivered) {
         AtomicLongArray next =
                 nextNumbers.computeIfAbsent(new Sequence(reader, partition), any -> new AtomicLongArray(senders));
         for (int i = 0; i < messages.size(); i++) {
-            String body = messages.get(i);
-            if (!bodies.ours(body) || !bodies.intact(body)) {
+            Optional<Bodies.Header> header = messages.get(i);
+            if (header.isEmpty()) {
                 corrupted.increment();
                 continue;
             }
-            int sender = bodies.lane(body);
-            long number = bodies.number(body);
+            int sender = header.get().lane();
+            long number = header.get().number();
             boolean first = readers.get(reader).delivered(0, number * senders + sender);
             if (!first && !redelivered.test(i)) {
                 duplicated.increment();

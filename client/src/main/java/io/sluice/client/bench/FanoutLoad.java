@@ -1,10 +1,13 @@
 package io.sluice.client.bench;
 
 import io.sluice.client.SluiceException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -37,7 +40,7 @@ public final class FanoutLoad implements AutoCloseable {
         long fromNanos = startNanos + options.warmupSeconds() * SECOND_NANOS;
         this.bodies = new Bodies(Bodies.newRun(), options.sizeBytes(), startNanos);
         this.meter = new Meter(new Window(fromNanos, fromNanos + options.seconds() * SECOND_NANOS));
-        this.ledger = new FanoutLedger(bodies, options.senders(), target.readers());
+        this.ledger = new FanoutLedger(options.senders(), target.readers());
     }
 
     /** Runs in the background until its time is over or {@link #stop} is called. Closing it closes the target. */
@@ -111,7 +114,7 @@ public final class FanoutLoad implements AutoCloseable {
     }
 
     private void startReaders() {
-        target.pollers(this::received).forEach(poller -> pollers.add(thread(() -> poll(poller))));
+        target.pollers(new Receiver()).forEach(poller -> pollers.add(thread(() -> poll(poller))));
     }
 
     private void send(int sender) {
@@ -151,18 +154,6 @@ public final class FanoutLoad implements AutoCloseable {
         }
     }
 
-    private void received(int reader, int partition, List<String> messages, IntPredicate redelivered) {
-        long nowNanos = System.nanoTime();
-        messages.stream().filter(bodies::ours).forEach(body -> meter.receivedOne(bodies.intendedNanos(body), nowNanos));
-        meter.deleted(messages.size(), nowNanos);
-        if (!messages.isEmpty()) {
-            receivedNanos = nowNanos;
-        }
-        if (options.verify()) {
-            ledger.received(reader, partition, messages, redelivered);
-        }
-    }
-
     private boolean lacksMessages() {
         return ledger.lost() > 0 || (target.readsAfterwards() && unread() > 0);
     }
@@ -189,5 +180,34 @@ public final class FanoutLoad implements AutoCloseable {
         thread.setDaemon(true);
         thread.start();
         return thread;
+    }
+
+    /** Checks and counts what the readers get. */
+    private final class Receiver implements FanoutTarget.Sink {
+        @Override
+        public void accept(int reader, int partition, List<String> messages, IntPredicate redelivered) {
+            acceptBytes(
+                    reader,
+                    partition,
+                    messages.stream()
+                            .map(text -> ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)))
+                            .toList(),
+                    redelivered);
+        }
+
+        @Override
+        public void acceptBytes(int reader, int partition, List<ByteBuffer> messages, IntPredicate redelivered) {
+            long nowNanos = System.nanoTime();
+            List<Optional<Bodies.Header>> headers =
+                    messages.stream().map(bodies::check).toList();
+            headers.forEach(header -> header.ifPresent(known -> meter.receivedOne(known.intendedNanos(), nowNanos)));
+            meter.deleted(messages.size(), nowNanos);
+            if (!messages.isEmpty()) {
+                receivedNanos = nowNanos;
+            }
+            if (options.verify()) {
+                ledger.received(reader, partition, headers, redelivered);
+            }
+        }
     }
 }

@@ -1,5 +1,7 @@
 package io.sluice.client.bench;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.IntPredicate;
 
@@ -34,5 +36,16 @@ public interface FanoutTarget extends AutoCloseable {
          * {@code redelivered} after a lease ran out is not a second copy.
          */
         void accept(int reader, int partition, List<String> bodies, IntPredicate redelivered);
+
+        /** The same for a reader that has bytes, which need not be decoded to be checked. */
+        default void acceptBytes(int reader, int partition, List<ByteBuffer> bodies, IntPredicate redelivered) {
+            accept(
+                    reader,
+                    partition,
+                    bodies.stream()
+                            .map(body -> StandardCharsets.UTF_8.decode(body).toString())
+                            .toList(),
+                    redelivered);
+        }
     }
 }

@@ -70,7 +70,7 @@ public final class StreamTarget implements FanoutTarget {
                 .mapToObj(i -> OutgoingRecord.of(sender + "-" + (first + i), bodies.get(i)))
                 .toList());
         try {
-            CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new)).join();
+            sent.forEach(CompletableFuture::join);
         } catch (CompletionException e) {
             discard(used);
             throw e.getCause() instanceof SluiceException cause ? cause : e;
@@ -100,11 +100,11 @@ public final class StreamTarget implements FanoutTarget {
             ShardReader records = streams.read(stream, shards.get(shard).id(), StartPosition.oldest());
             pollers.add(() -> {
                 long nextNanos = System.nanoTime() + pollInterval.toNanos();
-                sink.accept(
+                sink.acceptBytes(
                         reader,
                         shard,
                         records.poll(RECORDS_MAX, WAIT).stream()
-                                .map(StreamRecord::text)
+                                .map(StreamRecord::data)
                                 .toList(),
                         index -> false);
                 if (records.lag() == 0) {

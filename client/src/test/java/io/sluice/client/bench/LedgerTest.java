@@ -2,6 +2,7 @@ package io.sluice.client.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
@@ -52,6 +53,24 @@ final class LedgerTest {
         assertThat(bodies.intact(body)).isTrue();
         assertThat(bodies.intact(body.substring(0, 99) + "!")).isFalse();
         assertThat(new Bodies("00000000", 100, 0).ours(body)).isFalse();
+    }
+
+    @Test
+    void aBodyWithAnyByteReplacedIsNotIntact() {
+        Bodies bodies = new Bodies("0badcafe", 100, 0);
+        byte[] body = bodies.bytes(7, 123_456, 42);
+        assertThat(bodies.check(ByteBuffer.wrap(body))).contains(new Bodies.Header(7, 123_456, 42));
+
+        for (int at = 0; at < body.length; at++) {
+            for (byte other : new byte[] {0, '!', ':', -1}) {
+                byte[] damaged = body.clone();
+                damaged[at] = other;
+                assertThat(bodies.check(ByteBuffer.wrap(damaged)))
+                        .as("byte %d", at)
+                        .isEmpty();
+            }
+        }
+        assertThat(bodies.check(ByteBuffer.wrap(body, 0, 99))).isEmpty();
     }
 
     @Test
