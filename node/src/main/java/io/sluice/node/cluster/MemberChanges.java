@@ -8,6 +8,7 @@ import io.sluice.node.command.Membership;
 import io.sluice.node.command.NodeAddress;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
+import io.sluice.node.raft.Tablets;
 import io.sluice.peer.v1.ReplicaReport;
 import io.sluice.peer.v1.StatusResponse;
 import java.util.HashMap;
@@ -98,7 +99,7 @@ public record MemberChanges(Membership current, Map<NodeId, StatusResponse> stat
     /** Replicas that know that they vote. One that does not yet would be of no use if another node died. */
     private long startedReplicas(ClusterMember member) {
         return statuses.getOrDefault(member.node(), StatusResponse.getDefaultInstance()).getReplicasList().stream()
-                .filter(replica -> !replica.getRole().equals("STARTING"))
+                .filter(replica -> !replica.getRole().equals(Tablets.Replica.STARTING))
                 .count();
     }
 

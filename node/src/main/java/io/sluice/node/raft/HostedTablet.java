@@ -276,7 +276,7 @@ final class HostedTablet implements Proposer.ProposalTarget, TabletStateMachine.
                 tablet,
                 running && (info.isLeader() || voters.hasJoined(division))
                         ? info.getCurrentRole().name()
-                        : "STARTING",
+                        : Tablets.Replica.STARTING,
                 notifier.leading(),
                 info.getCurrentTerm(),
                 node(info.getLeaderId()),

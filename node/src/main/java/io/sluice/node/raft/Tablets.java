@@ -87,7 +87,7 @@ public interface Tablets {
     /**
      * A replica on this node.
      *
-     * @param role {@code LEADER}, {@code FOLLOWER}, {@code CANDIDATE} or {@code STARTING}, which lasts until the
+     * @param role {@code LEADER}, {@code FOLLOWER}, {@code CANDIDATE} or {@link #STARTING}, which lasts until the
      *     replica knows that it votes
      * @param format the format in force in its log and rows
      * @param voters empty unless the replica leads and no change of voters is running
@@ -102,5 +102,7 @@ public interface Tablets {
             long appliedIndex,
             long snapshotIndex,
             int format,
-            List<PeerId> voters) {}
+            List<PeerId> voters) {
+        public static final String STARTING = "STARTING";
+    }
 }
