@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Messages that wait take no heap: more of them than the heap could hold are sent, kept and consumed. */
 @Tag("cluster")
 final class BacklogTest {
-    /** Half is the old generation, which must hold a busy node's 75 MB, most of it Ratis's cache of the log. */
+    /** Half is the old generation, which must hold a busy node's write buffers and Ratis's cache of the log. */
     private static final int HEAP_MEGABYTES = 192;
 
     /** Their bodies alone would take over two thirds of the heap, and a busy node does not leave as much. */
