@@ -28,6 +28,10 @@ final class RaftSettings {
     /** Maximum number of entries in an append request. Small entries use far more heap than their encoded size. */
     static final int APPEND_ENTRIES_MAX = 1_000;
 
+    /** Pauses after failed appends, each with the number of attempts that use it. */
+    static final String APPEND_RETRIES =
+            "MultipleLinearRandomRetry,20ms,1,40ms,1,80ms,1,160ms,1,320ms,1,500ms,2147483647";
+
     private RaftSettings() {}
 
     /**
@@ -140,8 +144,9 @@ final class RaftSettings {
         Log.setAppendEntriesComposeEnabled(settings, false);
         // Any pause between requests would delay every commit.
         Log.Appender.setWaitTimeMin(settings, millis(0));
-        // The default policy sleeps for up to 5 s after a peer was away, and cannot be woken.
-        Log.Appender.setRetryPolicy(settings, "ExponentialBackoffRetry,10ms,500ms,2147483647");
+        // The default policy sleeps for up to 5 s after a peer was away, and cannot be woken. Ratis's exponential
+        // policy overflows the stack once a peer has been away for some minutes.
+        Log.Appender.setRetryPolicy(settings, APPEND_RETRIES);
         // Checkpoints are sent over our own peer service, because Ratis would hold the division's lock meanwhile.
         Log.Appender.setInstallSnapshotEnabled(settings, false);
     }
