@@ -64,7 +64,7 @@ final class ReflectionAndHealthTest {
     void theHttpFaceAnswersProbesAndScrapes() throws Exception {
         for (NodeProcess node : CLUSTER.get().nodes()) {
             assertThat(get(node, "/healthz").statusCode()).isEqualTo(200);
-            await().until(() -> get(node, "/readyz").statusCode() == 200);
+            await().until(() -> CLUSTER.get().isReady(node));
             HttpResponse<String> metrics = get(node, "/metrics");
             assertThat(metrics.statusCode()).isEqualTo(200);
             assertThat(metrics.body()).contains("# TYPE").contains("jvm_");

@@ -15,6 +15,8 @@ import io.sluice.client.SluiceClient;
 import io.sluice.cluster.check.ReplicaCheck;
 import io.sluice.cluster.check.Violation;
 import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -173,6 +175,17 @@ public final class Cluster implements AutoCloseable {
     public String httpAddress(NodeProcess node) {
         return (plan.tls() ? "https://" : "http://") + node.member().host() + ":"
                 + node.member().httpPort();
+    }
+
+    /** Whether a node without TLS answers {@code /readyz} with success. */
+    public boolean isReady(NodeProcess node) {
+        try {
+            HttpURLConnection probe = (HttpURLConnection)
+                    URI.create(httpAddress(node) + "/readyz").toURL().openConnection();
+            return probe.getResponseCode() == HttpURLConnection.HTTP_OK;
+        } catch (IOException notListening) {
+            return false;
+        }
     }
 
     /** Brings this access key, {@code ID:SECRET}, with all further calls of the harness. */
