@@ -80,7 +80,7 @@
     <test.heap>1g</test.heap>
     <!-- Most test code runs too briefly to repay the optimizing compiler, which would take half of the CPU.
          For thousands of seeds, give -Dtest.jvm= to get it back. -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC</test.jvm>
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC</test.jvm>
   </properties>
 
   <dependencyManagement>
