@@ -23,6 +23,14 @@ readonly no_leak_traces=(
     -Dorg.apache.ratis.thirdparty.io.netty.leakDetection.level=disabled
 )
 
+# With its defaults the optimizing compiler takes a third of two cores for ten minutes. These make it inline less,
+# and begin sooner with what runs only once for each log entry.
+readonly quick_warmup=(
+    -XX:MaxInlineLevel=5 -XX:FreqInlineSize=70 -XX:InlineSmallCode=600
+    -XX:Tier4InvocationThreshold=1000 -XX:Tier4MinInvocationThreshold=200 -XX:Tier4CompileThreshold=3000
+    -XX:Tier4LoadFeedback=30
+)
+
 # A heap on huge pages where the kernel gives them on request: a virtual machine walks two page tables for each miss.
 huge_pages=()
 if grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then
@@ -46,6 +54,7 @@ node_jvm() {
         -XX:+PerfDisableSharedMem # a slow disk must not stall the JVM at its own statistics
         ${huge_pages[@]+"${huge_pages[@]}"}
         "${no_leak_traces[@]}"
+        "${quick_warmup[@]}"
         -Xshare:auto -Xlog:cds=off -Xlog:cds+dynamic=off
     )
     if [[ $archive -nt $node_jar ]]; then
