@@ -4,10 +4,12 @@ import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.function.Function;
 
-/** Key types and their codecs. All numbers are big-endian and unsigned, so that byte order is key order. */
+/**
+ * Key types and their codecs. All numbers are big-endian and unsigned, so that byte order is key order. Keys are
+ * compared by hand, because a chain of {@code Comparator}s takes a third of the time of applying a receive.
+ */
 public final class Keys {
     /** Key of a table with a single row. */
     public record Only() implements Comparable<Only> {
@@ -57,13 +59,11 @@ public final class Keys {
 
     /** Resource, due time and a number within the resource. */
     public record Due(ResourceId resource, long dueMillis, long number) implements Comparable<Due> {
-        private static final Comparator<Due> ORDER = Comparator.comparing(Due::resource)
-                .thenComparing(Due::dueMillis, Long::compareUnsigned)
-                .thenComparing(Due::number, Long::compareUnsigned);
-
         @Override
         public int compareTo(Due other) {
-            return ORDER.compare(this, other);
+            int order = resource.compareTo(other.resource);
+            order = order != 0 ? order : Long.compareUnsigned(dueMillis, other.dueMillis);
+            return order != 0 ? order : Long.compareUnsigned(number, other.number);
         }
     }
 
@@ -81,27 +81,23 @@ public final class Keys {
      * message within its message group.
      */
     public record InLine(ResourceId resource, long line, long number) implements Comparable<InLine> {
-        private static final Comparator<InLine> ORDER = Comparator.comparing(InLine::resource)
-                .thenComparing(InLine::line, Long::compareUnsigned)
-                .thenComparing(InLine::number, Long::compareUnsigned);
-
         @Override
         public int compareTo(InLine other) {
-            return ORDER.compare(this, other);
+            int order = resource.compareTo(other.resource);
+            order = order != 0 ? order : Long.compareUnsigned(line, other.line);
+            return order != 0 ? order : Long.compareUnsigned(number, other.number);
         }
     }
 
     /** Resource, a group of rows within it, a time, and a number. */
     public record DueInLine(ResourceId resource, long line, long dueMillis, long number)
             implements Comparable<DueInLine> {
-        private static final Comparator<DueInLine> ORDER = Comparator.comparing(DueInLine::resource)
-                .thenComparing(DueInLine::line, Long::compareUnsigned)
-                .thenComparing(DueInLine::dueMillis, Long::compareUnsigned)
-                .thenComparing(DueInLine::number, Long::compareUnsigned);
-
         @Override
         public int compareTo(DueInLine other) {
-            return ORDER.compare(this, other);
+            int order = resource.compareTo(other.resource);
+            order = order != 0 ? order : Long.compareUnsigned(line, other.line);
+            order = order != 0 ? order : Long.compareUnsigned(dueMillis, other.dueMillis);
+            return order != 0 ? order : Long.compareUnsigned(number, other.number);
         }
     }
 

@@ -1,13 +1,12 @@
 package io.sluice.node.storage;
 
+import com.google.common.collect.Lists;
 import io.sluice.node.state.Table;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,25 +14,23 @@ import org.jspecify.annotations.Nullable;
  * ranges are older than all entries of the layer.
  */
 final class Layer<K extends Comparable<K>, V> {
-    /** Approximate heap size in bytes of a key, its entry and its node in the map. */
+    /** Approximate heap size in bytes of a key, its entry and its place in the map. */
     static final int SLOT_BYTES = 128;
 
     private final Table<K, V> table;
-    private final NavigableMap<K, LayerEntry<V>> entries;
+    private final ChunkedMap<K, LayerEntry<V>> entries;
     private final List<KeyRange<K>> cleared;
     private long bytes;
 
     Layer(Table<K, V> table) {
         this.table = table;
-        this.entries = new TreeMap<>();
+        this.entries = new ChunkedMap<>();
         this.cleared = new ArrayList<>(0);
     }
 
     private Layer(Layer<K, V> other) {
         this.table = other.table;
-        // The copy of a sorted map is built without comparing keys.
-        this.entries = new TreeMap<>(other.entries);
-        this.entries.replaceAll((key, entry) -> new LayerEntry<>(entry.row(), entry.fresh()));
+        this.entries = other.entries.copy(entry -> new LayerEntry<>(entry.row(), entry.fresh()));
         this.cleared = new ArrayList<>(other.cleared);
         this.bytes = other.bytes;
     }
@@ -83,12 +80,12 @@ final class Layer<K extends Comparable<K>, V> {
 
     /** Entries in key order. */
     Iterator<Map.Entry<K, LayerEntry<V>>> iterator(K from, K to) {
-        return entries.subMap(from, true, to, false).entrySet().iterator();
+        return entries.iterator(from, to);
     }
 
     /** All entries in key order. */
     Iterable<Map.Entry<K, LayerEntry<V>>> slots() {
-        return entries.entrySet();
+        return entries.entries();
     }
 
     void put(K key, V row, boolean neverUsed) {
@@ -109,18 +106,17 @@ final class Layer<K extends Comparable<K>, V> {
         }
         // A row that exists only in this layer needs no tombstone: there is nothing below to hide.
         if (old == null || !old.fresh()) {
-            entries.put(key, new LayerEntry<>(null, false));
+            entries.putIfAbsent(key, new LayerEntry<>(null, false));
             bytes += SLOT_BYTES;
         }
     }
 
     /** Removes the entries of a range, so that the rows below become visible again. */
     void drop(K from, K to) {
-        NavigableMap<K, LayerEntry<V>> dropped = entries.subMap(from, true, to, false);
-        for (LayerEntry<V> entry : dropped.values()) {
-            bytes -= SLOT_BYTES + weight(entry);
+        for (Map.Entry<K, LayerEntry<V>> dropped : Lists.newArrayList(entries.iterator(from, to))) {
+            entries.remove(dropped.getKey());
+            bytes -= SLOT_BYTES + weight(dropped.getValue());
         }
-        dropped.clear();
     }
 
     /** Removes the entries of a range and hides all rows below. */

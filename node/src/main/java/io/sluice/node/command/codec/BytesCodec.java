@@ -15,7 +15,7 @@ public final class BytesCodec {
     private BytesCodec() {}
 
     public static ByteString wrap(Bytes bytes) {
-        return UnsafeByteOperations.unsafeWrap(bytes.buffer());
+        return bytes.size() == 0 ? ByteString.EMPTY : UnsafeByteOperations.unsafeWrap(bytes.buffer());
     }
 
     /** Parses a message whose fields of bytes are slices of the input. */

@@ -12,14 +12,18 @@ public final class MessageText {
      * marks.
      */
     public static boolean isLegal(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
+        char[] chars = text.toCharArray(); // faster than a call of charAt for each
+        for (int i = 0; i < chars.length; i++) {
+            char c = chars[i];
+            if (c >= ' ' && c < Character.MIN_SURROGATE) {
+                continue;
+            }
             if (c < ' ' ? c != '\t' && c != '\n' && c != '\r' : c >= NONCHARACTER_FIRST) {
                 return false;
             }
             if (Character.isSurrogate(c)) {
                 i++;
-                if (i == text.length() || !Character.isSurrogatePair(c, text.charAt(i))) {
+                if (i == chars.length || !Character.isSurrogatePair(c, chars[i])) {
                     return false;
                 }
             }

@@ -30,6 +30,7 @@ public final class StandardSends {
     private final QueueLedger ledger;
     private final HeldMessages held;
     private final Retention retention;
+    private final long sizeBytesMax;
     private final ApplyContext context;
 
     public StandardSends(QueueLedger ledger, ApplyContext context) {
@@ -40,12 +41,12 @@ public final class StandardSends {
         this.ledger = ledger;
         this.held = held;
         this.context = context;
+        sizeBytesMax = ledger.settings().sizeBytesMax();
         retention = new Retention(ledger, held, context.tx(), context.nowMillis());
     }
 
     /** Appends a message, or rejects it. */
     public Reply send(Outgoing message) {
-        long sizeBytesMax = ledger.settings().sizeBytesMax();
         if (message.sizeBytes() > sizeBytesMax) {
             return new Reply.Rejected(RejectionCode.MESSAGE_TOO_LONG, Long.toString(sizeBytesMax));
         }
