@@ -31,6 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("cluster")
 final class ConsumeStreamTest {
     private static final int CREDIT = 10;
+    private static final int LARGE = 30;
 
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.sharedByFaults();
@@ -92,6 +93,39 @@ final class ConsumeStreamTest {
                 .untilAsserted(() -> assertThat(Requests.counters(other, url)).containsExactly(0L, 0L, 0L));
         assertThat(pushed.troubles).isEmpty();
         assertThat(pushed.messages).extracting(Message::getMessageId).doesNotHaveDuplicates();
+        stream.onCompleted();
+    }
+
+    /** The stream sizes its poll by the small messages, and the large ones exceed what nodes accept from each other. */
+    @Test
+    void largeMessagesBehindSmallOnesArriveThroughAnotherNode() {
+        Cluster cluster = CLUSTER.get();
+        String url = cluster.createQueue("consume-large", Map.of());
+        Endpoint other = cluster.endpoint(cluster.otherThan(cluster.leaderOf(url)));
+        for (int i = 0; i < CREDIT + LARGE; i++) {
+            Requests.send(other, url, i < CREDIT ? "small" : "x".repeat(1_000_000));
+        }
+        Pushed pushed = new Pushed();
+        StreamObserver<ConsumeRequest> stream =
+                QueueServiceGrpc.newStub(other.channel()).consume(pushed);
+
+        stream.onNext(ConsumeRequest.newBuilder()
+                .setStart(ConsumeStart.newBuilder()
+                        .setQueueUrl(url)
+                        .setVisibilityTimeout(3_600)
+                        .addMessageSystemAttributeNames("ApproximateReceiveCount")
+                        .setCredit(100))
+                .build());
+
+        await().atMost(Cluster.HEALTHY_WITHIN).until(() -> pushed.messages.size() >= CREDIT + LARGE);
+        assertThat(pushed.troubles).isEmpty();
+        assertThat(pushed.messages).extracting(Message::getMessageId).doesNotHaveDuplicates();
+        assertThat(pushed.messages)
+                .extracting(message -> message.getAttributesOrThrow("ApproximateReceiveCount"))
+                .containsOnly("1");
+        assertThat(pushed.messages.subList(CREDIT, CREDIT + LARGE))
+                .extracting(message -> message.getBodyBytes().size())
+                .containsOnly(1_000_000);
         stream.onCompleted();
     }
 

@@ -124,12 +124,23 @@ public final class FanoutLoad implements AutoCloseable {
             long dueNanos = options.rate() == 0 ? now : startNanos + (long) (before / options.rate() * SECOND_NANOS);
             if (dueNanos - now > 0) {
                 LockSupport.parkNanos(Math.min(SECOND_NANOS, dueNanos - now));
-            } else if (options.rate() == 0 && unread() / target.readers() > target.lagMax()) {
-                LockSupport.parkNanos(PAUSE_NANOS);
+            } else if (options.rate() == 0 && readersLag()) {
+                pauseForReaders();
             } else {
                 long first = call++ * options.batch();
                 attempt(() -> sendBatch(sender, first, dueNanos));
             }
+        }
+    }
+
+    private boolean readersLag() {
+        return unread() / target.readers() > target.lagMax();
+    }
+
+    /** One sender at a time pauses and the others block, so that they do not all wake up again and again. */
+    private synchronized void pauseForReaders() {
+        if (sending && System.nanoTime() - meter.window().toNanos() < 0 && readersLag()) {
+            LockSupport.parkNanos(PAUSE_NANOS);
         }
     }
 

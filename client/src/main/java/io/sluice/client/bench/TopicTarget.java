@@ -16,8 +16,8 @@ public final class TopicTarget implements FanoutTarget {
     private static final String ENVELOPE_BODY = "\"Message\" : \"";
     private static final String RECEIVES = "ApproximateReceiveCount";
     private static final int LAG_MAX = 2_000;
-    private static final int STREAMS = 60;
-    private static final int STREAMS_PER_QUEUE_MAX = 16;
+    private static final int STREAMS = 20;
+    private static final int STREAMS_PER_QUEUE_MAX = 4;
 
     private static final ReceiveOptions POLL =
             new ReceiveOptions(10, Duration.ofSeconds(1), null, List.of(RECEIVES), List.of());

@@ -182,6 +182,7 @@ public final class Cluster implements AutoCloseable {
         try {
             HttpURLConnection probe = (HttpURLConnection)
                     URI.create(httpAddress(node) + "/readyz").toURL().openConnection();
+            probe.setReadTimeout((int) HEALTHY_WITHIN.toMillis());
             return probe.getResponseCode() == HttpURLConnection.HTTP_OK;
         } catch (IOException notListening) {
             return false;

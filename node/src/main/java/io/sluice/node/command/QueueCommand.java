@@ -149,7 +149,7 @@ public sealed interface QueueCommand extends Command {
     /**
      * Receives messages and leases them. Replies with {@link QueueReply.Received}.
      *
-     * @param messagesMax 1 to 10 for a call, up to 100 for a stream
+     * @param messagesMax 1 to 10 for a call, up to 1,000 for a stream
      * @param visibilityMillis absent for the queue's visibility timeout
      * @param waitMode whether this is a long poll
      * @param attemptId receive request attempt id on a FIFO queue: a retry with the same id gets the same messages;
@@ -195,8 +195,8 @@ public sealed interface QueueCommand extends Command {
                     || received.messages().isEmpty()) {
                 return Optional.empty();
             }
-            List<VisibilityChange> changes = received.messages().stream()
-                    .map(one -> new VisibilityChange(new Receipt(one.sequence(), one.lease()), 0))
+            List<VisibilityChange> changes = received.receipts().stream()
+                    .map(receipt -> new VisibilityChange(receipt, 0))
                     .toList();
             return Optional.of(new ChangeVisibility(queue, changes, true, "the consumer was gone"));
         }

@@ -1,6 +1,7 @@
 package io.sluice.node.command;
 
 import io.sluice.node.model.ResourceId;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -18,6 +19,8 @@ public sealed interface QueueQuery extends Query {
         R describeQueue(DescribeQueue query, T read);
 
         R peek(Peek query, T read);
+
+        R readLeased(ReadLeased query, T read);
 
         R listMoves(ListMoves query, T read);
 
@@ -56,6 +59,18 @@ public sealed interface QueueQuery extends Query {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T read) {
             return rules.peek(this, read);
+        }
+    }
+
+    /** Reads the messages that a {@link QueueReply.Received} has omitted. Replies with another one. */
+    record ReadLeased(ResourceId queue, List<QueueReply.ReceivedOne> messages) implements QueueQuery {
+        public ReadLeased {
+            messages = List.copyOf(messages);
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T read) {
+            return rules.readLeased(this, read);
         }
     }
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Replies of queues. */
 public sealed interface QueueReply extends Reply {
@@ -130,8 +131,17 @@ public sealed interface QueueReply extends Reply {
         }
     }
 
-    /** The received messages, if any, and why there are not more. */
-    record Received(List<ReceivedOne> messages, ThrottleReason reason) implements QueueReply {
+    /**
+     * The received messages, if any, and why there are not more.
+     *
+     * @param omitted further leased messages, whose payloads did not fit; {@link QueueQuery.ReadLeased} reads them
+     */
+    record Received(List<ReceivedOne> messages, ThrottleReason reason, List<ReceivedOne> omitted)
+            implements QueueReply {
+        public Received(List<ReceivedOne> messages, ThrottleReason reason) {
+            this(messages, reason, List.of());
+        }
+
         public Received(List<ReceivedOne> messages) {
             this(messages, ThrottleReason.NOTHING);
         }
@@ -153,6 +163,14 @@ public sealed interface QueueReply extends Reply {
 
         public Received {
             messages = List.copyOf(messages);
+            omitted = List.copyOf(omitted);
+        }
+
+        /** The receipts of all leased messages, including the omitted ones. */
+        public List<Receipt> receipts() {
+            return Stream.concat(messages.stream(), omitted.stream())
+                    .map(one -> new Receipt(one.sequence(), one.lease()))
+                    .toList();
         }
     }
 

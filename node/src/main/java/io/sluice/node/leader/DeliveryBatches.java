@@ -18,7 +18,7 @@ public final class DeliveryBatches {
     /** The commands of a round are committed one after the other, so each further one delays its subscribers. */
     static final int TARGETS_MAX = 500;
 
-    private static final int COPIES_MAX = 2_000;
+    private static final int COPIES_MAX = 4_000;
     private static final int COPIED_BYTES_MAX = 4 << 20;
 
     private final ResourceId source;

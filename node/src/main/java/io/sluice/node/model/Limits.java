@@ -26,6 +26,9 @@ public final class Limits {
     /** Messages or receipts in one batch of a {@code Consume} stream (AWS batches: 10). */
     public static final int BATCH_ENTRIES_MAX = 100;
 
+    /** Payload in bytes after which a reply omits further leased messages. Ten messages, a call's most, always fit. */
+    public static final int RECEIVED_BYTES_MAX = 12 << 20;
+
     /** Longest visibility timeout, counted from the receive (AWS: 12 hours). */
     public static final long VISIBILITY_MILLIS_MAX = 43_200_000;
 
@@ -213,8 +216,14 @@ public final class Limits {
     /** Bytes after which a command removes no further batch from a journal. */
     public static final int TRIMMED_BYTES_MAX = 4 << 20;
 
-    /** Messages of a topic that are delivered in one round. */
-    public static final int DELIVERY_ROUND_MAX = 500;
+    /** Messages of a topic that are delivered in one round. One command can trim as many. */
+    public static final int DELIVERY_ROUND_MAX = TRIMMED_BATCHES_MAX;
+
+    /** Bytes of such a round; with what delivery adds to each message, they still fit one command. */
+    public static final int DELIVERY_ROUND_BYTES_MAX = 800 * 1024;
+
+    /** Messages that a replay reads at once. When no more are left, it knows its end. */
+    public static final int REPLAY_ROUND_MAX = 500;
 
     /** Undelivered bytes of a topic above which publishers are throttled. */
     public static final long TOPIC_BACKLOG_BYTES_MAX = 256L << 20;

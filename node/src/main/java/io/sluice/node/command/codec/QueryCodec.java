@@ -37,6 +37,7 @@ public final class QueryCodec {
                         GET_SCHEDULE,
                         LIST_SCHEDULES,
                         DUE_SCHEDULES,
+                        READ_LEASED,
                         TRACE,
                         BROWSE,
                         GRAVES -> QueueQueryCodec.fromRecord(record);

@@ -9,6 +9,7 @@ import io.sluice.record.v1.GravesQuery;
 import io.sluice.record.v1.ListGroupsQuery;
 import io.sluice.record.v1.ListSchedulesQuery;
 import io.sluice.record.v1.QueryRecord;
+import io.sluice.record.v1.ReadLeasedQuery;
 import io.sluice.record.v1.ResourceQuery;
 import io.sluice.record.v1.TraceQuery;
 import java.util.Optional;
@@ -27,6 +28,10 @@ final class QueueQueryCodec {
                 new QueueQuery.DescribeQueue(
                         new ResourceId(record.getDescribeQueue().getResource()));
             case PEEK -> new QueueQuery.Peek(new ResourceId(record.getPeek().getResource()));
+            case READ_LEASED ->
+                new QueueQuery.ReadLeased(
+                        new ResourceId(record.getReadLeased().getQueue()),
+                        QueueReplyCodec.fromRecords(record.getReadLeased().getMessagesList()));
             case LIST_MOVES -> new QueueQuery.ListMoves(resource(record.getListMoves()));
             case LIST_GROUPS -> listGroups(record.getListGroups());
             case DESCRIBE_DELIVERY -> new QueueQuery.DescribeDelivery(resource(record.getDescribeDelivery()));
@@ -81,6 +86,14 @@ final class QueueQueryCodec {
         public QueryRecord peek(QueueQuery.Peek query, QueryRecord.Builder record) {
             return record.setPeek(ResourceQuery.newBuilder()
                             .setResource(query.resource().value()))
+                    .build();
+        }
+
+        @Override
+        public QueryRecord readLeased(QueueQuery.ReadLeased query, QueryRecord.Builder record) {
+            return record.setReadLeased(ReadLeasedQuery.newBuilder()
+                            .setQueue(query.queue().value())
+                            .addAllMessages(QueueReplyCodec.toRecords(query.messages())))
                     .build();
         }
 

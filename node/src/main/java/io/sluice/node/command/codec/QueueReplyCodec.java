@@ -82,8 +82,15 @@ final class QueueReplyCodec {
     }
 
     private static Reply received(ReceivedRecord record) {
-        List<QueueReply.ReceivedOne> messages = new ArrayList<>(record.getMessagesCount());
-        for (ReceivedOneRecord one : record.getMessagesList()) {
+        return new QueueReply.Received(
+                fromRecords(record.getMessagesList()),
+                ThrottleReason.of(record.getWithheld()),
+                fromRecords(record.getOmittedList()));
+    }
+
+    static List<QueueReply.ReceivedOne> fromRecords(List<ReceivedOneRecord> records) {
+        List<QueueReply.ReceivedOne> messages = new ArrayList<>(records.size());
+        for (ReceivedOneRecord one : records) {
             messages.add(new QueueReply.ReceivedOne(
                     one.getSequence(),
                     one.getLease(),
@@ -92,7 +99,22 @@ final class QueueReplyCodec {
                     BytesCodec.slice(one.getPayload()),
                     one.hasOrigin() ? Optional.of(OutboxMessageCodec.fromRecord(one.getOrigin())) : Optional.empty()));
         }
-        return new QueueReply.Received(messages, ThrottleReason.of(record.getWithheld()));
+        return messages;
+    }
+
+    static List<ReceivedOneRecord> toRecords(List<QueueReply.ReceivedOne> messages) {
+        List<ReceivedOneRecord> records = new ArrayList<>(messages.size());
+        for (QueueReply.ReceivedOne one : messages) {
+            ReceivedOneRecord.Builder message = ReceivedOneRecord.newBuilder()
+                    .setSequence(one.sequence())
+                    .setLease(one.lease())
+                    .setFirstReceivedMillis(one.firstReceivedMillis())
+                    .setSentMillis(one.sentMillis())
+                    .setPayload(BytesCodec.wrap(one.payload()));
+            one.origin().ifPresent(origin -> message.setOrigin(OutboxMessageCodec.toRecord(origin)));
+            records.add(message.build());
+        }
+        return records;
     }
 
     private static Reply described(QueueDescribedRecord record) {
@@ -138,18 +160,10 @@ final class QueueReplyCodec {
 
         @Override
         public ReplyRecord received(QueueReply.Received reply) {
-            ReceivedRecord.Builder record =
-                    ReceivedRecord.newBuilder().setWithheld(reply.reason().number());
-            for (QueueReply.ReceivedOne one : reply.messages()) {
-                ReceivedOneRecord.Builder message = ReceivedOneRecord.newBuilder()
-                        .setSequence(one.sequence())
-                        .setLease(one.lease())
-                        .setFirstReceivedMillis(one.firstReceivedMillis())
-                        .setSentMillis(one.sentMillis())
-                        .setPayload(BytesCodec.wrap(one.payload()));
-                one.origin().ifPresent(origin -> message.setOrigin(OutboxMessageCodec.toRecord(origin)));
-                record.addMessages(message);
-            }
+            ReceivedRecord.Builder record = ReceivedRecord.newBuilder()
+                    .addAllMessages(toRecords(reply.messages()))
+                    .addAllOmitted(toRecords(reply.omitted()))
+                    .setWithheld(reply.reason().number());
             return ReplyRecord.newBuilder().setReceived(record).build();
         }
 

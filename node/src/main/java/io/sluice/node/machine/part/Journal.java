@@ -119,6 +119,15 @@ public final class Journal {
         if (!rows.isEmpty() && rows.get(0).millis() < sinceMillis) {
             rows = rows(seek(sinceMillis), countMax);
         }
+        return withRecords(rows);
+    }
+
+    /** Reads the messages of one round of delivery. */
+    public List<JournalBatch> readRound(long from) {
+        return withRecords(rows(from, Limits.DELIVERY_ROUND_MAX, Limits.DELIVERY_ROUND_BYTES_MAX));
+    }
+
+    private List<JournalBatch> withRecords(List<JournalBatch> rows) {
         return rows.stream()
                 .map(batch -> batch.lacksRecords()
                         ? batch.withRecords(view.get(JournalTables.PAYLOADS, key(batch.next() - 1))
@@ -128,12 +137,16 @@ public final class Journal {
     }
 
     private List<JournalBatch> rows(long from, int countMax) {
+        return rows(from, countMax, Limits.JOURNAL_READ_BYTES_MAX);
+    }
+
+    private List<JournalBatch> rows(long from, int countMax, int bytesMax) {
         long start = Math.max(from, row.first());
         List<JournalBatch> batches = new ArrayList<>();
         long[] bytes = {0};
         Predicate<JournalBatch> take = batch -> {
             bytes[0] += batch.size();
-            if (bytes[0] > Limits.JOURNAL_READ_BYTES_MAX && !batches.isEmpty()) {
+            if (bytes[0] > bytesMax && !batches.isEmpty()) {
                 return false;
             }
             batches.add(batch);

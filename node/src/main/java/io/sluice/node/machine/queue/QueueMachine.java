@@ -250,23 +250,9 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
 
     @Override
     public Reply fill(View view, Command command, Reply reply) {
-        if (!(command instanceof QueueCommand.Receive receive) || !(reply instanceof QueueReply.Received received)) {
-            return reply;
-        }
-        List<QueueReply.ReceivedOne> filled =
-                new ArrayList<>(received.messages().size());
-        for (QueueReply.ReceivedOne one : received.messages()) {
-            // The answer to a retry leaves out messages that were deleted since the first answer.
-            view.get(QueueTables.MESSAGES, new Keys.InResource(receive.queue(), one.sequence()))
-                    .ifPresent(row -> filled.add(new QueueReply.ReceivedOne(
-                            one.sequence(),
-                            one.lease(),
-                            one.firstReceivedMillis(),
-                            row.sentMillis(),
-                            row.payload(),
-                            row.origin())));
-        }
-        return new QueueReply.Received(filled, received.reason());
+        return command instanceof QueueCommand.Receive receive && reply instanceof QueueReply.Received received
+                ? LeasedPayloads.read(view, receive.queue(), received)
+                : reply;
     }
 
     @Override

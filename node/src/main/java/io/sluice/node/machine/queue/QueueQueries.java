@@ -77,6 +77,11 @@ public final class QueueQueries implements QueueQuery.Rules<ReadContext, Reply> 
                 .orElseGet(() -> new QueueReply.Readiness(false, false, Long.MAX_VALUE, 0));
     }
 
+    @Override
+    public Reply readLeased(QueueQuery.ReadLeased query, ReadContext context) {
+        return LeasedPayloads.read(context.view(), query.queue(), new QueueReply.Received(query.messages()));
+    }
+
     /** The stored moves out of a queue, newest first. */
     @Override
     public Reply listMoves(QueueQuery.ListMoves query, ReadContext context) {

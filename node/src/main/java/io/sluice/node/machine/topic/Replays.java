@@ -58,7 +58,7 @@ record Replays(StoredTopic topic, ApplyContext context) {
                     Journal archive = topic.archive(context.tx());
                     long next = Math.max(
                             Math.max(replay.next(), command.next()), archive.isEmpty() ? newest : archive.first());
-                    long end = replay.end() == UNDECIDED && newest - next <= Limits.DELIVERY_ROUND_MAX
+                    long end = replay.end() == UNDECIDED && newest - next <= Limits.REPLAY_ROUND_MAX
                             ? newest
                             : replay.end();
                     if (next >= end) {

@@ -64,7 +64,7 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
         return StoredTopic.find(context.view(), query.topic())
                 .<Reply>map(topic -> new TopicReply.Undelivered(
                         topic.state().revision(),
-                        topic.journal().read(query.from(), Limits.DELIVERY_ROUND_MAX),
+                        topic.journal().readRound(query.from()),
                         runningReplays(topic, context.view())))
                 .orElse(StoredTopic.MISSING);
     }
@@ -115,7 +115,7 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
                 query.topic(),
                 topic -> new TopicReply.Undelivered(
                         topic.state().revision(),
-                        topic.archive(context.view()).read(query.from(), Limits.DELIVERY_ROUND_MAX),
+                        topic.archive(context.view()).read(query.from(), Limits.REPLAY_ROUND_MAX),
                         List.of()));
     }
 

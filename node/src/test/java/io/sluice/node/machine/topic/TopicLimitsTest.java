@@ -83,7 +83,7 @@ final class TopicLimitsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 500", "262144, 2", "262145, 1", "1048576, 1"})
+    @CsvSource({"1, 1000", "409600, 2", "409601, 1", "1048576, 1"})
     void aRoundIsBoundedAndOneCommandTrimsIt(int bytes, int count) {
         subscribe("q", "");
         IntStream.rangeClosed(0, count).forEach(i -> publish(bytes));

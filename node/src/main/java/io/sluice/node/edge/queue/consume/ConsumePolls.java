@@ -3,7 +3,6 @@ package io.sluice.node.edge.queue.consume;
 import io.sluice.api.v1.ConsumeMessages;
 import io.sluice.api.v1.ConsumeResponse;
 import io.sluice.api.v1.ConsumeStart;
-import io.sluice.api.v1.Message;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueCommand.VisibilityChange;
 import io.sluice.node.command.QueueReply;
@@ -16,7 +15,6 @@ import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.Limits;
 import io.sluice.node.raft.ProposeFailure;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
@@ -31,6 +29,10 @@ import org.jspecify.annotations.Nullable;
 final class ConsumePolls {
     private static final long POLL_WAIT_MILLIS = 20_000;
     private static final int FIRST_POLL_MESSAGES = 10;
+
+    /** A poll takes one commit, so its size bounds the rate of a stream. */
+    private static final int POLL_MESSAGES_MAX = 1_000;
+
     /**
      * Target size of a poll, and maximum size of a pushed response unless its first message alone is larger. Clients
      * accept 4 MiB.
@@ -50,6 +52,10 @@ final class ConsumePolls {
     private final OptionalLong visibilityMillis;
     private final String consumer;
     private @Nullable RetriedCommand poll;
+    /** Leased messages whose payloads must be read before the next poll. */
+    private List<QueueReply.ReceivedOne> omitted = List.of();
+
+    private boolean reading;
     private boolean pausing;
     private int credit;
     private int messagesMax = FIRST_POLL_MESSAGES;
@@ -93,9 +99,19 @@ final class ConsumePolls {
 
     /** Starts a poll if there is credit and none is running. */
     void poll() {
-        if (poll != null || pausing || credit == 0) {
+        if (poll != null || reading || pausing) {
             return;
         }
+        if (!omitted.isEmpty()) {
+            reading = true;
+            var unused = shared.read(queue, omitted)
+                    .whenComplete((reply, thrown) -> stream.inOrder(() -> read(reply, thrown)));
+        } else if (credit > 0) {
+            receive();
+        }
+    }
+
+    private void receive() {
         var command = new QueueCommand.Receive(
                 queue.id(), Math.min(credit, messagesMax), visibilityMillis, WaitMode.LONG, "", consumer);
         long startNanos = System.nanoTime();
@@ -116,7 +132,7 @@ final class ConsumePolls {
     private void polled(@Nullable Reply reply, @Nullable Throwable thrown, long startNanos) {
         poll = null;
         if (reply instanceof QueueReply.Received received) {
-            take(received.messages(), startNanos);
+            take(received, startNanos);
             notices.note(received.reason());
         } else if (!stream.isOver()) {
             retry(reply, thrown);
@@ -124,14 +140,33 @@ final class ConsumePolls {
         stream.proceed();
     }
 
-    private void take(List<QueueReply.ReceivedOne> messages, long startNanos) {
+    private void take(QueueReply.Received received, long startNanos) {
+        List<Receipt> leased = received.receipts();
+        long nowNanos = System.nanoTime();
         if (stream.isOver()) {
-            giveBack(messages);
-        } else if (!messages.isEmpty()) {
-            push(messages);
-        } else if (System.nanoTime() - startNanos < EMPTY_TOO_SOON_NANOS) {
+            giveBack(leased);
+        } else if (!leased.isEmpty()) {
+            credit -= leased.size();
+            leased.forEach(receipt -> held.add(receipt, nowNanos));
+            push(received);
+        } else if (nowNanos - startNanos < EMPTY_TOO_SOON_NANOS) {
             pause();
         }
+    }
+
+    private void read(@Nullable Reply reply, @Nullable Throwable thrown) {
+        reading = false;
+        if (stream.isOver()) {
+            return;
+        }
+        if (reply instanceof QueueReply.Received received) {
+            // Messages that were deleted meanwhile use no credit.
+            credit += omitted.size() - received.receipts().size();
+            push(received);
+        } else {
+            retry(reply, thrown);
+        }
+        stream.proceed();
     }
 
     private void retry(@Nullable Reply reply, @Nullable Throwable thrown) {
@@ -161,33 +196,35 @@ final class ConsumePolls {
     }
 
     /** Returns messages that arrived after the stream had ended. */
-    private void giveBack(List<QueueReply.ReceivedOne> messages) {
-        if (messages.isEmpty()) {
-            return;
+    private void giveBack(List<Receipt> leased) {
+        if (!leased.isEmpty()) {
+            var unused = shared.release(
+                    queue,
+                    leased.stream()
+                            .map(receipt -> new VisibilityChange(receipt, 0))
+                            .toList(),
+                    held.isSession());
         }
-        List<VisibilityChange> changes = new ArrayList<>(messages.size());
-        for (QueueReply.ReceivedOne one : messages) {
-            changes.add(new VisibilityChange(new Receipt(one.sequence(), one.lease()), 0));
-        }
-        var unused = shared.release(queue, changes, held.isSession());
     }
 
-    private void push(List<QueueReply.ReceivedOne> messages) {
-        credit -= messages.size();
+    private void push(QueueReply.Received received) {
+        omitted = received.omitted();
+        if (received.messages().isEmpty()) {
+            return;
+        }
         ConsumeMessages.Builder batch = ConsumeMessages.newBuilder();
         long batchBytes = 0;
         long allBytes = 0;
-        long nowNanos = System.nanoTime();
-        for (QueueReply.ReceivedOne one : messages) {
+        for (QueueReply.ReceivedOne one : received.messages()) {
             int bytes = one.payload().size();
-            if (batch.getMessagesCount() > 0 && batchBytes + bytes > PUSH_BYTES_MAX) {
+            // A client may settle a response in one request, which takes at most BATCH_ENTRIES_MAX receipts.
+            if (batch.getMessagesCount() == Limits.BATCH_ENTRIES_MAX
+                    || (batch.getMessagesCount() > 0 && batchBytes + bytes > PUSH_BYTES_MAX)) {
                 send(batch);
                 batch = ConsumeMessages.newBuilder();
                 batchBytes = 0;
             }
-            Message message = view.show(queue, one);
-            held.add(new Receipt(one.sequence(), one.lease()), nowNanos);
-            batch.addMessages(message);
+            batch.addMessages(view.show(queue, one));
             if (held.isSession()) {
                 batch.addFencingNumbers(one.lease());
             }
@@ -195,8 +232,14 @@ final class ConsumePolls {
             allBytes += bytes;
         }
         send(batch);
-        messagesMax = (int) Math.max(
-                1, Math.min(Limits.BATCH_ENTRIES_MAX, PUSH_BYTES_MAX / Math.max(1, allBytes / messages.size())));
+        messagesMax = nextPollSize(received.messages().size(), allBytes);
+    }
+
+    /** Polls grow only while they find much, so that a burst at a quiet queue is shared among its consumers. */
+    private int nextPollSize(int messages, long bytes) {
+        int most = shared.limitsReplies(queue) ? POLL_MESSAGES_MAX : Limits.BATCH_ENTRIES_MAX;
+        int byCount = Math.min(most, Math.max(Limits.BATCH_ENTRIES_MAX, 2 * messages));
+        return (int) Math.max(1, Math.min(byCount, PUSH_BYTES_MAX / Math.max(1, bytes / messages)));
     }
 
     private void send(ConsumeMessages.Builder batch) {

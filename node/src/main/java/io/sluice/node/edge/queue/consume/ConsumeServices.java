@@ -4,6 +4,9 @@ import io.sluice.api.v1.ConsumeStart;
 import io.sluice.node.cluster.Router;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueCommand.VisibilityChange;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Reply;
 import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.ApiCall;
@@ -13,6 +16,7 @@ import io.sluice.node.edge.queue.message.MessageView;
 import io.sluice.node.edge.queue.message.Receipts;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceKind;
@@ -33,8 +37,9 @@ public final class ConsumeServices {
     private static final Action RECEIVE = Action.of(ResourceKind.QUEUE, "ReceiveMessage");
     private static final Action DELETE = Action.of(ResourceKind.QUEUE, "DeleteMessage");
     private static final Action HIDE = Action.of(ResourceKind.QUEUE, "ChangeMessageVisibility");
-    private static final long LOCATE_NANOS = TimeUnit.SECONDS.toNanos(20);
+    private static final long QUERY_NANOS = TimeUnit.SECONDS.toNanos(20);
 
+    private final Router router;
     private final QueueRouting routing;
     private final RetriedCommand.Sender sender;
     private final CallIds ids;
@@ -50,6 +55,7 @@ public final class ConsumeServices {
             MessageView.Maker views,
             NodeId node,
             ScheduledExecutorService timer) {
+        this.router = router;
         this.routing = routing;
         this.sender = new RetriedCommand.Sender(router, timer);
         this.ids = ids;
@@ -69,7 +75,7 @@ public final class ConsumeServices {
 
     /** Finds the queue, and checks that the caller may receive, delete and change the visibility of messages. */
     CompletableFuture<LocatedResource> locate(Caller caller, String queueUrl) {
-        ApiCall call = new ApiCall(System.nanoTime() + LOCATE_NANOS, caller, RECEIVE, Optional.empty(), true);
+        ApiCall call = new ApiCall(System.nanoTime() + QUERY_NANOS, caller, RECEIVE, Optional.empty(), true);
         return routing.locate(call, queueUrl)
                 .thenCompose(queue -> routing.find(call, DELETE, queue.name())
                         .thenCompose(found -> routing.find(call, HIDE, queue.name()))
@@ -84,6 +90,17 @@ public final class ConsumeServices {
     /** Sends a command and retries it while the cluster cannot answer. */
     RetriedCommand send(LocatedResource queue, QueueCommand command, OptionalLong waitMillis) {
         return sender.send(queue, ids.fresh(ApiOperation.CONSUME).only(), command, waitMillis);
+    }
+
+    /** Whether every node limits the bytes of a reply, so that a poll may ask for many messages of unknown size. */
+    boolean limitsReplies(LocatedResource queue) {
+        return router.format(queue.tablet()) >= Format.FOURTH;
+    }
+
+    /** Reads the payloads of messages that the reply to a poll has omitted. */
+    CompletableFuture<Reply> read(LocatedResource queue, List<QueueReply.ReceivedOne> omitted) {
+        return router.query(
+                queue.tablet(), new QueueQuery.ReadLeased(queue.id(), omitted), System.nanoTime() + QUERY_NANOS);
     }
 
     /** Schedules a task; returns false, and never runs it, if the node is shutting down. */

@@ -178,6 +178,20 @@ final class ConsumeTest {
     }
 
     @Test
+    void pollsMoreAtOnceFromABacklogButPushesWhatOneRequestCanSettle() {
+        send(2_510);
+        TestConsumer consumer = open(10_000);
+        consumer.awaitMessages(2_510);
+
+        assertThat(api.router.executed(QueueCommand.Receive.class))
+                .extracting(poll -> ((QueueCommand.Receive) poll.command()).messagesMax())
+                .startsWith(10, 100, 200, 400, 800, 1_000);
+        assertThat(consumer.responses())
+                .allSatisfy(response ->
+                        assertThat(response.getMessages().getMessagesCount()).isLessThanOrEqualTo(100));
+    }
+
+    @Test
     void settlesAndTellsWhenAsked() {
         send(4);
         TestConsumer consumer = open(4);
