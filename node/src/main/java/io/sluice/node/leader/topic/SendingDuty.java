@@ -49,11 +49,6 @@ public final class SendingDuty implements Duty {
     /** Reports in one command; an answer has up to 12 KiB. */
     private static final int REPORTS_MAX = 64;
 
-    /** What all endpoints of one protocol may have on their way: 1,000 small requests, or fewer large ones. */
-    private static final long BUDGET_BYTES = 16 << 20;
-
-    private static final int REQUEST_BYTES_MIN = 16 << 10;
-
     private final CompletableFuture<TopicDelivery.Parts> parts;
     private final LongSupplier logMillis;
     private final Executor serial;
@@ -65,7 +60,7 @@ public final class SendingDuty implements Duty {
 
     private boolean servingQueued;
 
-    private final Map<String, Long> usedBytes = new HashMap<>();
+    private final Map<String, RequestBudget> budgetsByProtocol = new HashMap<>();
     private final Map<ResourceId, List<AttemptReport>> reports = new TreeMap<>();
     private volatile boolean ended;
 
@@ -77,17 +72,14 @@ public final class SendingDuty implements Duty {
         Compiled compiled;
 
         long dueMillis;
+        boolean slow;
 
         Endpoint(Effect.Outbound id) {
             this.id = id;
         }
     }
 
-    private record Compiled(TopicSettings topic, SubscriptionVersion subscription, Sender sender) {
-        String protocol() {
-            return subscription.subscriber().protocol();
-        }
-    }
+    private record Compiled(TopicSettings topic, SubscriptionVersion subscription, Sender sender) {}
 
     public SendingDuty(CompletableFuture<TopicDelivery.Parts> parts, LongSupplier logMillis, Executor executor) {
         this.parts = parts;
@@ -152,7 +144,12 @@ public final class SendingDuty implements Duty {
 
     private boolean hasBudget(Endpoint endpoint) {
         Compiled known = endpoint.compiled;
-        return known == null || usedBytes.getOrDefault(known.protocol(), 0L) < BUDGET_BYTES;
+        return known == null || budget(known).admits(endpoint.slow);
+    }
+
+    private RequestBudget budget(Compiled compiled) {
+        return budgetsByProtocol.computeIfAbsent(
+                compiled.subscription().subscriber().protocol(), any -> new RequestBudget());
     }
 
     private void serve(Endpoint endpoint) {
@@ -194,13 +191,12 @@ public final class SendingDuty implements Duty {
 
     private void send(
             Endpoint endpoint, Compiled compiled, OutboundDelivery delivery, JournalBatch message, long nowMillis) {
-        long cost = Math.max(REQUEST_BYTES_MIN, delivery.bytes());
-        usedBytes.merge(compiled.protocol(), cost, Long::sum);
+        Runnable release = budget(compiled).take(delivery.bytes(), endpoint.slow);
         endpoint.window.began(delivery, compiled.sender().rate());
         var unused = CompletableFuture.allOf()
                 .thenCompose(now -> compiled.sender().send(delivery, message, nowMillis))
                 .whenComplete((sent, thrown) -> later(() -> {
-                    usedBytes.merge(compiled.protocol(), -cost, Long::sum);
+                    release.run();
                     endpoint.window.ended(
                             delivery, thrown == null && sent.attempt().outcome().isSuccess());
                     if (thrown != null) {
@@ -212,6 +208,7 @@ public final class SendingDuty implements Duty {
                         endpoint.dueMillis = logMillis.getAsLong() + RETRY_MILLIS;
                         return;
                     }
+                    endpoint.slow = sent.attempt().durationMillis() >= RequestBudget.SLOW_MILLIS;
                     if (delivery.kind() == DeliveryKind.NOTIFICATION) {
                         parts.join().meters().count(sent);
                     }

@@ -36,10 +36,14 @@ final class SendingDutyTest {
     private static final TopicSettings SETTINGS = new TopicSettings("000000000000", "t", new TreeMap<>());
     private static final Sender.Sent DELIVERED =
             new Sender.Sent(new DeliveryAttempt("", 1, 0, 0, AttemptOutcome.DELIVERED, 200, ""), 0, false);
+    private static final Sender.Sent TIMED_OUT =
+            new Sender.Sent(new DeliveryAttempt("", 1, 0, 15_000, AttemptOutcome.RETRYING, 0, ""), 0, false);
 
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private final Queue<CompletableFuture<Sender.Sent>> requests = new ArrayDeque<>();
+    private final Queue<CompletableFuture<Sender.Sent>> hanging = new ArrayDeque<>();
     private final Map<Long, Integer> sent = new TreeMap<>();
+    private long firstDead = Long.MAX_VALUE;
     private long numbers;
     private int reads;
 
@@ -63,6 +67,26 @@ final class SendingDutyTest {
 
         assertThat(sent).hasSize(2_000);
         assertThat(Collections.max(sent.values())).isLessThanOrEqualTo(3 * Collections.min(sent.values()));
+    }
+
+    @Test
+    void deadEndpointsLeaveRoomForOneThatAnswersAndStillGetTheirTurns() {
+        firstDead = 2;
+        wake(2_000);
+        for (int round = 0; round < 8; round++) {
+            List<CompletableFuture<Sender.Sent>> expired = List.copyOf(hanging);
+            hanging.clear();
+            expired.forEach(request -> request.complete(TIMED_OUT));
+            runTasks();
+        }
+
+        for (int i = 0; i < 100; i++) {
+            assertThat(requests).as("requests to the living endpoint").isNotEmpty();
+            answer(1);
+        }
+
+        assertThat(sent).hasSize(2_000);
+        assertThat(hanging).hasSizeBetween(700, 800);
     }
 
     @Test
@@ -132,7 +156,7 @@ final class SendingDutyTest {
                 public CompletableFuture<Sent> send(OutboundDelivery delivery, JournalBatch message, long nowMillis) {
                     sent.merge(subscription.id(), 1, Integer::sum);
                     CompletableFuture<Sent> answer = new CompletableFuture<>();
-                    requests.add(answer);
+                    (subscription.id() < firstDead ? requests : hanging).add(answer);
                     return answer;
                 }
             };
