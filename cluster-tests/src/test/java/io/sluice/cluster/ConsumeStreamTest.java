@@ -3,6 +3,8 @@ package io.sluice.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grpc.stub.ClientCallStreamObserver;
+import io.grpc.stub.ClientResponseObserver;
 import io.grpc.stub.StreamObserver;
 import io.sluice.api.v1.ConsumeAcknowledge;
 import io.sluice.api.v1.ConsumeCredit;
@@ -36,10 +38,20 @@ final class ConsumeStreamTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.sharedByFaults();
 
-    /** Collects what the server pushes. */
-    private static final class Pushed implements StreamObserver<ConsumeResponse> {
+    /** Collects what the server pushes, up to a number of responses. */
+    private static final class Pushed implements ClientResponseObserver<ConsumeRequest, ConsumeResponse> {
         private final List<Message> messages = new CopyOnWriteArrayList<>();
         private final Set<String> troubles = ConcurrentHashMap.newKeySet();
+        private final int responsesMax;
+
+        Pushed(int responsesMax) {
+            this.responsesMax = responsesMax;
+        }
+
+        @Override
+        public void beforeStart(ClientCallStreamObserver<ConsumeRequest> stream) {
+            stream.disableAutoRequestWithInitial(responsesMax);
+        }
 
         @Override
         public void onNext(ConsumeResponse response) {
@@ -64,15 +76,8 @@ final class ConsumeStreamTest {
         String url = cluster.createQueue("consume", Map.of());
         NodeProcess leader = cluster.leaderOf(url);
         Endpoint other = cluster.endpoint(cluster.otherThan(leader));
-        Pushed pushed = new Pushed();
-        StreamObserver<ConsumeRequest> stream =
-                QueueServiceGrpc.newStub(other.channel()).consume(pushed);
-        stream.onNext(ConsumeRequest.newBuilder()
-                .setStart(ConsumeStart.newBuilder()
-                        .setQueueUrl(url)
-                        .setVisibilityTimeout(60)
-                        .setCredit(CREDIT))
-                .build());
+        Pushed pushed = new Pushed(Integer.MAX_VALUE);
+        StreamObserver<ConsumeRequest> stream = open(other, url, CREDIT, pushed);
         for (int i = 0; i < 2 * CREDIT; i++) {
             Requests.send(other, url, "body " + i);
         }
@@ -96,26 +101,25 @@ final class ConsumeStreamTest {
         stream.onCompleted();
     }
 
-    /** The stream sizes its poll by the small messages, and the large ones exceed what nodes accept from each other. */
+    /**
+     * The stream sizes its poll by the small messages, and the large ones exceed what nodes accept from each other. The
+     * client stops reading at the first large one, so the next leader must supply the rest.
+     */
     @Test
-    void largeMessagesBehindSmallOnesArriveThroughAnotherNode() {
+    void largeMessagesBehindSmallOnesArriveThroughAnotherNodeThoughTheLeaderDies() {
         Cluster cluster = CLUSTER.get();
         String url = cluster.createQueue("consume-large", Map.of());
-        Endpoint other = cluster.endpoint(cluster.otherThan(cluster.leaderOf(url)));
+        NodeProcess leader = cluster.leaderOf(url);
+        Endpoint other = cluster.endpoint(cluster.otherThan(leader));
         for (int i = 0; i < CREDIT + LARGE; i++) {
             Requests.send(other, url, i < CREDIT ? "small" : "x".repeat(1_000_000));
         }
-        Pushed pushed = new Pushed();
-        StreamObserver<ConsumeRequest> stream =
-                QueueServiceGrpc.newStub(other.channel()).consume(pushed);
+        Pushed pushed = new Pushed(3); // the start, the small ones, one large one
+        ClientCallStreamObserver<ConsumeRequest> stream = open(other, url, 100, pushed);
+        await().atMost(Cluster.HEALTHY_WITHIN).until(() -> pushed.messages.size() > CREDIT);
 
-        stream.onNext(ConsumeRequest.newBuilder()
-                .setStart(ConsumeStart.newBuilder()
-                        .setQueueUrl(url)
-                        .setVisibilityTimeout(3_600)
-                        .addMessageSystemAttributeNames("ApproximateReceiveCount")
-                        .setCredit(100))
-                .build());
+        leader.kill();
+        stream.request(LARGE);
 
         await().atMost(Cluster.HEALTHY_WITHIN).until(() -> pushed.messages.size() >= CREDIT + LARGE);
         assertThat(pushed.troubles).isEmpty();
@@ -127,6 +131,19 @@ final class ConsumeStreamTest {
                 .extracting(message -> message.getBodyBytes().size())
                 .containsOnly(1_000_000);
         stream.onCompleted();
+    }
+
+    private static ClientCallStreamObserver<ConsumeRequest> open(Endpoint node, String url, int credit, Pushed pushed) {
+        var stream = (ClientCallStreamObserver<ConsumeRequest>)
+                QueueServiceGrpc.newStub(node.channel()).consume(pushed);
+        stream.onNext(ConsumeRequest.newBuilder()
+                .setStart(ConsumeStart.newBuilder()
+                        .setQueueUrl(url)
+                        .setVisibilityTimeout(3_600)
+                        .addMessageSystemAttributeNames("ApproximateReceiveCount")
+                        .setCredit(credit))
+                .build());
+        return stream;
     }
 
     private static ConsumeRequest acknowledge(List<Message> messages) {

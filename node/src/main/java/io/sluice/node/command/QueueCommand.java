@@ -195,10 +195,7 @@ public sealed interface QueueCommand extends Command {
                     || received.messages().isEmpty()) {
                 return Optional.empty();
             }
-            List<VisibilityChange> changes = received.receipts().stream()
-                    .map(receipt -> new VisibilityChange(receipt, 0))
-                    .toList();
-            return Optional.of(new ChangeVisibility(queue, changes, true, "the consumer was gone"));
+            return Optional.of(new ChangeVisibility(queue, received.releases(), true, "the consumer was gone"));
         }
 
         @Override

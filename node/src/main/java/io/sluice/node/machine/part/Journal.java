@@ -122,9 +122,9 @@ public final class Journal {
         return withRecords(rows);
     }
 
-    /** Reads the messages of one round of delivery. */
-    public List<JournalBatch> readRound(long from) {
-        return withRecords(rows(from, Limits.DELIVERY_ROUND_MAX, Limits.DELIVERY_ROUND_BYTES_MAX));
+    /** Like {@link #read(long, int)}, with another limit of bytes. */
+    public List<JournalBatch> readUpTo(long from, int countMax, int bytesMax) {
+        return withRecords(rows(from, countMax, bytesMax));
     }
 
     private List<JournalBatch> withRecords(List<JournalBatch> rows) {

@@ -64,7 +64,8 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
         return StoredTopic.find(context.view(), query.topic())
                 .<Reply>map(topic -> new TopicReply.Undelivered(
                         topic.state().revision(),
-                        topic.journal().readRound(query.from()),
+                        topic.journal()
+                                .readUpTo(query.from(), Limits.DELIVERY_ROUND_MAX, Limits.DELIVERY_ROUND_BYTES_MAX),
                         runningReplays(topic, context.view())))
                 .orElse(StoredTopic.MISSING);
     }

@@ -144,7 +144,7 @@ final class ConsumePolls {
         List<Receipt> leased = received.receipts();
         long nowNanos = System.nanoTime();
         if (stream.isOver()) {
-            giveBack(leased);
+            giveBack(received.releases());
         } else if (!leased.isEmpty()) {
             credit -= leased.size();
             leased.forEach(receipt -> held.add(receipt, nowNanos));
@@ -196,14 +196,9 @@ final class ConsumePolls {
     }
 
     /** Returns messages that arrived after the stream had ended. */
-    private void giveBack(List<Receipt> leased) {
-        if (!leased.isEmpty()) {
-            var unused = shared.release(
-                    queue,
-                    leased.stream()
-                            .map(receipt -> new VisibilityChange(receipt, 0))
-                            .toList(),
-                    held.isSession());
+    private void giveBack(List<VisibilityChange> releases) {
+        if (!releases.isEmpty()) {
+            var unused = shared.release(queue, releases, held.isSession());
         }
     }
 
