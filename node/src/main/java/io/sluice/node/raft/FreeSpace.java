@@ -54,6 +54,9 @@ final class FreeSpace {
      * add data. Empty while a majority has space.
      */
     Optional<Set<NodeId>> fullMajority() {
+        if (!low && lowPeers.isEmpty()) {
+            return Optional.empty(); // every send asks, and counting the voters is not cheap
+        }
         Set<NodeId> full = new TreeSet<>(lowPeers);
         if (low) {
             full.add(self);

@@ -104,8 +104,9 @@ public final class Notifications {
     }
 
     private static void quote(StringBuilder json, String text) {
-        JsonStringEncoder.getInstance().quoteAsString(text, json.append('"'));
-        json.append('"');
+        json.append('"')
+                .append(JsonStringEncoder.getInstance().quoteAsString(text))
+                .append('"');
     }
 
     private static String base64(ByteString bytes) {
