@@ -46,6 +46,7 @@ node_jvm() {
     archive=$archives/classes-java$release.jsa
     jvm=(
         -Xms640m -Xmx640m
+        -XX:+AlwaysPreTouch          # or collections pause for the page faults of the heap's first use
         -XX:MaxDirectMemorySize=256m # the log's write buffers and netty
         -XX:MetaspaceSize=128m       # or the start pays for two full collections
         -Xss512k                     # hundreds of threads, none deep
