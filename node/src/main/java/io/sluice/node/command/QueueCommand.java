@@ -195,7 +195,8 @@ public sealed interface QueueCommand extends Command {
                     || received.messages().isEmpty()) {
                 return Optional.empty();
             }
-            return Optional.of(new ChangeVisibility(queue, received.releases(), true, "the consumer was gone"));
+            List<VisibilityChange> changes = VisibilityChange.releasing(received.receipts());
+            return Optional.of(new ChangeVisibility(queue, changes, true, "the consumer was gone"));
         }
 
         @Override
@@ -226,7 +227,14 @@ public sealed interface QueueCommand extends Command {
     }
 
     /** A receipt and the new visibility timeout of its message from now; 0 makes it visible at once. */
-    record VisibilityChange(Receipt receipt, long visibilityMillis) {}
+    record VisibilityChange(Receipt receipt, long visibilityMillis) {
+        /** The changes that make these messages visible at once. */
+        public static List<VisibilityChange> releasing(List<Receipt> receipts) {
+            return receipts.stream()
+                    .map(receipt -> new VisibilityChange(receipt, 0))
+                    .toList();
+        }
+    }
 
     /**
      * Changes the visibility timeout of received messages. Replies with {@link QueueReply.Settled}, which has one

@@ -1,6 +1,5 @@
 package io.sluice.node.command;
 
-import io.sluice.node.command.QueueCommand.VisibilityChange;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -171,13 +170,6 @@ public sealed interface QueueReply extends Reply {
         public List<Receipt> receipts() {
             return Stream.concat(messages.stream(), omitted.stream())
                     .map(one -> new Receipt(one.sequence(), one.lease()))
-                    .toList();
-        }
-
-        /** The changes that make all leased messages visible again. */
-        public List<VisibilityChange> releases() {
-            return receipts().stream()
-                    .map(receipt -> new VisibilityChange(receipt, 0))
                     .toList();
         }
     }

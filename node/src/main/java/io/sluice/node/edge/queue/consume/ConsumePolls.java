@@ -144,7 +144,7 @@ final class ConsumePolls {
         List<Receipt> leased = received.receipts();
         long nowNanos = System.nanoTime();
         if (stream.isOver()) {
-            giveBack(received.releases());
+            giveBack(leased);
         } else if (!leased.isEmpty()) {
             credit -= leased.size();
             leased.forEach(receipt -> held.add(receipt, nowNanos));
@@ -196,9 +196,9 @@ final class ConsumePolls {
     }
 
     /** Returns messages that arrived after the stream had ended. */
-    private void giveBack(List<VisibilityChange> releases) {
-        if (!releases.isEmpty()) {
-            var unused = shared.release(queue, releases, held.isSession());
+    private void giveBack(List<Receipt> leased) {
+        if (!leased.isEmpty()) {
+            var unused = shared.release(queue, VisibilityChange.releasing(leased), held.isSession());
         }
     }
 
