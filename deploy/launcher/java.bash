@@ -66,8 +66,8 @@ node_jvm() {
     if ((release >= 24)); then
         jvm+=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
     fi
-    # The cheapest on few cores, its pauses far below an election; half of the heap for what is new, or most of it is
-    # copied twice. Another collector sizes that by itself.
+    # The cheapest on few cores, its pauses usually far below an election; half of the heap for what is new, or most
+    # of it is copied twice. Another collector sizes that by itself.
     [[ ${SLUICE_JVM_OPTS:-} == *-XX:+Use@(G1|Parallel|Serial|Shenandoah|Z)GC* ]] || jvm+=(-XX:+UseParallelGC -XX:NewRatio=1)
     # shellcheck disable=SC2206 # options are separated by blanks on purpose
     jvm+=(${SLUICE_JVM_OPTS:-})
