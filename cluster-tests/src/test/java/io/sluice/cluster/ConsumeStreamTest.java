@@ -77,7 +77,7 @@ final class ConsumeStreamTest {
         NodeProcess leader = cluster.leaderOf(url);
         Endpoint other = cluster.endpoint(cluster.otherThan(leader));
         Pushed pushed = new Pushed(Integer.MAX_VALUE);
-        StreamObserver<ConsumeRequest> stream = open(other, url, CREDIT, pushed);
+        StreamObserver<ConsumeRequest> stream = open(other, url, 60, CREDIT, pushed);
         for (int i = 0; i < 2 * CREDIT; i++) {
             Requests.send(other, url, "body " + i);
         }
@@ -115,7 +115,7 @@ final class ConsumeStreamTest {
             Requests.send(other, url, i < CREDIT ? "small" : "x".repeat(1_000_000));
         }
         Pushed pushed = new Pushed(3); // the start, the small ones, one large one
-        ClientCallStreamObserver<ConsumeRequest> stream = open(other, url, 100, pushed);
+        ClientCallStreamObserver<ConsumeRequest> stream = open(other, url, 3_600, 100, pushed);
         await().atMost(Cluster.HEALTHY_WITHIN).until(() -> pushed.messages.size() > CREDIT);
 
         leader.kill();
@@ -133,13 +133,14 @@ final class ConsumeStreamTest {
         stream.onCompleted();
     }
 
-    private static ClientCallStreamObserver<ConsumeRequest> open(Endpoint node, String url, int credit, Pushed pushed) {
+    private static ClientCallStreamObserver<ConsumeRequest> open(
+            Endpoint node, String url, int visibilitySeconds, int credit, Pushed pushed) {
         var stream = (ClientCallStreamObserver<ConsumeRequest>)
                 QueueServiceGrpc.newStub(node.channel()).consume(pushed);
         stream.onNext(ConsumeRequest.newBuilder()
                 .setStart(ConsumeStart.newBuilder()
                         .setQueueUrl(url)
-                        .setVisibilityTimeout(3_600)
+                        .setVisibilityTimeout(visibilitySeconds)
                         .addMessageSystemAttributeNames("ApproximateReceiveCount")
                         .setCredit(credit))
                 .build());
