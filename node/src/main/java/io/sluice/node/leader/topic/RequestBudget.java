@@ -1,8 +1,8 @@
 package io.sluice.node.leader.topic;
 
 /**
- * Bounds the requests that all endpoints of one protocol have on their way. Slow endpoints hold their part for long, so
- * a quarter is kept from them.
+ * Bounds the in-flight requests to all endpoints of one protocol. A quarter is reserved for endpoints that answer
+ * quickly, so that slow ones cannot starve them.
  */
 final class RequestBudget {
     /** An endpoint is slow while its last attempt took this long, whatever the outcome. */
@@ -21,7 +21,7 @@ final class RequestBudget {
         return usedBytes < BYTES_MAX && (!slow || slowBytes < SLOW_BYTES_MAX);
     }
 
-    /** Counts a request until the result is run. */
+    /** Counts a request as in flight; run the result to release it. */
     Runnable take(int messageBytes, boolean slow) {
         long cost = Math.max(REQUEST_BYTES_MIN, messageBytes);
         count(cost, slow);

@@ -81,7 +81,7 @@ final class SendingDutyTest {
         }
 
         for (int i = 0; i < 100; i++) {
-            assertThat(requests).as("requests to the living endpoint").isNotEmpty();
+            assertThat(requests).as("requests to the healthy endpoint").isNotEmpty();
             answer(1);
         }
 
