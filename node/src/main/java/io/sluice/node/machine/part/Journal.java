@@ -107,24 +107,19 @@ public final class Journal {
 
     /**
      * Reads whole batches, beginning with the one that has record {@code from} or with the oldest. Stops after {@code
-     * countMax} records, and before a further batch would exceed {@link Limits#JOURNAL_READ_BYTES_MAX}.
+     * countMax} records, and before a further batch would exceed {@code bytesMax}.
      */
-    public List<JournalBatch> read(long from, int countMax) {
-        return read(from, countMax, Long.MIN_VALUE);
+    public List<JournalBatch> read(long from, int countMax, int bytesMax) {
+        return withRecords(rows(from, countMax, bytesMax));
     }
 
-    /** The same, without batches that were appended before a log time. */
-    public List<JournalBatch> read(long from, int countMax, long sinceMillis) {
+    /** Reads up to {@link Limits#JOURNAL_READ_BYTES_MAX}, without batches that were appended before a log time. */
+    public List<JournalBatch> readSince(long millis, long from, int countMax) {
         List<JournalBatch> rows = rows(from, countMax);
-        if (!rows.isEmpty() && rows.get(0).millis() < sinceMillis) {
-            rows = rows(seek(sinceMillis), countMax);
+        if (!rows.isEmpty() && rows.get(0).millis() < millis) {
+            rows = rows(seek(millis), countMax);
         }
         return withRecords(rows);
-    }
-
-    /** Like {@link #read(long, int)}, with another limit of bytes. */
-    public List<JournalBatch> readUpTo(long from, int countMax, int bytesMax) {
-        return withRecords(rows(from, countMax, bytesMax));
     }
 
     private List<JournalBatch> withRecords(List<JournalBatch> rows) {

@@ -48,7 +48,7 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
         return withShard(query.stream(), query.shard(), context, (hosted, journal) -> {
             long horizonMillis = hosted.horizonMillis(context.nowMillis());
             try {
-                List<JournalBatch> batches = journal.read(query.from(), query.countMax(), horizonMillis);
+                List<JournalBatch> batches = journal.readSince(horizonMillis, query.from(), query.countMax());
                 return new StreamReply.Batches(
                         batches,
                         journal.next(),

@@ -64,8 +64,7 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
         return StoredTopic.find(context.view(), query.topic())
                 .<Reply>map(topic -> new TopicReply.Undelivered(
                         topic.state().revision(),
-                        topic.journal()
-                                .readUpTo(query.from(), Limits.DELIVERY_ROUND_MAX, Limits.DELIVERY_ROUND_BYTES_MAX),
+                        topic.journal().read(query.from(), Limits.DELIVERY_ROUND_MAX, Limits.DELIVERY_ROUND_BYTES_MAX),
                         runningReplays(topic, context.view())))
                 .orElse(StoredTopic.MISSING);
     }
@@ -116,7 +115,8 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
                 query.topic(),
                 topic -> new TopicReply.Undelivered(
                         topic.state().revision(),
-                        topic.archive(context.view()).read(query.from(), Limits.REPLAY_ROUND_MAX),
+                        topic.archive(context.view())
+                                .read(query.from(), Limits.REPLAY_ROUND_MAX, Limits.JOURNAL_READ_BYTES_MAX),
                         List.of()));
     }
 
