@@ -28,6 +28,12 @@ final class DiskLayer {
         return known != null ? Optional.ofNullable(known.row()) : find(table, key);
     }
 
+    /** Whether the frozen write buffer has the row or its deletion. */
+    <K extends Comparable<K>, V> boolean isFrozen(Table<K, V> table, K key) {
+        WriteBuffer buffer = frozen;
+        return buffer != null && buffer.of(table).find(key) != null;
+    }
+
     /** Reads a row and caches it. Only while applying an entry. */
     <K extends Comparable<K>, V> Optional<V> get(Table<K, V> table, K key) {
         LayerEntry<V> known = clean.find(table, key);

@@ -5,6 +5,7 @@ import io.sluice.node.state.Keys;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
+import io.sluice.node.state.journal.JournalTables;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -117,9 +118,21 @@ public final class RocksStore implements AutoCloseable {
         });
     }
 
-    /** Reads rows between two entries. The view is valid only during the call. */
+    /**
+     * Reads rows between two entries. The view is valid only during the call. A read that gets records of shards may
+     * run twice, and only its second result counts: see {@link DeferredPayloads}.
+     */
     public <R> R read(Function<View, R> read) {
-        return held(lock.readLock(), () -> read.apply(readRows));
+        DeferredPayloads payloads = new DeferredPayloads(key ->
+                active.of(JournalTables.PAYLOADS).find(key) != null || diskLayer.isFrozen(JournalTables.PAYLOADS, key));
+        Supplier<R> pass = () -> read.apply(payloads.over(readRows));
+        R first = held(lock.readLock(), pass);
+        return payloads.isComplete()
+                ? first
+                : pinned(() -> {
+                    payloads.load(key -> disk.get(JournalTables.PAYLOADS, key));
+                    return held(lock.readLock(), pass);
+                });
     }
 
     /**

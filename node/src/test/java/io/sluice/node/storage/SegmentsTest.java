@@ -6,19 +6,29 @@ import static io.sluice.node.storage.PayloadRows.numbers;
 import static io.sluice.node.storage.PayloadRows.trim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.sluice.node.command.Bytes;
 import io.sluice.node.state.DamagedRowException;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.journal.JournalTables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,6 +53,35 @@ final class SegmentsTest {
             assertThat(seen).isEqualTo(numbers(0, 8));
             store.reclaim();
             assertThat(files(root.resolve("a"))).isEmpty();
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void entriesAreAppliedWhileAReaderWaitsForAFile() throws Exception {
+        try (RocksStore store = open("a")) {
+            append(store, 0, 8);
+            // Opening a named pipe blocks until its other end is opened, like a disk that stalls.
+            Path file = files(root.resolve("a")).get(0);
+            Path kept = Files.move(file, root.resolve("kept"));
+            assertThat(new ProcessBuilder("mkfifo", file.toString()).start().waitFor())
+                    .isZero();
+            Path pipe = Files.createLink(root.resolve("pipe"), file);
+            FutureTask<Optional<Bytes>> read =
+                    new FutureTask<>(() -> store.read(view -> view.get(JournalTables.PAYLOADS, PayloadRows.key(2))));
+            Thread reader = new Thread(read);
+            reader.start();
+            await().until(() -> Stream.of(reader.getStackTrace())
+                    .anyMatch(frame -> frame.getMethodName().equals("open0")));
+
+            CompletableFuture<Boolean> entry = CompletableFuture.supplyAsync(() -> store.write(tx -> true));
+            try {
+                assertThat(entry).succeedsWithin(Duration.ofSeconds(30));
+            } finally {
+                Files.move(kept, file, StandardCopyOption.REPLACE_EXISTING);
+                Files.newOutputStream(pipe, StandardOpenOption.WRITE).close();
+            }
+            assertThat(read.get()).contains(PayloadRows.row(2));
         }
     }
 

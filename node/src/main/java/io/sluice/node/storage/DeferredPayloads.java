@@ -1,0 +1,71 @@
+package io.sluice.node.storage;
+
+import io.sluice.node.command.Bytes;
+import io.sluice.node.state.DamagedRowException;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.Table;
+import io.sluice.node.state.View;
+import io.sluice.node.state.journal.JournalTables;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Lets one read take records from segment files without the store's lock, so that entries never wait for a reader's
+ * disk. A first pass finds out which are wanted and gets them empty; after {@link #load} a second pass gets them whole.
+ * Records never change, so they are still right then.
+ */
+final class DeferredPayloads {
+    private final Predicate<Keys.InLine> buffered;
+    private final List<Keys.InLine> wanted = new ArrayList<>();
+    private final Map<Keys.InLine, Bytes> loaded = new HashMap<>();
+    private boolean firstPass = true;
+
+    /** {@code buffered} tells whether a write buffer decides about a key. */
+    DeferredPayloads(Predicate<Keys.InLine> buffered) {
+        this.buffered = buffered;
+    }
+
+    /** Whether the first pass got all that it asked for. */
+    boolean isComplete() {
+        return wanted.isEmpty();
+    }
+
+    void load(Function<Keys.InLine, Optional<Bytes>> disk) {
+        firstPass = false;
+        try {
+            wanted.forEach(key -> disk.apply(key).ifPresent(row -> loaded.put(key, row)));
+        } catch (DamagedRowException damaged) {
+            // The second pass meets it again, where the reader expects it.
+        }
+    }
+
+    View over(View rows) {
+        return new View() {
+            @Override
+            @SuppressWarnings("unchecked") // the table's rows are bytes
+            public <K extends Comparable<K>, V> Optional<V> get(Table<K, V> table, K key) {
+                return table.id() == JournalTables.PAYLOADS.id()
+                        ? (Optional<V>) payload(rows, (Keys.InLine) key)
+                        : rows.get(table, key);
+            }
+
+            @Override
+            public <K extends Comparable<K>, V> void scan(Table<K, V> table, K from, K to, Visitor<K, V> visitor) {
+                rows.scan(table, from, to, visitor);
+            }
+        };
+    }
+
+    private Optional<Bytes> payload(View rows, Keys.InLine key) {
+        if (firstPass && !buffered.test(key)) {
+            wanted.add(key);
+            return Optional.of(Bytes.EMPTY);
+        }
+        return Optional.ofNullable(loaded.get(key)).or(() -> rows.get(JournalTables.PAYLOADS, key));
+    }
+}
