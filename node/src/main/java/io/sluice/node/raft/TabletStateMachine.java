@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -238,11 +237,17 @@ final class TabletStateMachine extends BaseStateMachine {
         if (division == null || log == null) {
             return;
         }
-        OptionalLong last =
-                retention.lastPurgeable(LogRetention.segments(log), flushed, Follower.of(division.getInfo()));
-        if (last.isPresent()) {
-            var unused = division.getRaftLog().purge(last.getAsLong()); // Ratis logs failures itself
-        }
+        List<LogRetention.Segment> closed = LogRetention.segments(log);
+        retention
+                .lastPurgeable(closed, flushed, Follower.of(division.getInfo()))
+                .ifPresent(last -> {
+                    // Ratis logs failures itself.
+                    var unused = LogPurge.run(
+                            closed.stream()
+                                    .filter(segment -> segment.last() <= last)
+                                    .toList(),
+                            () -> division.getRaftLog().purge(last));
+                });
     }
 
     /** Flushes on the caller's thread so that {@link #takeSnapshot} need not; false if the store is closed. */
