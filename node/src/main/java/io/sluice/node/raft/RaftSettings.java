@@ -112,13 +112,10 @@ final class RaftSettings {
     }
 
     private static void log(RaftProperties settings) {
-        // Direct memory per tablet; must hold the largest append plus a few bytes.
+        // Direct memory per tablet; must hold the largest append plus three blocks of the disk.
         Log.setWriteBufferSize(settings, SizeInBytes.valueOf((4L << 20) + 65_536));
         // Ratis purges only closed segments, and keeps the open one on the heap.
         Log.setSegmentSizeMax(settings, SizeInBytes.valueOf("8MB"));
-        // Space that is filled with zeros ahead of the entries and fsynced with them. If it is larger than an entry at
-        // full load, everything is written twice; if it is smaller, more fsyncs must also update the file's length.
-        Log.setPreallocatedSize(settings, SizeInBytes.valueOf("128KB"));
         // Closed segments on the heap, per tablet. Each collection copies the cached entries, so more of them mean
         // longer pauses. At startup this many segments are also read into the heap, whatever their size.
         Log.setSegmentCacheNumMax(settings, 1);
@@ -168,8 +165,8 @@ final class RaftSettings {
         // The proposer has only a few entries in flight; this limit only catches its bugs.
         RaftServerConfigKeys.Write.setElementLimit(settings, 64);
         RaftServerConfigKeys.Write.setByteLimit(settings, SizeInBytes.valueOf("32MB"));
-        // About 400 bytes per entry and replica. Retries are recognised by request ids, not by this cache.
-        RaftServerConfigKeys.RetryCache.setExpiryTime(settings, millis(10_000));
+        // Retries are recognised by request ids, not by this cache. What it keeps makes collections longer.
+        RaftServerConfigKeys.RetryCache.setExpiryTime(settings, millis(100));
         // A read reflects every write that was acknowledged before it, by whatever node.
         Read.setOption(settings, Read.Option.LINEARIZABLE);
         // Without the lease, an isolated leader in 3.3.0 answers reads based on earlier acknowledgements.

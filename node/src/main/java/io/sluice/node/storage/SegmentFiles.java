@@ -1,27 +1,24 @@
 package io.sluice.node.storage;
 
 import io.sluice.node.command.Bytes;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The file operations on the segments of one store. Tests of power loss observe them by overriding. */
 class SegmentFiles {
     private static final String SUFFIX = StoreFiles.SEGMENT_SUFFIX;
-    private static final int BUFFER_BYTES = 64 << 10;
+    private static final int WRITE_BUFFER_BYTES = 512 << 10;
 
     private final Path dir;
+    private @Nullable ByteBuffer writeBuffer;
 
     SegmentFiles(Path dir) {
         this.dir = dir;
@@ -51,16 +48,24 @@ class SegmentFiles {
         return pointer.matches(new Bytes(row)) ? Optional.of(row) : Optional.empty();
     }
 
-    void write(long file, long offset, List<Bytes> rows) throws IOException {
-        try (FileChannel channel = FileChannel.open(path(file), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            OutputStream out =
-                    new BufferedOutputStream(Channels.newOutputStream(channel.position(offset)), BUFFER_BYTES);
+    /** Writes rows after the earlier ones, and zeros up to the end of a block. One thread at a time. */
+    void append(long file, long offset, List<Bytes> rows) throws IOException {
+        if (writeBuffer == null) {
+            writeBuffer = ByteBuffer.allocateDirect(WRITE_BUFFER_BYTES);
+        }
+        try (DirectAppender out = DirectAppender.open(path(file), offset, writeBuffer)) {
             for (Bytes row : rows) {
-                ByteBuffer bytes = row.buffer();
-                int start = bytes.arrayOffset() + bytes.position();
-                out.write(bytes.array(), start, bytes.remaining());
+                out.append(row.buffer());
             }
-            out.flush();
+            out.flush(0);
+        }
+    }
+
+    /** Writes a row in its place again. */
+    final void repair(long file, long offset, Bytes row) throws IOException {
+        try (RandomAccessFile out = new RandomAccessFile(path(file).toFile(), "rw")) {
+            out.seek(offset);
+            out.write(row.array());
         }
     }
 

@@ -81,7 +81,7 @@ final class SegmentScrubber {
                     .flatMap(SegmentPointer::decode)
                     .filter(pointer -> pointer.matches(copy.getValue()));
             if (place.isPresent()) {
-                files.write(place.get().file(), place.get().offset(), List.of(copy.getValue()));
+                files.repair(place.get().file(), place.get().offset(), copy.getValue());
                 written.add(place.get().file());
             }
         }

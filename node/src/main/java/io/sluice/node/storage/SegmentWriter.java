@@ -98,15 +98,17 @@ final class SegmentWriter {
         for (var left = rows.entrySet().iterator(); left.hasNext(); ) {
             long file = appendable.computeIfAbsent(resource, any -> ids.nextLong() >>> 1);
             Segment segment = segments.getOrDefault(file, new Segment(resource, 0, 0));
-            int start = segment.length();
+            // A block that RocksDB points to is never written again.
+            int start = DirectAppender.wholeBlocks(segment.length());
+            int offset = start;
             List<Bytes> step = new ArrayList<>();
-            while (left.hasNext() && segment.length() - start < UNSYNCED_BYTES_MAX) {
+            while (left.hasNext() && offset - start < UNSYNCED_BYTES_MAX) {
                 Map.Entry<Keys.InLine, Bytes> row = left.next();
                 Bytes bytes = row.getValue();
-                SegmentPointer pointer =
-                        new SegmentPointer(file, segment.length(), bytes.size(), SegmentPointer.checksum(bytes));
+                SegmentPointer pointer = new SegmentPointer(file, offset, bytes.size(), SegmentPointer.checksum(bytes));
                 index.put(batch, row.getKey(), pointer.encode());
                 segment = segment.with(pointer);
+                offset += bytes.size();
                 step.add(bytes);
             }
             room.await(() -> append(file, start, step));
@@ -120,7 +122,7 @@ final class SegmentWriter {
 
     private void append(long file, int offset, List<Bytes> rows) throws RocksDBException {
         try {
-            files.write(file, offset, rows);
+            files.append(file, offset, rows);
             files.sync(file);
             if (offset == 0) {
                 files.syncDirectory();

@@ -1,4 +1,4 @@
-/** The one class of Ratis that the node replaces. */
+/** Replaces the checksum of Ratis's log. */
 @NullMarked
 package org.apache.ratis.util;
 

@@ -147,8 +147,8 @@ final class SegmentPowerLossTest {
         }
 
         @Override
-        void write(long file, long offset, List<Bytes> rows) throws IOException {
-            super.write(file, offset, rows);
+        void append(long file, long offset, List<Bytes> rows) throws IOException {
+            super.append(file, offset, rows);
             cut(live);
         }
 
