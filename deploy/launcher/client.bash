@@ -24,7 +24,10 @@ client() {
     case ${1:-} in
         consume | backup) life=() ;;
         # What drives a cluster as fast as it goes must not spend itself on collecting.
-        bench | demo) life=(-Xms640m -Xmx640m -XX:NewRatio=1 ${huge_pages[@]+"${huge_pages[@]}"} "${quick_warmup[@]}") ;;
+        bench | demo)
+            life=(-Xms640m -Xmx640m -XX:NewRatio=1 ${huge_pages[@]+"${huge_pages[@]}"} "${quick_warmup[@]}")
+            life+=(-XX:MaxTenuringThreshold=1) # or 15 collections copy what it made at its start, which counts as latency
+            ;;
     esac
     # Java opens files by names that the locale can write; without one, as under cron, that is ASCII.
     [[ $(locale charmap 2>/dev/null) == UTF-8 ]] || export LC_ALL=C.UTF-8

@@ -84,7 +84,7 @@ final class Bodies {
     private static void digits(byte[] into, int at, int count, long value) {
         long rest = value;
         for (int i = at + count - 1; i >= at; i--) {
-            into[i] = (byte) ('0' + Math.floorMod(rest, 10));
+            into[i] = (byte) ('0' + rest % 10);
             rest /= 10;
         }
     }
@@ -129,15 +129,29 @@ final class Bodies {
         }
         byte[] found = new byte[FILLER_AT];
         body.get(body.position(), found);
-        String text = new String(found, StandardCharsets.ISO_8859_1);
-        Header header = new Header(lane(text), number(text), intendedNanos(text));
-        byte[] expected = new byte[FILLER_AT];
-        writeHeader(expected, header.lane(), header.number(), header.intendedNanos());
+        long lane = field(found, LANE_AT, NUMBER_AT);
+        long number = field(found, NUMBER_AT, NANOS_AT);
+        long nanos = field(found, NANOS_AT, FILLER_AT);
         int fillerBytes = sizeBytes - FILLER_AT;
-        return Arrays.equals(found, expected)
+        return Arrays.equals(found, 0, RUN_CHARS, run, 0, RUN_CHARS)
+                        && found[RUN_CHARS] == '-'
+                        && (lane | number | nanos) >= 0
                         && body.slice(body.position() + FILLER_AT, fillerBytes)
-                                .equals(ByteBuffer.wrap(pool, fillerAt(header.number()), fillerBytes))
-                ? Optional.of(header)
+                                .equals(ByteBuffer.wrap(pool, fillerAt(number), fillerBytes))
+                ? Optional.of(new Header((int) lane, number, originNanos + nanos))
                 : Optional.empty();
+    }
+
+    /** The value of digits that end with a hyphen before {@code next}; -1 for anything else. */
+    private static long field(byte[] header, int at, int next) {
+        long value = 0;
+        for (int i = at; i < next - 1; i++) {
+            int digit = header[i] - '0';
+            if (digit < 0 || digit > 9) {
+                return -1;
+            }
+            value = value * 10 + digit;
+        }
+        return header[next - 1] == '-' ? value : -1;
     }
 }
