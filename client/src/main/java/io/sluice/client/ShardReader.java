@@ -86,20 +86,19 @@ public final class ShardReader {
         var request = GetRecordsRequest.newBuilder()
                 .setShardIterator(iterator)
                 .setLimit(recordsMax)
+                .setPacked(true)
                 .setWaitMillis(Math.toIntExact(wait.toMillis()));
         GetRecordsResponse response =
                 calls.work(StreamServiceGrpc.getGetRecordsMethod(), request.build(), leaderKey, wait);
+        List<StreamRecord> records = RecordBatches.unpack(shardId, response);
         lag = response.getRecordsBehindLatest();
         children = response.getChildShardsList().stream()
                 .collect(Collectors.toUnmodifiableMap(
                         ChildShard::getShardId, child -> List.copyOf(child.getParentShardsList())));
         iterator = response.getNextShardIterator();
-        if (response.getRecordsCount() > 0) {
-            position = StartPosition.after(
-                    response.getRecords(response.getRecordsCount() - 1).getSequenceNumber());
+        if (!records.isEmpty()) {
+            position = StartPosition.after(records.get(records.size() - 1).id().sequenceNumber());
         }
-        return response.getRecordsList().stream()
-                .map(record -> StreamRecord.of(shardId, record))
-                .toList();
+        return records;
     }
 }

@@ -5,7 +5,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 
-/** A record that was read from a stream. */
+/**
+ * A record that was read from a stream. Its data may share memory with the records that were put with it; to keep a few
+ * of many records, keep their {@link #bytes}.
+ */
 public record StreamRecord(RecordId id, Instant arrival, String partitionKey, ByteBuffer data) {
     /** A read-only view with its own position. */
     @Override

@@ -1,5 +1,6 @@
 package io.sluice.node.edge.stream;
 
+import io.sluice.api.v1.ChildShard;
 import io.sluice.api.v1.GetRecordsRequest;
 import io.sluice.api.v1.GetRecordsResponse;
 import io.sluice.node.command.Query;
@@ -71,8 +72,8 @@ final class ReadOperations {
         if (!map.definition().has(StreamSetting.PERMANENT_ITERATORS)) {
             iterator.requireValid(clockMillis.getAsLong());
         }
-        RecordPage page = new RecordPage(
-                iterator, StreamErrors.limit(request.hasLimit(), request.getLimit(), RECORDS_MAX), map.encryption());
+        int limit = StreamErrors.limit(request.hasLimit(), request.getLimit(), RECORDS_MAX);
+        RecordPage page = new RecordPage(iterator, limit, map.encryption(), request.getPacked());
         call.concerns(map.tabletOf(iterator.shard()));
         StreamErrors.stopIfDryRun(request.getDryRun(), "GetRecords");
         if (!map.definition().has(StreamSetting.RATE_LIMITS)) {
@@ -109,8 +110,7 @@ final class ReadOperations {
                 .thenCompose(done -> page.hasEnded() && map.children(shard).isEmpty()
                         ? routing.maps().settle(map.stream())
                         : CompletableFuture.completedFuture(map))
-                .thenApply(newest -> measured(
-                        page.finish(page.hasEnded() ? newest.children(shard) : List.of(), clockMillis.getAsLong())));
+                .thenApply(newest -> finish(page, page.hasEnded() ? newest.children(shard) : List.of()));
     }
 
     /** Reads this node's replica, and asks the leader only if that has nothing. */
@@ -182,9 +182,9 @@ final class ReadOperations {
                         : CompletableFuture.allOf());
     }
 
-    private GetRecordsResponse measured(GetRecordsResponse response) {
-        meters.readRecords().increment(response.getRecordsCount());
-        meters.readLag().record(response.getMillisBehindLatest(), TimeUnit.MILLISECONDS);
-        return response;
+    private GetRecordsResponse finish(RecordPage page, List<ChildShard> children) {
+        meters.readRecords().increment(page.count());
+        meters.readLag().record(page.ageMillis(), TimeUnit.MILLISECONDS);
+        return page.finish(children, clockMillis.getAsLong());
     }
 }

@@ -1,16 +1,16 @@
 package io.sluice.node.edge.stream;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.sluice.api.v1.ChildShard;
 import io.sluice.api.v1.GetRecordsResponse;
+import io.sluice.api.v1.RecordBatch;
 import io.sluice.api.v1.ShardRecord;
 import io.sluice.node.command.JournalBatch;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.command.codec.BytesCodec;
 import io.sluice.record.v1.StoredRecord;
-import io.sluice.record.v1.StoredRecords;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
 
@@ -18,20 +18,28 @@ import java.util.function.LongFunction;
 final class RecordPage {
     private final ShardIterator start;
     private final int limit;
-    private final LongFunction<ByteString> sequence;
-    private final ByteString encryption;
-    private final GetRecordsResponse.Builder response = GetRecordsResponse.newBuilder();
+    private final String encryption;
+    private final boolean packed;
+    private final List<JournalBatch> batches = new ArrayList<>();
     private long next;
+    private int count;
     private long bytes;
+    private long ageMillis;
+    private long unread;
     private boolean full;
     private boolean ended;
     private boolean ahead = true;
 
     RecordPage(ShardIterator start, int limit, String encryption) {
-        this.encryption = ByteString.copyFromUtf8(encryption);
+        this(start, limit, encryption, false);
+    }
+
+    /** A {@code packed} page answers with batches as they are stored, instead of single records. */
+    RecordPage(ShardIterator start, int limit, String encryption, boolean packed) {
         this.start = start;
         this.limit = limit;
-        this.sequence = SequenceNumber.writer(start.id(), start.shard());
+        this.encryption = encryption;
+        this.packed = packed;
         this.next = start.number();
     }
 
@@ -40,40 +48,33 @@ final class RecordPage {
     }
 
     StreamQuery.Read nextRead() {
-        return new StreamQuery.Read(start.id(), start.shard(), next, limit - response.getRecordsCount());
+        return new StreamQuery.Read(start.id(), start.shard(), next, limit - count);
     }
 
     /** Adds records until the page has {@code bytesMax}. Returns whether the same replica has more that fit. */
     boolean add(StreamReply.Batches read, int bytesMax) {
-        for (JournalBatch batch : read.batches()) {
+        for (JournalBatch stored : read.batches()) {
             if (full) {
                 break;
             }
-            List<StoredRecord> records = decode(batch);
-            next = Math.max(next, batch.first());
-            for (; next < batch.next() && !full; next++) {
-                StoredRecord record = records.get((int) (next - batch.first()));
-                response.addRecords(ShardRecord.newBuilder()
-                        .setSequenceNumberBytes(sequence.apply(next))
-                        .setApproximateArrivalTimestamp(batch.millis())
-                        .setPartitionKeyBytes(record.getPartitionKey())
-                        .setData(record.getData())
-                        .setEncryptionTypeBytes(encryption));
-                bytes += record.getPartitionKey().size() + record.getData().size();
-                full = response.getRecordsCount() == limit || bytes >= bytesMax;
-            }
+            JournalBatch batch =
+                    StoredBatches.slice(stored, Math.max(next, stored.first()), limit - count, bytesMax - bytes);
+            batches.add(batch);
+            next = batch.next();
+            count += batch.count();
+            bytes += batch.size();
+            full = count == limit || bytes >= bytesMax;
             // Clients take 0 for the end of the shard.
-            response.setMillisBehindLatest(Math.max(1, read.nowMillis() - batch.millis()));
+            ageMillis = Math.max(1, read.nowMillis() - batch.millis());
         }
-        long left = read.batches().isEmpty() ? 0 : read.next() - next;
-        response.setRecordsBehindLatest(left);
-        ended = read.closed() && left == 0;
+        unread = read.batches().isEmpty() ? 0 : read.next() - next;
+        ended = read.closed() && unread == 0;
         ahead = next > read.next();
-        return left > 0 && !full;
+        return unread > 0 && !full;
     }
 
     boolean isEmpty() {
-        return response.getRecordsCount() == 0;
+        return count == 0;
     }
 
     /** Whether the shard is closed and has no further records. */
@@ -87,19 +88,23 @@ final class RecordPage {
     }
 
     long ageMillis() {
-        return response.getMillisBehindLatest();
+        return ageMillis;
     }
 
     /** The time between the first and the last record of a page that is not empty. */
     long spanMillis() {
-        return response.getRecords(response.getRecordsCount() - 1).getApproximateArrivalTimestamp()
-                - response.getRecords(0).getApproximateArrivalTimestamp();
+        return batches.get(batches.size() - 1).millis() - batches.get(0).millis();
     }
 
     long unread() {
-        return response.getRecordsBehindLatest();
+        return unread;
     }
 
+    int count() {
+        return count;
+    }
+
+    /** As stored: keys, data and a few bytes for each record. */
     long bytes() {
         return bytes;
     }
@@ -110,16 +115,35 @@ final class RecordPage {
 
     /** A response has either the children of an ended shard or the next iterator. */
     GetRecordsResponse finish(List<ChildShard> children, long nowMillis) {
-        return response.addAllChildShards(children)
+        GetRecordsResponse.Builder response = GetRecordsResponse.newBuilder();
+        LongFunction<ByteString> sequence = SequenceNumber.writer(start.id(), start.shard());
+        for (JournalBatch batch : batches) {
+            if (packed) {
+                response.addBatches(RecordBatch.newBuilder()
+                        .setFirstSequenceNumberBytes(sequence.apply(batch.first()))
+                        .setApproximateArrivalTimestamp(batch.millis())
+                        .setRecords(BytesCodec.wrap(batch.records())));
+            } else {
+                unpack(batch, sequence, response);
+            }
+        }
+        return response.setMillisBehindLatest(ageMillis)
+                .setRecordsBehindLatest(unread)
+                .addAllChildShards(children)
                 .setNextShardIterator(children.isEmpty() ? position(nowMillis).text() : "")
                 .build();
     }
 
-    static List<StoredRecord> decode(JournalBatch batch) {
-        try {
-            return BytesCodec.parse(StoredRecords.parser(), batch.records()).getRecordsList();
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("unreadable records", e);
+    private void unpack(JournalBatch batch, LongFunction<ByteString> sequence, GetRecordsResponse.Builder response) {
+        ShardRecord.Builder unpacked = ShardRecord.newBuilder()
+                .setApproximateArrivalTimestamp(batch.millis())
+                .setEncryptionTypeBytes(ByteString.copyFromUtf8(encryption));
+        long number = batch.first();
+        for (StoredRecord record : StoredBatches.decode(batch)) {
+            response.addRecords(unpacked.setSequenceNumberBytes(sequence.apply(number++))
+                    .setPartitionKeyBytes(record.getPartitionKey())
+                    .setData(record.getData())
+                    .build());
         }
     }
 }

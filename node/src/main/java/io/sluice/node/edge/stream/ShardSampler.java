@@ -101,7 +101,7 @@ record ShardSampler(LocalShards local, ResourceId stream, StreamDefinition defin
                 : read(shard, new StreamQuery.Read(stream, shard.index(), from, count), StreamReply.Batches.class)
                         .batches()
                         .stream()
-                        .flatMap(batch -> RecordPage.decode(batch).stream().skip(Math.max(0, from - batch.first())))
+                        .flatMap(batch -> StoredBatches.decode(batch).stream().skip(Math.max(0, from - batch.first())))
                         .limit(count)
                         .toList();
     }
