@@ -43,22 +43,22 @@ final class RowGeneration implements Tx {
 
     @Override
     public <K extends Comparable<K>, V> void put(Table<K, V> table, K key, V row) {
-        changed(table).put(key, row, false);
+        active.of(table).put(key, row, false);
     }
 
     @Override
     public <K extends Comparable<K>, V> void insert(Table<K, V> table, K key, V row) {
-        changed(table).put(key, row, true);
+        active.of(table).put(key, row, true);
     }
 
     @Override
     public <K extends Comparable<K>, V> void delete(Table<K, V> table, K key) {
-        changed(table).delete(key);
+        active.of(table).delete(key);
     }
 
     @Override
     public <K extends Comparable<K>, V> void deleteRange(Table<K, V> table, K from, K to) {
-        Layer<K, V> layer = changed(table);
+        Layer<K, V> layer = active.of(table);
         if (from.compareTo(to) >= 0) {
             return;
         }
@@ -76,12 +76,5 @@ final class RowGeneration implements Tx {
             layer.drop(from, to);
             keys.forEach(layer::delete);
         }
-    }
-
-    private <K extends Comparable<K>, V> Layer<K, V> changed(Table<K, V> table) {
-        if (!forEntries) {
-            throw new IllegalStateException("a query must not write");
-        }
-        return active.of(table);
     }
 }

@@ -10,7 +10,6 @@ import static io.sluice.node.storage.Samples.ONLY;
 import static io.sluice.node.storage.Samples.due;
 import static io.sluice.node.storage.Samples.key;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Table;
@@ -211,12 +210,8 @@ class RocksStoreTest {
     }
 
     @Test
-    void aLookChangesNothing() {
-        assertThatThrownBy(() -> store.read(view -> {
-                    ((Tx) view).put(NAMES, new Keys.Text("a"), new Row(1, 1));
-                    return 0;
-                }))
-                .hasMessageContaining("a query must not write");
+    void aReadCannotWrite() {
+        assertThat(store.<Object>read(view -> view)).isNotInstanceOf(Tx.class);
     }
 
     private void fill(long from, long to) {
