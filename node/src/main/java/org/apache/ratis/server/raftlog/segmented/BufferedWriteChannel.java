@@ -11,14 +11,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import org.apache.ratis.util.function.CheckedBiFunction;
 import org.apache.ratis.util.function.CheckedConsumer;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * Writes a file of the Raft log with direct I/O. Ratis has no setting for that, so this class takes the place of
  * Ratis's class of the same name, which copies each large entry into the page cache twice, first as zeros. Both write
  * the same format: entries, and then zeros until the file is closed. Not thread-safe.
  */
-@NullMarked
 final class BufferedWriteChannel implements Closeable {
     /** More would write large entries twice; less would make more syncs record the file's length. */
     private static final int PREALLOCATED_BYTES = 128 << 10;

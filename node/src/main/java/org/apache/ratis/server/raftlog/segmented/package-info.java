@@ -1,2 +1,5 @@
-/** Replaces the class by which Ratis writes its log files. Not null-marked, because the rest of it is Ratis's. */
+/** Replaces the class by which Ratis writes its log files. */
+@NullMarked
 package org.apache.ratis.server.raftlog.segmented;
+
+import org.jspecify.annotations.NullMarked;
