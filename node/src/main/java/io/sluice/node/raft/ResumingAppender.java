@@ -1,17 +1,42 @@
 package io.sluice.node.raft;
 
 import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Resumes appends to a follower whose snapshot ends right before the first entry of the leader's log. Ratis 3.3.0 asks
- * such a follower to install a snapshot, is told that none is needed, and asks again without end.
+ * such a follower to install a snapshot, is told that none is needed, and asks again without end. Also sends each
+ * {@link CommitNotice}.
  */
 final class ResumingAppender extends GrpcLogAppender {
+    private final CommitNotice notice;
+
     ResumingAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
         super(server, leader, follower);
+        this.notice = new CommitNotice(follower);
+    }
+
+    @Override
+    public long getWaitTimeMs() {
+        return Math.min(super.getWaitTimeMs(), notice.waitMillis(getRaftLog().getLastCommittedIndex()));
+    }
+
+    @Override
+    public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
+            throws RaftLogIOException {
+        AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+        if (request == null && notice.isDue(getRaftLog().getLastCommittedIndex())) {
+            request = super.newAppendEntriesRequest(callId, true);
+        }
+        if (request != null) {
+            notice.sent(request);
+        }
+        return request;
     }
 
     @Override

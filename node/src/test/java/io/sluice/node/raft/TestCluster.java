@@ -35,6 +35,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.ratis.util.ExitUtils;
 
@@ -65,9 +66,15 @@ final class TestCluster implements AutoCloseable {
     final ImageStores images = new ImageStores();
     private final AtomicLong calls = new AtomicLong();
     private final Path root;
+    private final UnaryOperator<RaftConfig> adjust;
 
     TestCluster(Path root) throws IOException {
+        this(root, UnaryOperator.identity());
+    }
+
+    TestCluster(Path root, UnaryOperator<RaftConfig> adjust) throws IOException {
         ExitUtils.disableSystemExit();
+        this.adjust = adjust;
         this.root = root;
         for (int i = 1; i <= 3; i++) {
             NodeId node = new NodeId("n" + i);
@@ -92,7 +99,7 @@ final class TestCluster implements AutoCloseable {
     void start(NodeId node, RaftLimits limits, RaftParts parts) throws IOException {
         RaftConfig config =
                 RaftConfig.of(node, "test", peers, root.resolve(node.value())).with(limits);
-        hosts.put(node, RaftHost.start(config, parts));
+        hosts.put(node, RaftHost.start(adjust.apply(config), parts));
     }
 
     RaftParts parts(NodeId node) {
