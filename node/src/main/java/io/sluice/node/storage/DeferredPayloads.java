@@ -40,7 +40,7 @@ final class DeferredPayloads {
         try {
             wanted.forEach(key -> disk.apply(key).ifPresent(row -> loaded.put(key, row)));
         } catch (DamagedRowException damaged) {
-            // The second pass meets it again, where the reader expects it.
+            // The second pass meets it again, where the reader expects it, unless its records have just expired.
         }
     }
 

@@ -129,7 +129,7 @@ public final class RocksStore implements AutoCloseable {
         R first = held(lock.readLock(), pass);
         return payloads.isComplete()
                 ? first
-                : pinned(() -> {
+                : held(closeLock.readLock(), () -> {
                     payloads.load(key -> disk.get(JournalTables.PAYLOADS, key));
                     return held(lock.readLock(), pass);
                 });
