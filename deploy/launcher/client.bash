@@ -26,7 +26,8 @@ client() {
         # What drives a cluster as fast as it goes must not spend itself on collecting.
         bench | demo)
             life=(-Xms640m -Xmx640m -XX:NewRatio=1 ${huge_pages[@]+"${huge_pages[@]}"} "${quick_warmup[@]}")
-            life+=(-XX:MaxTenuringThreshold=1) # or 15 collections copy what it made at its start, which counts as latency
+            # Promote long-lived objects early: the benchmark's own GC pauses count as latency.
+            life+=(-XX:MaxTenuringThreshold=1)
             ;;
     esac
     # Java opens files by names that the locale can write; without one, as under cron, that is ASCII.

@@ -15,9 +15,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Lets one read take records from segment files without the store's lock, so that entries never wait for a reader's
- * disk. A first pass finds out which are wanted and gets them empty; after {@link #load} a second pass gets them whole.
- * Records never change, so they are still right then.
+ * Reads segment files outside the store's lock, so that a slow disk read does not block applying entries. The first
+ * pass collects the keys and returns empty values; after {@link #load} the second pass returns the records, which never
+ * change. A record that only the second pass asks for is read under the lock.
  */
 final class DeferredPayloads {
     private final Predicate<Keys.InLine> buffered;
@@ -25,7 +25,7 @@ final class DeferredPayloads {
     private final Map<Keys.InLine, Bytes> loaded = new HashMap<>();
     private boolean firstPass = true;
 
-    /** {@code buffered} tells whether a write buffer decides about a key. */
+    /** {@code buffered} tells whether a write buffer has the row or its deletion. */
     DeferredPayloads(Predicate<Keys.InLine> buffered) {
         this.buffered = buffered;
     }

@@ -29,7 +29,7 @@ public final class DirectAppender implements Closeable {
     /** Where in the file the buffer begins. */
     private long bufferOffset;
 
-    /** Where the appended bytes end that the file has. */
+    /** File offset after the last flushed byte, without the padding. */
     private long flushedOffset;
 
     private long fileBytes;
@@ -74,7 +74,7 @@ public final class DirectAppender implements Closeable {
         }
     }
 
-    /** The least multiple of the block size that is not below {@code bytes}. */
+    /** Rounds up to a multiple of the block size. */
     static int wholeBlocks(int bytes) {
         return (bytes + BLOCK_BYTES - 1) / BLOCK_BYTES * BLOCK_BYTES;
     }
