@@ -60,7 +60,7 @@ class AppendThrottleTest {
             NodeId away = cluster.followers().get(0);
             cluster.stop(away);
             for (int i = 0; i < ENTRIES; i++) {
-                cluster.proposeMany(cluster.leader(), 1, ENTRY_BYTES);
+                cluster.proposeAnywhere(1, ENTRY_BYTES);
             }
 
             cluster.applying.holdUp(away);
@@ -83,16 +83,15 @@ class AppendThrottleTest {
     void aFollowerThatMissedManySmallEntriesCatchesUp(@TempDir Path folder) throws Exception {
         RaftLimits limits = LIMITS.withEntriesInFlightMax(32);
         try (TestCluster cluster = new TestCluster(folder).startAll(limits)) {
-            NodeId leader = cluster.leader();
             NodeId away = cluster.followers().get(0);
             for (int i = 0; i < 2 * AppendThrottle.ENTRIES_MAX; i++) {
-                cluster.proposeMany(leader, 1, 10);
+                cluster.proposeAnywhere();
             }
             cluster.images.losing.set(true); // as a kill: there are entries to apply again
             cluster.stop(away);
             cluster.images.losing.set(false);
             for (int i = 0; i < SMALL_ENTRIES; i += 32) {
-                cluster.proposeMany(leader, 32, 300);
+                cluster.proposeAnywhere(32, 300);
             }
 
             cluster.applying.holdUp(away);
@@ -102,7 +101,7 @@ class AppendThrottleTest {
             cluster.applying.goOn();
 
             await().atMost(30, TimeUnit.SECONDS)
-                    .until(() -> cluster.appliedIndex(away) == cluster.appliedIndex(leader));
+                    .until(() -> cluster.appliedIndex(away) == cluster.appliedIndex(cluster.leader()));
             assertThat(cluster.fatal).isEmpty();
         }
     }

@@ -120,7 +120,7 @@ class CheckpointTravelTest {
         try (TestCluster cluster = new TestCluster(folder).startAll(LIMITS)) {
             NodeId leader = cluster.leader();
             NodeId away = cluster.followers().get(0);
-            cluster.proposeMany(leader, 1, 10);
+            cluster.proposeAnywhere();
             await().atMost(60, TimeUnit.SECONDS).until(() -> cluster.appliedIndex(away) > 0);
             cluster.stop(away);
             StoredVoters before = StoredVoters.of(cluster.directory(away));
@@ -156,7 +156,7 @@ class CheckpointTravelTest {
     /** Writes as much as a segment holds, and waits until the rows are flushed and the log below was looked at. */
     private static void writeSegment(TestCluster cluster, NodeId leader) {
         for (int i = 0; i < SEGMENT_ENTRIES; i++) {
-            cluster.proposeMany(leader, 1, ENTRY_BYTES);
+            cluster.proposeAnywhere(1, ENTRY_BYTES);
         }
         long written = cluster.appliedIndex(leader);
         await().atMost(30, TimeUnit.SECONDS)

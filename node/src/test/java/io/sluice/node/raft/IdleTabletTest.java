@@ -21,11 +21,10 @@ class IdleTabletTest {
         try (TestCluster cluster = new TestCluster(folder).startAll(LIMITS)) {
             for (int round = 0; round < 6; round++) {
                 NodeId follower = cluster.followers().get(round % 2);
-                NodeId leader = cluster.leader();
-                cluster.proposeMany(leader, 3, 100);
+                cluster.proposeAnywhere(3, 100);
                 cluster.stop(follower);
                 if (round % 3 != 0) {
-                    cluster.proposeMany(cluster.leader(), 3, 100);
+                    cluster.proposeAnywhere(3, 100);
                 }
                 cluster.start(follower, LIMITS);
 
@@ -45,8 +44,8 @@ class IdleTabletTest {
     void aFollowerThatCameBackAndMissesNothingGetsTheLeadOfAnIdleTablet() throws Exception {
         try (TestCluster cluster = new TestCluster(folder).startAll(LIMITS)) {
             for (int round = 0; round < 8; round++) {
+                cluster.proposeAnywhere(3, 100);
                 NodeId first = cluster.leader();
-                cluster.proposeMany(first, 3, 100);
                 cluster.stop(first);
                 NodeId second = cluster.leader();
                 cluster.start(first, LIMITS);

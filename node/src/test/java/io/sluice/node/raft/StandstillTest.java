@@ -48,7 +48,7 @@ class StandstillTest {
             NodeId follower = cluster.followers().get(0);
 
             cluster.applying.holdUp(follower);
-            cluster.proposeMany(cluster.leader(), 10, 10);
+            cluster.proposeAnywhere(10, 10);
 
             await().atMost(20, TimeUnit.SECONDS).until(() -> !cluster.fatal.isEmpty());
             assertThat(cluster.fatal.get(0)).hasMessageContaining(TABLET + " has applied nothing for 2 s");

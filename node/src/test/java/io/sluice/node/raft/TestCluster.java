@@ -138,7 +138,9 @@ final class TestCluster implements AutoCloseable {
     }
 
     NodeId leader() {
-        return await().pollInterval(10, TimeUnit.MILLISECONDS)
+        return await().pollDelay(Duration.ZERO)
+                .pollInterval(10, TimeUnit.MILLISECONDS)
+                .pollInSameThread()
                 .atMost(15, TimeUnit.SECONDS)
                 .until(
                         () -> hosts.keySet().stream()
@@ -161,10 +163,20 @@ final class TestCluster implements AutoCloseable {
 
     /** Proposes to whoever leads until it succeeds. */
     long proposeAnywhere() {
-        return await().pollInterval(10, TimeUnit.MILLISECONDS)
-                .atMost(15, TimeUnit.SECONDS)
+        return proposeAnywhere(1, 10).get(0);
+    }
+
+    /**
+     * Proposes to whoever leads until all succeed, so some may be applied twice. For tests that only need a long log:
+     * on a busy machine a stall of one second costs the leader its lead.
+     */
+    List<Long> proposeAnywhere(int count, int payloadBytes) {
+        return await().pollDelay(Duration.ZERO)
+                .pollInterval(10, TimeUnit.MILLISECONDS)
+                .pollInSameThread()
+                .atMost(30, TimeUnit.SECONDS)
                 .ignoreExceptions()
-                .until(() -> ((QueueReply.SentOne) propose(leader(), 10).join()).sequence(), any -> true);
+                .until(() -> proposeMany(leader(), count, payloadBytes), any -> true);
     }
 
     List<Long> proposeMany(NodeId node, int count, int payloadBytes) {
