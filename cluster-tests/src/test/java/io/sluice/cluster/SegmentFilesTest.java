@@ -13,7 +13,10 @@ import io.sluice.cluster.harness.ClusterPlan;
 import io.sluice.cluster.harness.Metrics;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.RaftLogs;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,6 +42,7 @@ final class SegmentFilesTest {
             .with("SLUICE_RAFT_LOG_BYTES_KEPT", "16MB"));
 
     private static final String STREAM = "files";
+    private static final String LOG_HEADER = "RaftLog1";
     private static final int RECORD_BYTES = 1 << 20;
     private static final int BEFORE = 90;
     private static final int MISSED = 60;
@@ -54,6 +58,9 @@ final class SegmentFilesTest {
         client.streams().createStream(STREAM, 1);
         put(0, BEFORE);
         assertThat(cluster.awaitConverged()).isEmpty();
+        for (NodeProcess node : cluster.nodes()) {
+            eventually(() -> hasAdoptedLogFile(node));
+        }
         NodeProcess follower = cluster.follower();
         long committed = cluster.busiest().getReplicasList().stream()
                 .mapToLong(ReplicaStatus::getAppliedIndex)
@@ -109,6 +116,17 @@ final class SegmentFilesTest {
                             }
                         },
                         found -> true);
+    }
+
+    private static boolean hasAdoptedLogFile(NodeProcess node) throws IOException {
+        for (Path file : segments(node)) {
+            try (InputStream in = Files.newInputStream(file)) {
+                if (new String(in.readNBytes(LOG_HEADER.length()), StandardCharsets.ISO_8859_1).equals(LOG_HEADER)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private static void eventually(Callable<Boolean> condition) {

@@ -6,6 +6,7 @@ import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.TabletStore;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
+import io.sluice.node.storage.EntryLocation;
 import io.sluice.node.storage.RocksStore;
 import io.sluice.node.storage.StoreEngine;
 import java.nio.file.Path;
@@ -46,6 +47,11 @@ final class RocksTabletStore implements TabletStore {
     @Override
     public <R> R write(Function<Tx, R> entry) {
         return store.write(entry);
+    }
+
+    @Override
+    public <R> R write(EntryLocation location, Function<Tx, R> entry) {
+        return store.write(location, entry);
     }
 
     @Override

@@ -44,6 +44,10 @@ public final class Bytes {
         return size >= array.length - array.length / 8 ? this : new Bytes(array());
     }
 
+    public boolean sharesArrayWith(Bytes other) {
+        return array == other.array;
+    }
+
     public int size() {
         return size;
     }

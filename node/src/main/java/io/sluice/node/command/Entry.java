@@ -13,6 +13,16 @@ public record Entry(long stampMillis, List<Item> items) {
         items = List.copyOf(items);
     }
 
+    /** Whether it has records for a shard. */
+    public boolean putsRecords() {
+        for (Item item : items) {
+            if (item.command() instanceof StreamCommand.Put) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** A command and the id of the call that sent it. */
     public record Item(RequestId requestId, Command command) {}
 }

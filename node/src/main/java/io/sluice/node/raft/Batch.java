@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A log entry proposed by this node, from submission to its replies. Ratis carries it as the message and as the
- * transaction context, so the leader never decodes what it encoded.
+ * transaction context, so the leader need not decode what it encoded.
  */
 final class Batch implements Message {
     private final List<Proposal> proposals;

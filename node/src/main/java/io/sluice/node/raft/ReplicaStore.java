@@ -3,6 +3,7 @@ package io.sluice.node.raft;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
+import io.sluice.node.storage.EntryLocation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -46,10 +47,10 @@ final class ReplicaStore {
         }
     }
 
-    <R> R write(Function<Tx, R> entry) {
+    <R> R write(Optional<EntryLocation> location, Function<Tx, R> entry) {
         lock.readLock().lock();
         try {
-            return opened().write(entry);
+            return location.isPresent() ? opened().write(location.get(), entry) : opened().write(entry);
         } finally {
             lock.readLock().unlock();
         }

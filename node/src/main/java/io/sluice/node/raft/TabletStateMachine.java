@@ -1,5 +1,6 @@
 package io.sluice.node.raft;
 
+import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.EntryCodec;
@@ -8,14 +9,17 @@ import io.sluice.node.machine.Machine;
 import io.sluice.node.model.LaterFormatException;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.state.Tx;
+import io.sluice.node.storage.EntryLocation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -27,6 +31,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.segmented.EntryOffset;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
@@ -62,6 +67,7 @@ final class TabletStateMachine extends BaseStateMachine {
     private volatile @Nullable LogPosition flushedAhead;
 
     private final AtomicLong appliedBytes = new AtomicLong();
+    private final LongSupplier appliedIndex = () -> applied().index();
     private final AppendThrottle throttle = new AppendThrottle();
 
     TabletStateMachine(
@@ -144,14 +150,14 @@ final class TabletStateMachine extends BaseStateMachine {
         try {
             ByteString data = log.getStateMachineLogEntry().getLogData();
             if (transaction.getStateMachineContext() instanceof Batch batch) {
-                ApplyResult result = apply(log, batch.entry(), true);
+                // Only decoding makes the records of shards slices of the logged bytes.
+                ApplyResult result = apply(log, batch.entry().putsRecords() ? decode(data) : batch.entry(), true);
                 batch.markApplied();
                 // Before the replies: whoever has one may immediately ask for the applied index.
                 updateLastAppliedTermIndex(log.getTerm(), log.getIndex());
                 notifier.applied(result.effects(), () -> hooks.replied(batch, result.replies()));
             } else {
-                Entry entry = EntryCodec.decode(EntrySlice.of(data));
-                ApplyResult result = apply(log, entry, false);
+                ApplyResult result = apply(log, decode(data), false);
                 updateLastAppliedTermIndex(log.getTerm(), log.getIndex());
                 notifier.applied(result.effects());
             }
@@ -163,9 +169,24 @@ final class TabletStateMachine extends BaseStateMachine {
         }
     }
 
-    private ApplyResult apply(LogEntryProto log, Entry entry, boolean filling) {
+    private static Entry decode(ByteString data) throws IOException {
+        return EntryCodec.decode(EntrySlice.of(data));
+    }
+
+    private Optional<EntryLocation> locate(LogEntryProto entry) throws IOException {
+        RaftServer.Division division = division();
+        Path directory = logDirectory;
+        if (division == null || directory == null) {
+            return Optional.empty();
+        }
+        Bytes data = EntrySlice.of(entry.getStateMachineLogEntry().getLogData());
+        return EntryOffset.of(division.getRaftLog(), entry)
+                .map(at -> new EntryLocation(data, new LogFile(directory, at.firstIndex(), appliedIndex), at.offset()));
+    }
+
+    private ApplyResult apply(LogEntryProto log, Entry entry, boolean filling) throws IOException {
         clock.reached(entry.stampMillis());
-        return store.write(tx -> {
+        return store.write(entry.putsRecords() ? locate(log) : Optional.empty(), tx -> {
             ApplyResult result = machine.apply(tx, log.getTerm(), log.getIndex(), entry);
             return filling ? new ApplyResult(fill(tx, entry, result.replies()), result.effects()) : result;
         });
@@ -182,7 +203,7 @@ final class TabletStateMachine extends BaseStateMachine {
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
         try {
-            store.write(tx -> {
+            store.write(Optional.empty(), tx -> {
                 machine.skip(tx, term, index);
                 return true;
             });
@@ -199,9 +220,7 @@ final class TabletStateMachine extends BaseStateMachine {
         RaftServer.Division division = division();
         return division == null
                 ? CompletableFuture.completedFuture(null)
-                : throttle.awaitApplied(
-                        division.getRaftLog().getLastCommittedIndex(),
-                        () -> applied().index());
+                : throttle.awaitApplied(division.getRaftLog().getLastCommittedIndex(), appliedIndex);
     }
 
     @Override

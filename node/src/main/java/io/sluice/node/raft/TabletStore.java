@@ -3,6 +3,7 @@ package io.sluice.node.raft;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
+import io.sluice.node.storage.EntryLocation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Function;
@@ -14,6 +15,9 @@ import java.util.function.Function;
 public interface TabletStore extends AutoCloseable {
     /** Applies one entry. All writes of the function become visible, and later durable, atomically. */
     <R> R write(Function<Tx, R> entry);
+
+    /** Applies one entry whose records the store may leave where the log has them. */
+    <R> R write(EntryLocation location, Function<Tx, R> entry);
 
     /** Reads a consistent state at one applied index. */
     <R> R read(Function<View, R> read);

@@ -213,7 +213,7 @@ final class Disk implements AutoCloseable {
                 if (!layer.isEmpty()) {
                     list.add(layer.table(), batch);
                     if (layer.table().id() == TableId.SHARD_PAYLOADS) {
-                        written = segments.write(buffer.of(JournalTables.PAYLOADS), batch);
+                        written = segments.write(buffer.of(JournalTables.PAYLOADS), buffer.logged(), batch);
                     } else {
                         add(batch, layer);
                     }

@@ -74,7 +74,7 @@ final class DiskLayer {
         frozen = null;
     }
 
-    /** Approximate heap size in bytes of the rows that are not yet on disk. */
+    /** Approximate heap size in bytes of the frozen write buffer. */
     long frozenBytes() {
         WriteBuffer buffer = frozen;
         return buffer == null ? 0 : buffer.bytes();

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -34,6 +35,9 @@ public final class RocksStore implements AutoCloseable {
     /** Maximum number of cleared ranges in one write buffer; every lookup checks them all. */
     static final int CLEARED_MAX = 16;
 
+    /** Log files that fill faster than this are worth a wait, because a spill in the middle of one copies its rows. */
+    private static final long LOG_FILE_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private final StoreEngine engine;
     private final Upkeep.Reclaimable upkeep = this::reclaim;
     private final List<Table<?, ?>> tables;
@@ -53,6 +57,9 @@ public final class RocksStore implements AutoCloseable {
     private RowGeneration entryRows;
     private RowGeneration readRows;
     private volatile CompletableFuture<Void> spilling = CompletableFuture.completedFuture(null);
+    /** Completes when the active buffer is frozen, or when that is no longer expected from the end of a log file. */
+    private volatile CompletableFuture<Void> logFileEnd = CompletableFuture.allOf();
+
     private volatile @Nullable Throwable broken;
     private volatile long activeBytes;
     private volatile boolean closed;
@@ -108,13 +115,29 @@ public final class RocksStore implements AutoCloseable {
                 activeBytes = active.bytes();
                 // Only at the end of an entry, so that a frozen write buffer contains whole entries.
                 if (activeBytes > engine.overlayBytesMax() || active.clearedCount() > CLEARED_MAX) {
-                    freeze();
+                    freeze(false);
                 }
                 return result;
             } catch (Throwable e) {
                 fail(e);
                 throw e;
             }
+        });
+    }
+
+    /**
+     * Applies one entry whose payloads are slices of its bytes in the log. If they fill a log file, they are spilled
+     * when the next file begins, and that file becomes their segment file.
+     */
+    public <R> R write(EntryLocation location, Function<Tx, R> entry) {
+        return write(unused -> {
+            if (active.logged().isCompletedBy(location)) {
+                freeze(true);
+                logFileEnd = new CompletableFuture<Void>()
+                        .completeOnTimeout(null, LOG_FILE_WAIT_NANOS, TimeUnit.NANOSECONDS);
+            }
+            active.logged().begin(location);
+            return entry.apply(entryRows);
         });
     }
 
@@ -238,19 +261,25 @@ public final class RocksStore implements AutoCloseable {
 
     /** Writes everything so far to RocksDB and waits until it is there. */
     private void spill() {
+        WriteBuffer wanted = held(lock.readLock(), () -> active);
+        logFileEnd.join();
         // Wait without the lock first, to hold it only briefly below.
         awaitSpill();
         CompletableFuture<Void> mine = held(lock.writeLock(), () -> {
-            if (!active.isEmpty()) {
-                freeze();
+            if (active == wanted && !active.isEmpty()) {
+                freeze(false);
             }
             return spilling;
         });
         await(mine);
     }
 
-    /** Replaces the write buffer and starts to spill the old one. Requires the write lock. */
-    private void freeze() {
+    /**
+     * Replaces the write buffer and starts to spill the old one. Requires the write lock.
+     *
+     * @param keep whether readers find the old one until the next freeze, as the log caches its entries anyway
+     */
+    private void freeze(boolean keep) {
         awaitSpill();
         WriteBuffer full = active;
         diskLayer.freeze(full);
@@ -258,15 +287,18 @@ public final class RocksStore implements AutoCloseable {
         activeBytes = 0;
         entryRows = new RowGeneration(diskLayer, active, true);
         readRows = new RowGeneration(diskLayer, active, false);
-        spilling = CompletableFuture.runAsync(() -> writeFrozen(full), engine.spills());
+        spilling = CompletableFuture.runAsync(() -> writeFrozen(full, keep), engine.spills());
+        logFileEnd.complete(null);
     }
 
-    private void writeFrozen(WriteBuffer full) {
+    private void writeFrozen(WriteBuffer full, boolean keep) {
         long began = System.nanoTime();
         try {
             spillBytes.addAndGet(disk.write(full));
             spills.incrementAndGet();
-            diskLayer.written();
+            if (!keep) {
+                diskLayer.written();
+            }
         } catch (Throwable e) {
             fail(e);
             throw e;

@@ -1,6 +1,8 @@
 package io.sluice.node.storage;
 
+import io.sluice.node.command.Bytes;
 import io.sluice.node.state.Table;
+import io.sluice.node.state.TableId;
 import io.sluice.node.state.Tx;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,8 +49,10 @@ final class RowGeneration implements Tx {
     }
 
     @Override
+    @SuppressWarnings("unchecked") // the rows of that table are bytes
     public <K extends Comparable<K>, V> void insert(Table<K, V> table, K key, V row) {
-        active.of(table).put(key, row, true);
+        V kept = table.id() == TableId.SHARD_PAYLOADS ? (V) active.logged().keep((Bytes) row) : row;
+        active.of(table).put(key, kept, true);
     }
 
     @Override

@@ -61,6 +61,11 @@ class SegmentFiles {
         }
     }
 
+    /** Gives a closed file of the Raft log a second name as a segment file. */
+    void adopt(long file, Path log) throws IOException {
+        Files.createLink(path(file), log);
+    }
+
     /** Writes a row in its place again. */
     final void repair(long file, long offset, Bytes row) throws IOException {
         try (RandomAccessFile out = new RandomAccessFile(path(file).toFile(), "rw")) {

@@ -15,6 +15,10 @@ record SegmentPointer(long file, int offset, int length, int checksum) {
     private static final byte TAG = 1;
     private static final int ENCODED_BYTES = 1 + Long.BYTES + 3 * Integer.BYTES;
 
+    static SegmentPointer to(Bytes row, long file, int offset) {
+        return new SegmentPointer(file, offset, row.size(), checksum(row));
+    }
+
     /** Empty if the value has the bytes themselves. */
     static Optional<SegmentPointer> decode(byte[] value) {
         ByteBuffer in = ByteBuffer.wrap(value);
@@ -30,7 +34,7 @@ record SegmentPointer(long file, int offset, int length, int checksum) {
                 .array();
     }
 
-    static int checksum(Bytes row) {
+    private static int checksum(Bytes row) {
         CRC32C sum = new CRC32C();
         sum.update(row.buffer());
         return (int) sum.getValue();

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
-/** Appends the new payloads of a write buffer to segment files, and counts off the deleted ones. Not thread-safe. */
+/** Puts the new payloads of a write buffer into segment files, and counts off the deleted ones. Not thread-safe. */
 final class SegmentWriter {
     /** A resource with fewer bytes in a spill stays in RocksDB, so quiet streams cost no file and no fsync. */
     static final int RUN_BYTES_MIN = 256 << 10;
@@ -44,7 +44,7 @@ final class SegmentWriter {
     }
 
     /** Fsyncs all that the batch points to. Returns the files that nothing points to after the batch. */
-    List<Long> write(Layer<Keys.InLine, Bytes> layer, WriteBatch batch) throws RocksDBException {
+    List<Long> write(Layer<Keys.InLine, Bytes> layer, LoggedRows logged, WriteBatch batch) throws RocksDBException {
         for (KeyRange<Keys.InLine> range : new LinkedHashSet<>(layer.cleared())) {
             release(range, layer);
             index.delete(batch, range);
@@ -64,6 +64,7 @@ final class SegmentWriter {
             }
         }
         for (Map.Entry<ResourceId, Map<Keys.InLine, Bytes>> run : added.entrySet()) {
+            adopt(run.getKey(), run.getValue(), logged, batch);
             add(run.getKey(), run.getValue(), batch);
         }
         return recordChanges(batch);
@@ -88,6 +89,29 @@ final class SegmentWriter {
         return emptied;
     }
 
+    /** Points rows to the log file that has them, if they fill it, and removes those from the map. */
+    private void adopt(ResourceId resource, Map<Keys.InLine, Bytes> rows, LoggedRows logged, WriteBatch batch)
+            throws RocksDBException {
+        long file = newId();
+        Map<Keys.InLine, SegmentPointer> pointers = new LogAdoption(files, logged).link(file, rows);
+        if (pointers.isEmpty()) {
+            return;
+        }
+        room.await(() -> sync(file, true));
+        Segment segment = new Segment(resource, 0, 0);
+        for (Map.Entry<Keys.InLine, SegmentPointer> pointer : pointers.entrySet()) {
+            index.put(batch, pointer.getKey(), pointer.getValue().encode());
+            segment = segment.with(pointer.getValue());
+            rows.remove(pointer.getKey());
+        }
+        segments.put(file, segment);
+        changed.add(file);
+    }
+
+    private long newId() {
+        return ids.nextLong() >>> 1;
+    }
+
     private void add(ResourceId resource, Map<Keys.InLine, Bytes> rows, WriteBatch batch) throws RocksDBException {
         if (rows.values().stream().mapToLong(Bytes::size).sum() < RUN_BYTES_MIN) {
             for (Map.Entry<Keys.InLine, Bytes> row : rows.entrySet()) {
@@ -96,7 +120,7 @@ final class SegmentWriter {
             return;
         }
         for (var left = rows.entrySet().iterator(); left.hasNext(); ) {
-            long file = appendable.computeIfAbsent(resource, any -> ids.nextLong() >>> 1);
+            long file = appendable.computeIfAbsent(resource, any -> newId());
             Segment segment = segments.getOrDefault(file, new Segment(resource, 0, 0));
             // A block that RocksDB points to is never written again.
             int start = DirectAppender.wholeBlocks(segment.length());
@@ -105,7 +129,7 @@ final class SegmentWriter {
             while (left.hasNext() && offset - start < UNSYNCED_BYTES_MAX) {
                 Map.Entry<Keys.InLine, Bytes> row = left.next();
                 Bytes bytes = row.getValue();
-                SegmentPointer pointer = new SegmentPointer(file, offset, bytes.size(), SegmentPointer.checksum(bytes));
+                SegmentPointer pointer = SegmentPointer.to(bytes, file, offset);
                 index.put(batch, row.getKey(), pointer.encode());
                 segment = segment.with(pointer);
                 offset += bytes.size();
@@ -123,8 +147,16 @@ final class SegmentWriter {
     private void append(long file, int offset, List<Bytes> rows) throws RocksDBException {
         try {
             files.append(file, offset, rows);
+        } catch (IOException e) {
+            throw DiskRoom.failure(files.path(file), e);
+        }
+        sync(file, offset == 0);
+    }
+
+    private void sync(long file, boolean isNew) throws RocksDBException {
+        try {
             files.sync(file);
-            if (offset == 0) {
+            if (isNew) {
                 files.syncDirectory();
             }
         } catch (IOException e) {

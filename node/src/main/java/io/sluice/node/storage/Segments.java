@@ -25,9 +25,9 @@ import org.rocksdb.WriteBatch;
  * pointer. Thread-safe.
  */
 final class Segments {
-    private static final int DELETED_AT_ONCE_MAX = 50;
-    /** Freeing gigabytes at once holds up the fsyncs of the log. */
-    private static final long DELETION_PAUSE_MILLIS = 100;
+    private static final int DELETED_AT_ONCE_MAX = 400;
+    /** Deleting pauses a millisecond for so many bytes: freeing gigabytes at once holds up the fsyncs of the log. */
+    private static final long DELETED_BYTES_PER_MILLI = 640 << 10;
 
     private final SegmentIndex index;
     private final SegmentFiles files;
@@ -97,8 +97,9 @@ final class Segments {
     }
 
     /** Returns what to run once RocksDB has the batch. */
-    synchronized Runnable write(Layer<Keys.InLine, Bytes> layer, WriteBatch batch) throws RocksDBException {
-        List<Long> unused = writer.write(layer, batch);
+    synchronized Runnable write(Layer<Keys.InLine, Bytes> layer, LoggedRows logged, WriteBatch batch)
+            throws RocksDBException {
+        List<Long> unused = writer.write(layer, logged, batch);
         return () -> emptied.addAll(unused);
     }
 
@@ -123,9 +124,10 @@ final class Segments {
         List<Long> due = obsolete.stream().limit(DELETED_AT_ONCE_MAX).toList();
         if (pins.get() == 0) {
             for (long file : due) {
+                long bytes = files.path(file).toFile().length();
                 files.delete(file);
                 obsolete.remove(file);
-                if (room.stopsWithin(DELETION_PAUSE_MILLIS)) {
+                if (room.stopsWithin(bytes / DELETED_BYTES_PER_MILLI)) {
                     return;
                 }
             }
@@ -133,11 +135,15 @@ final class Segments {
     }
 
     /** Adds hard links to a checkpoint of RocksDB. The files never grow again. */
-    synchronized void linkInto(Path checkpoint) throws IOException {
-        writer.seal();
-        for (long file : files.list()) {
+    void linkInto(Path checkpoint) throws IOException {
+        for (long file : seal()) {
             files.link(file, new SegmentFiles(checkpoint));
         }
+    }
+
+    private synchronized List<Long> seal() throws IOException {
+        writer.seal();
+        return files.list();
     }
 
     private byte[] read(SegmentPointer pointer) {

@@ -16,6 +16,7 @@ final class WriteBuffer {
 
     private final @Nullable Layer<?, ?>[] byTable = new Layer<?, ?>[TABLE_NUMBERS];
     private final List<Layer<?, ?>> layers = new ArrayList<>();
+    private final LoggedRows logged = new LoggedRows();
 
     WriteBuffer(List<Table<?, ?>> tables) {
         for (Table<?, ?> table : tables) {
@@ -50,8 +51,12 @@ final class WriteBuffer {
         return layers;
     }
 
+    LoggedRows logged() {
+        return logged;
+    }
+
     long bytes() {
-        long bytes = 0;
+        long bytes = logged.extraBytes();
         for (int i = 0; i < layers.size(); i++) {
             bytes += layers.get(i).bytes();
         }

@@ -4,11 +4,14 @@ import io.sluice.node.fixture.MemoryStore;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
+import io.sluice.node.storage.EntryLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -23,6 +26,9 @@ final class ImageStores implements TabletStore.Opener {
 
     /** While set, flushes do nothing, as if the process died before them. */
     final AtomicBoolean losing = new AtomicBoolean();
+
+    /** Where the logs of all nodes have the entries with records. */
+    final List<EntryLocation> locations = new CopyOnWriteArrayList<>();
 
     @Override
     public TabletStore open(TabletId tablet, Path directory) throws IOException {
@@ -55,6 +61,12 @@ final class ImageStores implements TabletStore.Opener {
 
         @Override
         public <R> R write(Function<Tx, R> entry) {
+            return rows.write(entry);
+        }
+
+        @Override
+        public <R> R write(EntryLocation location, Function<Tx, R> entry) {
+            locations.add(location);
             return rows.write(entry);
         }
 

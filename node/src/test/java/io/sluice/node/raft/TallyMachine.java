@@ -9,6 +9,7 @@ import io.sluice.node.command.TabletCommand;
 import io.sluice.node.machine.ApplyResult;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.machine.Machine;
+import io.sluice.node.model.Format;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.RowCodec;
 import io.sluice.node.state.Table;
@@ -80,6 +81,11 @@ final class TallyMachine implements Machine {
     @Override
     public Reply query(View view, Query query, long clockMillis) {
         return new QueueReply.SentOne(tally(view).commands());
+    }
+
+    @Override
+    public int format() {
+        return Format.NEWEST;
     }
 
     @Override

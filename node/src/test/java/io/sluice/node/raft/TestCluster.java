@@ -156,8 +156,11 @@ final class TestCluster implements AutoCloseable {
     }
 
     CompletableFuture<Reply> propose(NodeId node, int payloadBytes) {
+        return propose(node, command(payloadBytes));
+    }
+
+    CompletableFuture<Reply> propose(NodeId node, Command command) {
         RequestId id = new RequestId(7, calls.incrementAndGet());
-        Command command = command(payloadBytes);
         return host(node).propose(TABLET, id, command, EntryCodec.encodeItem(id, command));
     }
 

@@ -17,11 +17,12 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.RocksDBException;
 
@@ -38,25 +39,39 @@ final class SegmentPowerLossTest {
     private List<Long> written = List.of();
     private List<Long> flushed = List.of();
 
-    @Test
-    void everyImageOpensWithWhatWasFlushed() throws IOException {
-        run("none");
+    private int adopted;
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void everyImageOpensWithWhatWasFlushed(boolean logged) throws IOException {
+        run("none", logged);
         assertThat(images).hasSizeGreaterThan(30);
+        assertThat(adopted).isEqualTo(logged ? 3 : 0);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"no fsync of files", "no fsync of the directory", "deletion before the flush"})
-    void aPlantedBugIsCaught(String bug) {
-        assertThatThrownBy(() -> run(bug)).isInstanceOf(DamagedRowException.class);
+    @CsvSource({
+        "no fsync of files, false",
+        "no fsync of the directory, false",
+        "no fsync of the directory, true",
+        "deletion before the flush, false"
+    })
+    void aPlantedBugIsCaught(String bug, boolean logged) {
+        assertThatThrownBy(() -> run(bug, logged)).isInstanceOf(DamagedRowException.class);
     }
 
-    private void run(String bug) throws IOException {
+    /** {@code logged} rows come in closed files of the log, which become their segment files. */
+    private void run(String bug, boolean logged) throws IOException {
+        FakeLog log = new FakeLog(root.resolve("log"));
         Path live = root.resolve("live");
         try (StoreEngine engine = new StoreEngine(StoreConfig.defaults(), dir -> new Observed(dir, bug));
                 Disk disk = Disk.open(engine, live, PayloadRows.TABLES)) {
             // A new file, an append, rows too few for a file, a trim with a second file, and the end of the first.
             for (int[] rows : new int[][] {{0, 4}, {0, 8}, {0, 9}, {2, 14}, {10, 14}}) {
-                spill(disk, PayloadRows.numbers(rows[0], rows[1]));
+                spill(
+                        disk,
+                        PayloadRows.numbers(rows[0], rows[1]),
+                        Optional.of(log).filter(any -> logged));
                 if (bug.equals("deletion before the flush")) {
                     disk.segments().aroundFlush(() -> {});
                 }
@@ -90,16 +105,24 @@ final class SegmentPowerLossTest {
         }
     }
 
-    private void spill(Disk disk, List<Long> wanted) {
+    private void spill(Disk disk, List<Long> wanted, Optional<FakeLog> log) throws IOException {
         WriteBuffer buffer = new WriteBuffer(PayloadRows.TABLES);
         Layer<Keys.InLine, Bytes> layer = buffer.of(JournalTables.PAYLOADS);
         written.stream()
                 .filter(number -> !wanted.contains(number))
                 .map(PayloadRows::key)
                 .forEach(layer::delete);
-        wanted.stream()
-                .filter(number -> !written.contains(number))
-                .forEach(number -> layer.put(PayloadRows.key(number), PayloadRows.row(number), true));
+        for (long number : wanted.stream().filter(any -> !written.contains(any)).toList()) {
+            if (log.isPresent()) {
+                FakeLog.Logged entry = log.get().append(PayloadRows.key(number), PayloadRows.row(number));
+                buffer.logged().begin(entry.location());
+                entry.rows()
+                        .forEach((key, row) -> layer.put(key, buffer.logged().keep(row), true));
+            } else {
+                layer.put(PayloadRows.key(number), PayloadRows.row(number), true);
+            }
+        }
+        log.ifPresent(FakeLog::roll);
         disk.write(buffer);
         written = wanted;
     }
@@ -149,6 +172,13 @@ final class SegmentPowerLossTest {
         @Override
         void append(long file, long offset, List<Bytes> rows) throws IOException {
             super.append(file, offset, rows);
+            cut(live);
+        }
+
+        @Override
+        void adopt(long file, Path log) throws IOException {
+            super.adopt(file, log);
+            adopted++;
             cut(live);
         }
 

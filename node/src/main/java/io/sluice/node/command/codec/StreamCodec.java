@@ -25,7 +25,7 @@ public final class StreamCodec {
     }
 
     public static ShardBatch fromRecord(ShardBatchRecord record) {
-        return new ShardBatch(record.getShard(), record.getCount(), BytesCodec.keep(record.getRecords()));
+        return new ShardBatch(record.getShard(), record.getCount(), BytesCodec.slice(record.getRecords()));
     }
 
     public static ShardPlacementRecord toRecord(ShardPlacement placement) {

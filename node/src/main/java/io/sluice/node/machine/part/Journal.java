@@ -76,10 +76,10 @@ public final class Journal {
         return append(tx, new JournalBatch(row.next(), count, millis, records));
     }
 
-    /** Appends records that are kept for long, so that the store writes them to segment files. */
+    /** Appends records that are kept for long, and so belong in segment files. They may be a slice of their entry. */
     public long appendSeparately(Tx tx, long millis, int count, Bytes records) {
         if (records.size() < SEPARATE_BYTES_MIN) {
-            return append(tx, millis, count, records);
+            return append(tx, millis, count, records.compact());
         }
         tx.insert(JournalTables.PAYLOADS, key(row.next() + count - 1), records);
         return append(tx, new JournalBatch(row.next(), count, millis, Bytes.EMPTY, records.size()));

@@ -1,4 +1,4 @@
-/** Replaces the class by which Ratis writes its log files. */
+/** Replaces the class by which Ratis writes its log files, and finds entries in those files. */
 @NullMarked
 package org.apache.ratis.server.raftlog.segmented;
 

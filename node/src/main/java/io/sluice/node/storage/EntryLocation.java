@@ -1,0 +1,24 @@
+package io.sluice.node.storage;
+
+import io.sluice.node.command.Bytes;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Where the Raft log has the bytes of an entry.
+ *
+ * @param data the encoded commands
+ * @param offset of their first byte in the file
+ */
+public record EntryLocation(Bytes data, LogFile file, int offset) {
+    int end() {
+        return offset + data.size();
+    }
+
+    /** A file of the log. Instances for the same file are equal. */
+    public interface LogFile {
+        /** Its path once it is fsynced and will never change; empty before, and after it was purged. */
+        Optional<Path> closed() throws IOException;
+    }
+}

@@ -1,0 +1,47 @@
+package io.sluice.node.storage;
+
+import io.sluice.node.command.Bytes;
+import io.sluice.node.state.Keys;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Makes a closed file of the Raft log a segment file, by a hard link that outlives the purge of the log. */
+record LogAdoption(SegmentFiles files, LoggedRows logged) {
+    private static final Logger LOG = LoggerFactory.getLogger(LogAdoption.class);
+
+    /**
+     * Creates a segment file, not yet fsynced, and returns pointers to those of a stream's rows that it has. Returns
+     * none and leaves no file if the rows must be copied instead.
+     */
+    Map<Keys.InLine, SegmentPointer> link(long file, Map<Keys.InLine, Bytes> rows) {
+        try {
+            Optional<Path> log = logged.closedFileFilledBy(rows.values());
+            return log.isPresent() ? link(file, rows, log.get()) : Map.of();
+        } catch (IOException e) {
+            LOG.warn("cannot keep a log file as a segment file, copying its records reason={}", e.toString());
+            return Map.of();
+        }
+    }
+
+    private Map<Keys.InLine, SegmentPointer> link(long file, Map<Keys.InLine, Bytes> rows, Path log)
+            throws IOException {
+        Map<Keys.InLine, SegmentPointer> pointers = new LinkedHashMap<>();
+        rows.forEach((key, row) ->
+                logged.offset(row).ifPresent(offset -> pointers.put(key, SegmentPointer.to(row, file, offset))));
+        files.adopt(file, log);
+        // Offsets are sums of the sizes before them, so an error in any of those shows in the last.
+        SegmentPointer last = Collections.max(pointers.values(), Comparator.comparingInt(SegmentPointer::offset));
+        if (files.read(last).isEmpty()) {
+            files.delete(file);
+            throw new IOException(log + " does not have the expected bytes at " + last.offset());
+        }
+        return pointers;
+    }
+}

@@ -1,0 +1,96 @@
+package io.sluice.node.storage;
+
+import io.sluice.node.command.Bytes;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.IdentityHashMap;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Knows which payloads of a write buffer are slices of entries in one file of the Raft log, and where that file has
+ * them. Such a file can become a segment file, so that the payloads are not written a second time. Changed only while
+ * an entry is applied.
+ */
+final class LoggedRows {
+    /** A file of smaller rows is worth a copy, which puts the rows of each shard side by side for its readers. */
+    static final int ROW_BYTES_MIN = 8 << 10;
+
+    /** A smaller row is copied out of an entry that is so many times its size, and does not keep it on the heap. */
+    private static final int ENTRY_FACTOR_MAX = 16;
+
+    /** For the array of each entry, the file offset of its index 0. */
+    private final IdentityHashMap<byte[], Integer> origins = new IdentityHashMap<>();
+
+    private @Nullable EntryLocation entry;
+    private long largeRowBytes;
+    private long extraBytes;
+
+    /** Whether an entry is the first of another file, and rows fill the file before it. */
+    boolean isCompletedBy(EntryLocation next) {
+        return entry != null && !entry.file().equals(next.file()) && fill(largeRowBytes, entry.end());
+    }
+
+    /** Must precede the rows of the entry. Forgets the rows in other files. */
+    void begin(EntryLocation next) {
+        if (entry != null && !entry.file().equals(next.file())) {
+            origins.clear();
+            largeRowBytes = 0;
+        }
+        entry = next;
+    }
+
+    /** Returns the bytes to keep in the write buffer for a new row. */
+    Bytes keep(Bytes row) {
+        if (entry == null
+                || !row.sharesArrayWith(entry.data())
+                || row.size() < Math.min(ROW_BYTES_MIN, entry.data().size() / ENTRY_FACTOR_MAX)) {
+            return row.compact();
+        }
+        ByteBuffer data = entry.data().buffer();
+        if (origins.put(data.array(), entry.offset() - data.position()) == null) {
+            extraBytes += data.array().length;
+        }
+        largeRowBytes += largeBytes(row);
+        extraBytes -= row.size();
+        return row;
+    }
+
+    /** What the rows hold on the heap beyond their own size: the rest of their entries. */
+    long extraBytes() {
+        return extraBytes;
+    }
+
+    /** The file, if it is closed and these rows fill it. */
+    Optional<Path> closedFileFilledBy(Collection<Bytes> rows) throws IOException {
+        long bytes = rows.stream()
+                .filter(row -> offset(row).isPresent())
+                .mapToLong(LoggedRows::largeBytes)
+                .sum();
+        if (entry == null || !fill(bytes, entry.end())) {
+            return Optional.empty();
+        }
+        Optional<Path> file = entry.file().closed();
+        return file.isPresent() && fill(bytes, Files.size(file.get())) ? file : Optional.empty();
+    }
+
+    /** Where the file has a row; empty if it is elsewhere. */
+    OptionalInt offset(Bytes row) {
+        ByteBuffer slice = row.buffer();
+        Integer origin = origins.get(slice.array());
+        return origin == null ? OptionalInt.empty() : OptionalInt.of(origin + slice.position());
+    }
+
+    private static int largeBytes(Bytes row) {
+        return row.size() >= ROW_BYTES_MIN ? row.size() : 0;
+    }
+
+    /** Whether rows fill so much of a file that keeping the rest with them is cheaper than a copy. */
+    private static boolean fill(long rowBytes, long fileBytes) {
+        return rowBytes >= SegmentWriter.RUN_BYTES_MIN && rowBytes >= fileBytes - fileBytes / 4;
+    }
+}
