@@ -159,7 +159,7 @@ final class PeerConnections implements AutoCloseable {
                 @Override
                 public LogAppender newLogAppender(
                         RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
-                    return new ResumingAppender(server, leader, follower);
+                    return new FollowerAppender(server, leader, follower);
                 }
 
                 @Override

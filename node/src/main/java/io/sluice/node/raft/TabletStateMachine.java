@@ -1,6 +1,5 @@
 package io.sluice.node.raft;
 
-import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.EntryCodec;
@@ -31,7 +30,6 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.server.raftlog.segmented.EntryOffset;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
@@ -176,12 +174,9 @@ final class TabletStateMachine extends BaseStateMachine {
     private Optional<EntryLocation> locate(LogEntryProto entry) throws IOException {
         RaftServer.Division division = division();
         Path directory = logDirectory;
-        if (division == null || directory == null) {
-            return Optional.empty();
-        }
-        Bytes data = EntrySlice.of(entry.getStateMachineLogEntry().getLogData());
-        return EntryOffset.of(division.getRaftLog(), entry)
-                .map(at -> new EntryLocation(data, new LogFile(directory, at.firstIndex(), appliedIndex), at.offset()));
+        return division == null || directory == null
+                ? Optional.empty()
+                : LogFile.locate(entry, division.getRaftLog(), directory, appliedIndex);
     }
 
     private ApplyResult apply(LogEntryProto log, Entry entry, boolean filling) throws IOException {

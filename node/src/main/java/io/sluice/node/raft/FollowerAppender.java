@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * such a follower to install a snapshot, is told that none is needed, and asks again without end. Also sends each
  * {@link CommitNotice}.
  */
-final class ResumingAppender extends GrpcLogAppender {
+final class FollowerAppender extends GrpcLogAppender {
     private final CommitNotice notice;
 
-    ResumingAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
+    FollowerAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
         super(server, leader, follower);
         this.notice = new CommitNotice(follower);
     }
