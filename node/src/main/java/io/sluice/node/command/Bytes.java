@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalInt;
 
 /** Opaque bytes that only the {@code edge} layer interprets: a slice of an array that nobody may modify. */
 public final class Bytes {
@@ -44,8 +45,11 @@ public final class Bytes {
         return size >= array.length - array.length / 8 ? this : new Bytes(array());
     }
 
-    public boolean sharesArrayWith(Bytes other) {
-        return array == other.array;
+    /** Where this begins in other bytes; empty unless it is a slice of them. */
+    public OptionalInt offsetIn(Bytes whole) {
+        return array == whole.array && offset >= whole.offset && offset + size <= whole.offset + whole.size
+                ? OptionalInt.of(offset - whole.offset)
+                : OptionalInt.empty();
     }
 
     public int size() {

@@ -2,7 +2,6 @@ package io.sluice.node.storage;
 
 import io.sluice.node.command.Bytes;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -23,10 +22,9 @@ final class LoggedRows {
     /** A smaller row is copied out of an entry that is so many times its size, and does not keep it on the heap. */
     private static final int ENTRY_FACTOR_MAX = 16;
 
-    /** For the array of each entry, the file offset of its index 0. */
-    private final IdentityHashMap<byte[], Integer> origins = new IdentityHashMap<>();
-
+    private final IdentityHashMap<Bytes, Integer> offsets = new IdentityHashMap<>();
     private @Nullable EntryLocation entry;
+    private boolean entryCounted;
     private long largeRowBytes;
     private long extraBytes;
 
@@ -38,23 +36,28 @@ final class LoggedRows {
     /** Must precede the rows of the entry. Forgets the rows in other files. */
     void begin(EntryLocation next) {
         if (entry != null && !entry.file().equals(next.file())) {
-            origins.clear();
+            offsets.clear();
             largeRowBytes = 0;
         }
         entry = next;
+        entryCounted = false;
     }
 
     /** Returns the bytes to keep in the write buffer for a new row. */
     Bytes keep(Bytes row) {
-        if (entry == null
-                || !row.sharesArrayWith(entry.data())
-                || row.size() < Math.min(ROW_BYTES_MIN, entry.data().size() / ENTRY_FACTOR_MAX)) {
+        if (entry == null) {
             return row.compact();
         }
-        ByteBuffer data = entry.data().buffer();
-        if (origins.put(data.array(), entry.offset() - data.position()) == null) {
-            extraBytes += data.array().length;
+        Bytes data = entry.data();
+        OptionalInt offset = row.offsetIn(data);
+        if (offset.isEmpty() || row.size() < Math.min(ROW_BYTES_MIN, data.size() / ENTRY_FACTOR_MAX)) {
+            return row.compact();
         }
+        if (!entryCounted) {
+            entryCounted = true;
+            extraBytes += data.size();
+        }
+        offsets.put(row, entry.offset() + offset.getAsInt());
         largeRowBytes += largeBytes(row);
         extraBytes -= row.size();
         return row;
@@ -68,7 +71,7 @@ final class LoggedRows {
     /** The file, if it is closed and these rows fill it. */
     Optional<Path> closedFileFilledBy(Collection<Bytes> rows) throws IOException {
         long bytes = rows.stream()
-                .filter(row -> offset(row).isPresent())
+                .filter(offsets::containsKey)
                 .mapToLong(LoggedRows::largeBytes)
                 .sum();
         if (entry == null || !fill(bytes, entry.end())) {
@@ -80,9 +83,8 @@ final class LoggedRows {
 
     /** Where the file has a row; empty if it is elsewhere. */
     OptionalInt offset(Bytes row) {
-        ByteBuffer slice = row.buffer();
-        Integer origin = origins.get(slice.array());
-        return origin == null ? OptionalInt.empty() : OptionalInt.of(origin + slice.position());
+        Integer offset = offsets.get(row);
+        return offset == null ? OptionalInt.empty() : OptionalInt.of(offset);
     }
 
     private static int largeBytes(Bytes row) {
