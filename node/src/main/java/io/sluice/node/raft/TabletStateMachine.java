@@ -65,7 +65,9 @@ final class TabletStateMachine extends BaseStateMachine {
     private volatile @Nullable LogPosition flushedAhead;
 
     private final AtomicLong appliedBytes = new AtomicLong();
-    private final LongSupplier appliedIndex = () -> applied().index();
+    /** One instance, because it is part of a {@link LogFile}'s identity. */
+    private final LongSupplier appliedIndex = this::appliedIndex;
+
     private final AppendThrottle throttle = new AppendThrottle();
 
     TabletStateMachine(
@@ -358,6 +360,10 @@ final class TabletStateMachine extends BaseStateMachine {
 
     LogPosition applied() {
         return LogPosition.of(getLastAppliedTermIndex());
+    }
+
+    private long appliedIndex() {
+        return applied().index();
     }
 
     LogPosition durable() {
