@@ -19,6 +19,9 @@ final class LoggedRows {
     /** A file of smaller rows is worth a copy, which puts the rows of each shard side by side for its readers. */
     static final int ROW_BYTES_MIN = 8 << 10;
 
+    /** Each new term closes a file, however small. */
+    private static final int FILE_BYTES_MIN = 256 << 10;
+
     /** A smaller row is copied out of an entry that is so many times its size, and does not keep it on the heap. */
     private static final int ENTRY_FACTOR_MAX = 16;
 
@@ -93,6 +96,6 @@ final class LoggedRows {
 
     /** Whether rows fill so much of a file that keeping the rest with them is cheaper than a copy. */
     private static boolean fill(long rowBytes, long fileBytes) {
-        return rowBytes >= SegmentWriter.RUN_BYTES_MIN && rowBytes >= fileBytes - fileBytes / 4;
+        return rowBytes >= FILE_BYTES_MIN && rowBytes >= fileBytes - fileBytes / 4;
     }
 }
