@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
  * an entry is applied.
  */
 final class LoggedRows {
-    /** A file of smaller rows is worth a copy, which puts the rows of each shard side by side for its readers. */
+    /** Smaller rows do not count toward linking a file: copying sorts them by shard, so reads stay sequential. */
     static final int ROW_BYTES_MIN = 8 << 10;
 
-    /** Each new term closes a file, however small. */
+    /** Fewer bytes of rows are not worth a file. Ratis closes a log file at each new term, however small it is. */
     private static final int FILE_BYTES_MIN = 256 << 10;
 
-    /** A smaller row is copied out of an entry that is so many times its size, and does not keep it on the heap. */
+    /** A row below {@link #ROW_BYTES_MIN} is copied if its entry is this many times larger, to free that entry. */
     private static final int ENTRY_FACTOR_MAX = 16;
 
     private final IdentityHashMap<Bytes, Integer> offsets = new IdentityHashMap<>();
