@@ -6,7 +6,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
 /**
  * Decides when a follower gets an early heartbeat to learn of a commit. Ratis tells it only with the next entry or
  * heartbeat, so readers of a quiet shard on that follower would wait for up to half an election timeout. For the
- * appender's thread only.
+ * appender's thread only, except {@link #hasTimer}.
  */
 final class CommitNotice {
     /** Tablets with entries closer together than this need no additional requests. */
@@ -14,6 +14,7 @@ final class CommitNotice {
 
     private final FollowerInfo follower;
     private long toldIndex = -1;
+    private volatile boolean timed;
 
     CommitNotice(FollowerInfo follower) {
         this.follower = follower;
@@ -26,11 +27,17 @@ final class CommitNotice {
 
     /** How long until it may be due. A follower that lacks several entries is away, or learns it from those. */
     long waitMillis(long committed) {
-        if (committed <= toldIndex || follower.getMatchIndex() + 1 < committed) {
+        timed = follower.getNextIndex() - 1 > toldIndex && follower.getMatchIndex() + 1 >= committed;
+        if (!timed) {
             return Long.MAX_VALUE;
         }
         long leftMillis = leftMillis();
         return leftMillis > 0 ? leftMillis : DELAY_MILLIS;
+    }
+
+    /** Whether the appender will wake up by itself when the delay is over. */
+    boolean hasTimer() {
+        return timed && leftMillis() > 0;
     }
 
     void sent(AppendEntriesRequestProto request) {

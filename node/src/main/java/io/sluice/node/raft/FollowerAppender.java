@@ -26,6 +26,14 @@ final class FollowerAppender extends GrpcLogAppender {
         return Math.min(super.getWaitTimeMs(), notice.waitMillis(getRaftLog().getLastCommittedIndex()));
     }
 
+    /** Ratis would wake the appender for each reply and each commit, mostly with nothing to send. */
+    @Override
+    public void notifyLogAppender() {
+        if (!notice.hasTimer() || shouldSendAppendEntries()) {
+            super.notifyLogAppender();
+        }
+    }
+
     @Override
     public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
             throws RaftLogIOException {

@@ -1,4 +1,4 @@
-/** Replaces the checksum of Ratis's log. */
+/** Replaces the checksum of Ratis's log, and the signal that wakes its threads. */
 @NullMarked
 package org.apache.ratis.util;
 
