@@ -34,34 +34,38 @@ final class LeaderBalancer {
             Map<TabletId, Set<NodeId>> caughtUp) {
         SortedMap<NodeId, List<TabletId>> led = new TreeMap<>();
         live.forEach(node -> led.put(node, new ArrayList<>()));
-        leaders.forEach((tablet, node) ->
-                led.computeIfAbsent(node, any -> new ArrayList<>()).add(tablet));
+        leaders.forEach(
+                (tablet, node) -> led.getOrDefault(node, new ArrayList<>()).add(tablet));
         Function<NodeId, List<TabletId>> ledBy = node -> led.getOrDefault(node, List.of());
-        List<NodeId> able = live.stream()
+        Comparator<NodeId> byLoad = Comparator.comparingInt(node -> load(ledBy.apply(node)));
+        List<NodeId> able = led.keySet().stream()
                 .filter(node -> !unfit.contains(node))
-                .sorted(Comparator.<NodeId>comparingInt(
-                                node -> ledBy.apply(node).size())
-                        .thenComparing(Comparator.naturalOrder()))
+                .sorted(byLoad)
                 .toList();
         List<NodeId> giving = led.keySet().stream()
-                .filter(live::contains)
                 .sorted(Comparator.<NodeId, Boolean>comparing(node -> !unfit.contains(node))
-                        .thenComparing(node -> -ledBy.apply(node).size()))
+                        .thenComparing(byLoad.reversed()))
                 .toList();
         for (NodeId from : giving) {
             for (NodeId to : able) {
-                boolean gains = unfit.contains(from)
-                        || ledBy.apply(from).size() - ledBy.apply(to).size() >= 2;
-                if (!gains || from.equals(to)) {
-                    continue;
-                }
+                int excess = load(ledBy.apply(from)) - load(ledBy.apply(to));
                 for (TabletId tablet : ledBy.apply(from)) {
-                    if (caughtUp.getOrDefault(tablet, Set.of()).contains(to)) {
+                    if ((unfit.contains(from) || excess > weight(tablet))
+                            && caughtUp.getOrDefault(tablet, Set.of()).contains(to)) {
                         return Optional.of(new Move(tablet, from, to));
                     }
                 }
             }
         }
         return Optional.empty();
+    }
+
+    private static int load(List<TabletId> tablets) {
+        return tablets.stream().mapToInt(LeaderBalancer::weight).sum();
+    }
+
+    /** The catalog has little traffic, so a node that leads only it takes a data tablet from one that leads two. */
+    private static int weight(TabletId tablet) {
+        return tablet.equals(TabletId.CATALOG) ? 1 : 2;
     }
 }

@@ -7,10 +7,13 @@ import io.sluice.node.leader.LeaderBalancer.Move;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
 import io.sluice.peer.v1.StatusResponse;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,7 +32,34 @@ final class LeaderBalancerTest {
     @Test
     void aLeadMovesFromWhoHasTwoMore() {
         assertThat(next(leaders(N1, N1, N2), Set.of())).contains(new Move(new TabletId(0), N1, N3));
-        assertThat(next(leaders(N1, N2, N3, N3), Set.of())).isEmpty();
+        assertThat(next(leaders(N3, N1, N2, N3), Set.of())).isEmpty();
+    }
+
+    @Test
+    void whoLeadsOnlyTheCatalogTakesOneOfTwoDataTablets() {
+        assertThat(next(leaders(N1, N2, N3, N3), Set.of())).contains(new Move(new TabletId(2), N3, N1));
+    }
+
+    @Test
+    void everyStartEndsWithEvenCountsOfDataTabletsAndOfAll() {
+        List<NodeId> nodes = List.copyOf(ALL);
+        Random random = new Random(1);
+        for (int round = 0; round < 1_000; round++) {
+            SortedMap<TabletId, NodeId> leaders = leaders(random.ints(1 + random.nextInt(10), 0, nodes.size())
+                    .mapToObj(nodes::get)
+                    .toArray(NodeId[]::new));
+            for (int step = 0; step < leaders.size(); step++) {
+                next(leaders, Set.of()).ifPresent(move -> leaders.put(move.tablet(), move.to()));
+            }
+
+            assertThat(next(leaders, Set.of())).isEmpty();
+            for (var counted : List.of(leaders, leaders.tailMap(new TabletId(1)))) {
+                IntSummaryStatistics counts = nodes.stream()
+                        .mapToInt(node -> Collections.frequency(counted.values(), node))
+                        .summaryStatistics();
+                assertThat(counts.getMax() - counts.getMin()).as("%s", leaders).isLessThan(2);
+            }
+        }
     }
 
     @Test
