@@ -59,7 +59,7 @@ final class SegmentFilesTest {
         put(0, BEFORE);
         assertThat(cluster.awaitConverged()).isEmpty();
         for (NodeProcess node : cluster.nodes()) {
-            eventually(() -> hasAdoptedLogFile(node));
+            eventually(() -> hasLinkedLogFile(node));
         }
         NodeProcess follower = cluster.follower();
         long committed = cluster.busiest().getReplicasList().stream()
@@ -118,7 +118,7 @@ final class SegmentFilesTest {
                         found -> true);
     }
 
-    private static boolean hasAdoptedLogFile(NodeProcess node) throws IOException {
+    private static boolean hasLinkedLogFile(NodeProcess node) throws IOException {
         for (Path file : segments(node)) {
             try (InputStream in = Files.newInputStream(file)) {
                 if (new String(in.readNBytes(LOG_HEADER.length()), StandardCharsets.ISO_8859_1).equals(LOG_HEADER)) {

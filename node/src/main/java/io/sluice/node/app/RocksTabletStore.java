@@ -11,6 +11,7 @@ import io.sluice.node.storage.RocksStore;
 import io.sluice.node.storage.StoreEngine;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Adapts {@link RocksStore} to the interface that the raft layer expects. */
@@ -45,13 +46,8 @@ final class RocksTabletStore implements TabletStore {
     }
 
     @Override
-    public <R> R write(Function<Tx, R> entry) {
-        return store.write(entry);
-    }
-
-    @Override
-    public <R> R write(EntryLocation location, Function<Tx, R> entry) {
-        return store.write(location, entry);
+    public <R> R write(Optional<EntryLocation> location, Function<Tx, R> entry) {
+        return location.isPresent() ? store.write(location.get(), entry) : store.write(entry);
     }
 
     @Override

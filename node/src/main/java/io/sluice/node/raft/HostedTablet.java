@@ -48,6 +48,7 @@ final class HostedTablet implements Proposer.ProposalTarget, TabletStateMachine.
     private final ReplicaStore store;
     private final Installer installer;
     private final LogRetention retention;
+    private final LogEviction eviction = new LogEviction();
     private final LogStall logStall = new LogStall();
     private final Standstill standstill = new Standstill();
     private final TabletNotifier notifier;
@@ -304,6 +305,10 @@ final class HostedTablet implements Proposer.ProposalTarget, TabletStateMachine.
                 return copy.read(view -> read.at(LogPosition.applied(machine, view), view));
             }
         });
+    }
+
+    void evictEntries(RaftServer.Division division) {
+        eviction.run(division, stateMachine.applied().index());
     }
 
     /** Checks whether a running replica makes progress. */

@@ -13,7 +13,6 @@ import org.apache.ratis.server.raftlog.segmented.EntryOffset;
 /**
  * A file of a replica's log.
  *
- * @param first index of its first entry
  * @param applied index of the last entry that the replica has applied
  */
 record LogFile(Path directory, long first, LongSupplier applied) implements EntryLocation.LogFile {

@@ -2,10 +2,12 @@ package io.sluice.node.raft;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.apache.ratis.server.RaftServer;
 
 /**
  * Keeps the thread that writes the log from waiting while a purge frees disk space, which takes tens of milliseconds
@@ -17,6 +19,22 @@ final class LogPurge {
     static final int OPEN_FILES_MAX = 32;
 
     private LogPurge() {}
+
+    /** Purges the segments in a directory that a flush has made unnecessary. */
+    static void afterFlush(RaftServer.Division division, Path log, LogRetention retention, long flushedIndex)
+            throws IOException {
+        List<LogRetention.Segment> closed = LogRetention.segments(log);
+        retention
+                .lastPurgeable(closed, flushedIndex, Follower.of(division.getInfo()))
+                .ifPresent(last -> {
+                    // Ratis logs failures itself.
+                    var unused = run(
+                            closed.stream()
+                                    .filter(segment -> segment.last() <= last)
+                                    .toList(),
+                            () -> division.getRaftLog().purge(last));
+                });
+    }
 
     /** Runs a purge that deletes these segments. Completes as the purge does, once their space is free. */
     static CompletableFuture<?> run(List<LogRetention.Segment> segments, Supplier<CompletableFuture<?>> purge) {

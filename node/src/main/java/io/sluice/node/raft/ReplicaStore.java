@@ -50,7 +50,7 @@ final class ReplicaStore {
     <R> R write(Optional<EntryLocation> location, Function<Tx, R> entry) {
         lock.readLock().lock();
         try {
-            return location.isPresent() ? opened().write(location.get(), entry) : opened().write(entry);
+            return opened().write(location, entry);
         } finally {
             lock.readLock().unlock();
         }

@@ -104,6 +104,7 @@ final class ReplicaWatchdog {
         hosted.installer().installIfUnclaimed(division, nowNanos);
         if (state == LifeCycle.State.RUNNING) {
             hosted.checkForStandstill(division);
+            hosted.evictEntries(division);
         }
         if (hosted.standstill().checks() * PERIOD_MILLIS >= standstillMax.toMillis()) {
             report("the replica of " + hosted.tablet() + " has applied nothing for " + standstillMax.toSeconds()

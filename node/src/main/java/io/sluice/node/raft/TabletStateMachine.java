@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -65,9 +64,6 @@ final class TabletStateMachine extends BaseStateMachine {
     private volatile @Nullable LogPosition flushedAhead;
 
     private final AtomicLong appliedBytes = new AtomicLong();
-    /** One instance, because it is part of a {@link LogFile}'s identity. */
-    private final LongSupplier appliedIndex = this::appliedIndex;
-
     private final AppendThrottle throttle = new AppendThrottle();
 
     TabletStateMachine(
@@ -178,7 +174,7 @@ final class TabletStateMachine extends BaseStateMachine {
         Path directory = logDirectory;
         return division == null || directory == null
                 ? Optional.empty()
-                : LogFile.locate(entry, division.getRaftLog(), directory, appliedIndex);
+                : LogFile.locate(entry, division.getRaftLog(), directory, this::appliedIndex);
     }
 
     private ApplyResult apply(LogEntryProto log, Entry entry, boolean filling) throws IOException {
@@ -217,7 +213,7 @@ final class TabletStateMachine extends BaseStateMachine {
         RaftServer.Division division = division();
         return division == null
                 ? CompletableFuture.completedFuture(null)
-                : throttle.awaitApplied(division.getRaftLog().getLastCommittedIndex(), appliedIndex);
+                : throttle.awaitApplied(division.getRaftLog().getLastCommittedIndex(), this::appliedIndex);
     }
 
     @Override
@@ -240,30 +236,15 @@ final class TabletStateMachine extends BaseStateMachine {
                 store.flush();
             }
             durable = flushed;
-            purge(flushed.index());
+            RaftServer.Division division = division();
+            Path log = logDirectory;
+            if (division != null && log != null) {
+                LogPurge.afterFlush(division, log, retention, flushed.index());
+            }
             return RaftLog.INVALID_LOG_INDEX;
         } catch (Throwable thrown) {
             throw stop("cannot flush", thrown);
         }
-    }
-
-    private void purge(long flushed) throws IOException {
-        RaftServer.Division division = division();
-        Path log = logDirectory;
-        if (division == null || log == null) {
-            return;
-        }
-        List<LogRetention.Segment> closed = LogRetention.segments(log);
-        retention
-                .lastPurgeable(closed, flushed, Follower.of(division.getInfo()))
-                .ifPresent(last -> {
-                    // Ratis logs failures itself.
-                    var unused = LogPurge.run(
-                            closed.stream()
-                                    .filter(segment -> segment.last() <= last)
-                                    .toList(),
-                            () -> division.getRaftLog().purge(last));
-                });
     }
 
     /** Flushes on the caller's thread so that {@link #takeSnapshot} need not; false if the store is closed. */

@@ -6,6 +6,7 @@ import io.sluice.node.state.View;
 import io.sluice.node.storage.EntryLocation;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -13,11 +14,12 @@ import java.util.function.Function;
  * writes. Flushes, checkpoints and reads run on other threads and must not block it for longer than a short read takes.
  */
 public interface TabletStore extends AutoCloseable {
-    /** Applies one entry. All writes of the function become visible, and later durable, atomically. */
-    <R> R write(Function<Tx, R> entry);
-
-    /** Applies one entry whose records the store may leave where the log has them. */
-    <R> R write(EntryLocation location, Function<Tx, R> entry);
+    /**
+     * Applies one entry. All writes of the function become visible, and later durable, atomically.
+     *
+     * @param location where the log has the entry, if the store may leave its records there
+     */
+    <R> R write(Optional<EntryLocation> location, Function<Tx, R> entry);
 
     /** Reads a consistent state at one applied index. */
     <R> R read(Function<View, R> read);

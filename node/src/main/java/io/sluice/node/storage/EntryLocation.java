@@ -16,8 +16,15 @@ public record EntryLocation(Bytes data, LogFile file, int offset) {
         return offset + data.size();
     }
 
-    /** A file of the log. Instances for the same file are equal. */
+    boolean sharesFileWith(EntryLocation other) {
+        return file.first() == other.file.first();
+    }
+
+    /** A file of the log. */
     public interface LogFile {
+        /** The index of its first entry. */
+        long first();
+
         /** Its path once it is fsynced and will never change; empty before, and after it was purged. */
         Optional<Path> closed() throws IOException;
     }

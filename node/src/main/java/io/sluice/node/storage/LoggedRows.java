@@ -33,12 +33,12 @@ final class LoggedRows {
 
     /** Whether an entry is the first of another file, and rows fill the file before it. */
     boolean isCompletedBy(EntryLocation next) {
-        return entry != null && !entry.file().equals(next.file()) && fill(largeRowBytes, entry.end());
+        return entry != null && !entry.sharesFileWith(next) && fill(largeRowBytes, entry.end());
     }
 
     /** Must precede the rows of the entry. Forgets the rows in other files. */
     void begin(EntryLocation next) {
-        if (entry != null && !entry.file().equals(next.file())) {
+        if (entry != null && !entry.sharesFileWith(next)) {
             offsets.clear();
             largeRowBytes = 0;
         }

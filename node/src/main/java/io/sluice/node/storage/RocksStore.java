@@ -116,6 +116,8 @@ public final class RocksStore implements AutoCloseable {
                 // Only at the end of an entry, so that a frozen write buffer contains whole entries.
                 if (activeBytes > engine.overlayBytesMax() || active.clearedCount() > CLEARED_MAX) {
                     freeze(false);
+                } else if (active.small().areDue() && spilling.isDone()) {
+                    freeze(true);
                 }
                 return result;
             } catch (Throwable e) {
@@ -277,7 +279,7 @@ public final class RocksStore implements AutoCloseable {
     /**
      * Replaces the write buffer and starts to spill the old one. Requires the write lock.
      *
-     * @param keep whether readers find the old one until the next freeze, as the log caches its entries anyway
+     * @param keep whether readers find the old one until the next freeze; those of streams want its newest rows
      */
     private void freeze(boolean keep) {
         awaitSpill();

@@ -1,6 +1,7 @@
 package io.sluice.node.storage;
 
 import io.sluice.node.command.Bytes;
+import io.sluice.node.state.Keys;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
 import io.sluice.node.state.Tx;
@@ -51,7 +52,7 @@ final class RowGeneration implements Tx {
     @Override
     @SuppressWarnings("unchecked") // the rows of that table are bytes
     public <K extends Comparable<K>, V> void insert(Table<K, V> table, K key, V row) {
-        V kept = table.id() == TableId.SHARD_PAYLOADS ? (V) active.logged().keep((Bytes) row) : row;
+        V kept = table.id() == TableId.SHARD_PAYLOADS ? (V) active.keepPayload((Keys.InLine) key, (Bytes) row) : row;
         active.of(table).put(key, kept, true);
     }
 

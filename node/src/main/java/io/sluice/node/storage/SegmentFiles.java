@@ -62,7 +62,7 @@ class SegmentFiles {
     }
 
     /** Gives a closed file of the Raft log a second name as a segment file. */
-    void adopt(long file, Path log) throws IOException {
+    void linkLog(long file, Path log) throws IOException {
         Files.createLink(path(file), log);
     }
 

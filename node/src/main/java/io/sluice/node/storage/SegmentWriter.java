@@ -64,7 +64,7 @@ final class SegmentWriter {
             }
         }
         for (Map.Entry<ResourceId, Map<Keys.InLine, Bytes>> run : added.entrySet()) {
-            adopt(run.getKey(), run.getValue(), logged, batch);
+            linkLog(run.getKey(), run.getValue(), logged, batch);
             add(run.getKey(), run.getValue(), batch);
         }
         return recordChanges(batch);
@@ -90,10 +90,10 @@ final class SegmentWriter {
     }
 
     /** Points rows to the log file that has them, if they fill it, and removes those from the map. */
-    private void adopt(ResourceId resource, Map<Keys.InLine, Bytes> rows, LoggedRows logged, WriteBatch batch)
+    private void linkLog(ResourceId resource, Map<Keys.InLine, Bytes> rows, LoggedRows logged, WriteBatch batch)
             throws RocksDBException {
         long file = newId();
-        Map<Keys.InLine, SegmentPointer> pointers = new LogAdoption(files, logged).link(file, rows);
+        Map<Keys.InLine, SegmentPointer> pointers = new LogLink(files, logged).link(file, rows);
         if (pointers.isEmpty()) {
             return;
         }

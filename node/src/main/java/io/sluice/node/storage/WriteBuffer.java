@@ -1,6 +1,8 @@
 package io.sluice.node.storage;
 
+import io.sluice.node.command.Bytes;
 import io.sluice.node.model.Invariant;
+import io.sluice.node.state.Keys;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ final class WriteBuffer {
     private final @Nullable Layer<?, ?>[] byTable = new Layer<?, ?>[TABLE_NUMBERS];
     private final List<Layer<?, ?>> layers = new ArrayList<>();
     private final LoggedRows logged = new LoggedRows();
+    private final SmallPayloads small = new SmallPayloads();
 
     WriteBuffer(List<Table<?, ?>> tables) {
         for (Table<?, ?> table : tables) {
@@ -53,6 +56,16 @@ final class WriteBuffer {
 
     LoggedRows logged() {
         return logged;
+    }
+
+    /** Returns the bytes to keep for a new row of payloads. */
+    Bytes keepPayload(Keys.InLine key, Bytes row) {
+        small.count(key.resource(), row.size());
+        return logged.keep(row);
+    }
+
+    SmallPayloads small() {
+        return small;
     }
 
     long bytes() {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -60,13 +61,8 @@ final class ImageStores implements TabletStore.Opener {
         }
 
         @Override
-        public <R> R write(Function<Tx, R> entry) {
-            return rows.write(entry);
-        }
-
-        @Override
-        public <R> R write(EntryLocation location, Function<Tx, R> entry) {
-            locations.add(location);
+        public <R> R write(Optional<EntryLocation> location, Function<Tx, R> entry) {
+            location.ifPresent(locations::add);
             return rows.write(entry);
         }
 

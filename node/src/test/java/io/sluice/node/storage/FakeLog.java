@@ -23,6 +23,11 @@ final class FakeLog {
 
     private record File(FakeLog log, int number) implements EntryLocation.LogFile {
         @Override
+        public long first() {
+            return number;
+        }
+
+        @Override
         public Optional<Path> closed() {
             return Optional.of(log.path(number)).filter(path -> number < log.open && Files.exists(path));
         }

@@ -39,14 +39,14 @@ final class SegmentPowerLossTest {
     private List<Long> written = List.of();
     private List<Long> flushed = List.of();
 
-    private int adopted;
+    private int linked;
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void everyImageOpensWithWhatWasFlushed(boolean logged) throws IOException {
         run("none", logged);
         assertThat(images).hasSizeGreaterThan(30);
-        assertThat(adopted).isEqualTo(logged ? 3 : 0);
+        assertThat(linked).isEqualTo(logged ? 3 : 0);
     }
 
     @ParameterizedTest
@@ -176,9 +176,9 @@ final class SegmentPowerLossTest {
         }
 
         @Override
-        void adopt(long file, Path log) throws IOException {
-            super.adopt(file, log);
-            adopted++;
+        void linkLog(long file, Path log) throws IOException {
+            super.linkLog(file, log);
+            linked++;
             cut(live);
         }
 

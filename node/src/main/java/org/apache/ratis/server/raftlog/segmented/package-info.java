@@ -1,4 +1,4 @@
-/** Replaces the class by which Ratis writes its log files, and finds entries in those files. */
+/** Replaces the class by which Ratis writes its log files, finds entries in them, and evicts cached ones. */
 @NullMarked
 package org.apache.ratis.server.raftlog.segmented;
 

@@ -4,6 +4,7 @@ import static io.sluice.node.storage.PayloadRows.key;
 import static io.sluice.node.storage.PayloadRows.numbers;
 import static io.sluice.node.storage.PayloadRows.row;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.sluice.node.command.Bytes;
 import io.sluice.node.model.ResourceId;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which files of the log become segment files, and that their records are as safe as copied ones. */
-final class LogAdoptionTest {
+final class LogLinkTest {
     private static final Keys.InLine OTHER_STREAM = new Keys.InLine(new ResourceId(2), 0, 1);
 
     private final StoreEngine engine = new StoreEngine(StoreConfig.defaults());
@@ -28,7 +29,7 @@ final class LogAdoptionTest {
     private final FakeLog log;
     private RocksStore store;
 
-    LogAdoptionTest(@TempDir Path root) throws IOException {
+    LogLinkTest(@TempDir Path root) throws IOException {
         directory = root.resolve("rows");
         log = new FakeLog(root.resolve("log"));
         store = RocksStore.open(engine, directory, PayloadRows.TABLES);
@@ -48,8 +49,8 @@ final class LogAdoptionTest {
         rollAndReopen(16);
 
         assertThat(PayloadRows.files(directory)).hasSize(2);
-        assertThat(isAdopted(0)).isTrue();
-        assertThat(isAdopted(1)).isTrue();
+        assertThat(isLinked(0)).isTrue();
+        assertThat(isLinked(1)).isTrue();
         Files.delete(log.path(0));
         Files.delete(log.path(1));
         assertThat(store.read(PayloadRows::verified)).isEqualTo(numbers(0, 17));
@@ -66,7 +67,7 @@ final class LogAdoptionTest {
         store.flush();
 
         assertThat(PayloadRows.files(directory)).hasSize(1);
-        assertThat(isAdopted(0)).isFalse();
+        assertThat(isLinked(0)).isFalse();
     }
 
     @Test
@@ -75,7 +76,7 @@ final class LogAdoptionTest {
         log.write(new Bytes(new byte[3 * PayloadRows.BYTES]));
         rollAndReopen(8);
 
-        assertThat(isAdopted(0)).isFalse();
+        assertThat(isLinked(0)).isFalse();
         assertThat(store.read(PayloadRows::verified)).isEqualTo(numbers(0, 9));
     }
 
@@ -87,7 +88,18 @@ final class LogAdoptionTest {
         rollAndReopen(64);
 
         assertThat(PayloadRows.files(directory)).hasSize(1);
-        assertThat(isAdopted(0)).isFalse();
+        assertThat(isLinked(0)).isFalse();
+    }
+
+    @Test
+    void smallRowsLeaveTheBufferAsSoonAsTheyAreWorthAnAppend() throws IOException {
+        int rowBytes = 4_096;
+        for (int number = 0; number < SegmentWriter.RUN_BYTES_MIN / rowBytes; number++) {
+            assertThat(PayloadRows.files(directory)).isEmpty();
+            apply(log.append(key(number), row(number).slice(0, rowBytes)));
+        }
+
+        await().until(() -> store.stats().segmentBytes() == SegmentWriter.RUN_BYTES_MIN);
     }
 
     @Test
@@ -95,7 +107,7 @@ final class LogAdoptionTest {
         put(0, 7);
         apply(log.append(Map.of(key(7), row(7), OTHER_STREAM, row(99))));
         rollAndReopen(8);
-        assertThat(isAdopted(0)).isTrue();
+        assertThat(isLinked(0)).isTrue();
 
         PayloadRows.trim(store, 0, 8);
         store.reclaim();
@@ -114,7 +126,7 @@ final class LogAdoptionTest {
                         .array());
         rollAndReopen(8);
 
-        assertThat(isAdopted(0)).isFalse();
+        assertThat(isLinked(0)).isFalse();
         assertThat(store.read(PayloadRows::verified)).isEqualTo(numbers(0, 9));
     }
 
@@ -175,7 +187,7 @@ final class LogAdoptionTest {
         return store.read(view -> view.get(JournalTables.PAYLOADS, key));
     }
 
-    private boolean isAdopted(int number) throws IOException {
+    private boolean isLinked(int number) throws IOException {
         for (Path file : PayloadRows.files(directory)) {
             if (Files.isSameFile(file, log.path(number))) {
                 return true;

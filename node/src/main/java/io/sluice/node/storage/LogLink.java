@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Makes a closed file of the Raft log a segment file, by a hard link that outlives the purge of the log. */
-record LogAdoption(SegmentFiles files, LoggedRows logged) {
-    private static final Logger LOG = LoggerFactory.getLogger(LogAdoption.class);
+record LogLink(SegmentFiles files, LoggedRows logged) {
+    private static final Logger LOG = LoggerFactory.getLogger(LogLink.class);
 
     /**
      * Creates a segment file, not yet fsynced, and returns pointers to those of a stream's rows that it has. Returns
@@ -35,7 +35,7 @@ record LogAdoption(SegmentFiles files, LoggedRows logged) {
         Map<Keys.InLine, SegmentPointer> pointers = new LinkedHashMap<>();
         rows.forEach((key, row) ->
                 logged.offset(row).ifPresent(offset -> pointers.put(key, SegmentPointer.to(row, file, offset))));
-        files.adopt(file, log);
+        files.linkLog(file, log);
         // Offsets are sums of the sizes before them, so an error in any of those shows in the last.
         SegmentPointer last = Collections.max(pointers.values(), Comparator.comparingInt(SegmentPointer::offset));
         if (files.read(last).isEmpty()) {

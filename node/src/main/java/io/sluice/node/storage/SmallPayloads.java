@@ -1,0 +1,26 @@
+package io.sluice.node.storage;
+
+import io.sluice.node.model.ResourceId;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Tells when the small batches of streams in a write buffer should go to disk. Unlike messages of queues, they gain
+ * nothing by waiting there: each garbage collection would copy them, and their spill would come as one burst.
+ */
+final class SmallPayloads {
+    private final Set<ResourceId> streams = new HashSet<>();
+    private long smallBytes;
+    private long allBytes;
+
+    void count(ResourceId stream, int rowBytes) {
+        streams.add(stream);
+        allBytes += rowBytes;
+        smallBytes += rowBytes < LoggedRows.ROW_BYTES_MIN ? rowBytes : 0;
+    }
+
+    /** Whether they are enough for an append to each stream's segment file, and too many for a link to the log's. */
+    boolean areDue() {
+        return smallBytes >= (long) streams.size() * SegmentWriter.RUN_BYTES_MIN && smallBytes > allBytes / 2;
+    }
+}
