@@ -43,6 +43,9 @@ import java.util.stream.Collectors;
  */
 public final class StreamClient {
     private static final int BUFFER_BYTES = 32 << 20;
+    /** The longest that a producer lets a shard wait for the call of another. */
+    private static final long HOLD_MILLIS_MAX = 50;
+
     private static final Duration DIAGNOSIS_MAX = Duration.ofSeconds(30);
 
     private final PromptCalls calls;
@@ -278,6 +281,7 @@ public final class StreamClient {
         return new StreamProducer(
                 shards(stream),
                 bufferBytes,
+                HOLD_MILLIS_MAX,
                 shardId -> calls.leaderOf(stream + " " + shardId),
                 (shardId, records) -> calls.call(
                                 StreamServiceGrpc.getPutRecordsMethod(),

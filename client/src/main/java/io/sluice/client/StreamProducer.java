@@ -10,7 +10,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +20,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -27,8 +28,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts records in batches, straight to the leaders of their shards. Each shard has one call in flight, and the records
- * that arrive meanwhile form the next. So there is no delay to tune, and each key stays in order. Retries store nothing
+ * Puts records in batches, straight to the leaders of their shards. Each shard has one call in flight, and each node one
+ * small call; the records that arrive meanwhile form the next. So there is no delay to tune, and each key stays in order. Retries store nothing
  * twice.
  *
  * <p>If a call fails for good, its records and all that are not yet sent fail, so that none overtakes a lost one; make
@@ -40,14 +41,17 @@ public final class StreamProducer implements AutoCloseable {
     /** A node stores up to 512 KiB with one command. */
     private static final int BATCH_BYTES_MAX = 512 << 10;
 
+    private static final int SMALL_CALL_BYTES = 64 << 10;
     private static final int RECORD_OVERHEAD_BYTES = 128;
     private static final long THROTTLED_MILLIS = 100;
 
     private final Putter putter;
     private final Function<String, Optional<String>> leaders;
     private final int bufferBytes;
+    private final long holdMillisMax;
     private final Semaphore room;
     private final NavigableMap<BigInteger, Lane> lanes = new TreeMap<>();
+    private final Map<String, Node> nodes = new ConcurrentHashMap<>();
     private volatile @Nullable RuntimeException failure;
     private volatile boolean closed;
 
@@ -57,7 +61,13 @@ public final class StreamProducer implements AutoCloseable {
 
     private record Waiting(OutgoingRecord record, int bytes, CompletableFuture<RecordId> stored) {}
 
-    StreamProducer(List<ShardInfo> shards, int bufferBytes, Function<String, Optional<String>> leaders, Putter putter) {
+    StreamProducer(
+            List<ShardInfo> shards,
+            int bufferBytes,
+            long holdMillisMax,
+            Function<String, Optional<String>> leaders,
+            Putter putter) {
+        this.holdMillisMax = holdMillisMax;
         this.leaders = leaders;
         if (bufferBytes < 1) {
             throw new IllegalArgumentException("bufferBytes must be positive, not " + bufferBytes);
@@ -120,24 +130,14 @@ public final class StreamProducer implements AutoCloseable {
         flush();
     }
 
-    /** Small batches for one node share a call, and so a log entry. */
     private void dispatch(Collection<Lane> ready) {
-        Map<String, Call> byLeader = new HashMap<>();
-        List<Call> calls = new ArrayList<>();
+        Map<String, List<Lane>> byLeader = new LinkedHashMap<>();
         for (Lane lane : ready) {
-            List<Waiting> batch = lane.take();
-            if (!batch.isEmpty()) {
-                Call call = byLeader.compute(
-                        leaders.apply(lane.shardId).orElse(lane.shardId),
-                        (leader, begun) -> begun != null && begun.takes(batch) ? begun : new Call());
-                if (call.carried.isEmpty()) {
-                    calls.add(call);
-                }
-                call.carried.add(lane);
-                call.records.addAll(batch);
-            }
+            byLeader.computeIfAbsent(leaders.apply(lane.shardId).orElse(lane.shardId), any -> new ArrayList<>())
+                    .add(lane);
         }
-        calls.forEach(call -> call.put(call.records));
+        byLeader.forEach((leader, led) ->
+                nodes.computeIfAbsent(leader, any -> new Node()).take(led).forEach(call -> call.put(call.records)));
     }
 
     private void acquire(int bytes) {
@@ -167,6 +167,7 @@ public final class StreamProducer implements AutoCloseable {
     private final class Lane {
         private final String shardId;
         private final Queue<Waiting> queue = new ArrayDeque<>();
+        private long queuedBytes;
         private boolean busy;
 
         Lane(String shardId) {
@@ -175,6 +176,11 @@ public final class StreamProducer implements AutoCloseable {
 
         synchronized void add(Waiting waiting) {
             queue.add(waiting);
+            queuedBytes += waiting.bytes;
+        }
+
+        synchronized long readyBytes() {
+            return busy ? 0 : queuedBytes;
         }
 
         /** Empty while a call is in flight. */
@@ -188,6 +194,7 @@ public final class StreamProducer implements AutoCloseable {
                         && (batch.size() == BATCH_RECORDS_MAX || bytes > BATCH_BYTES_MAX)) {
                     break;
                 }
+                queuedBytes -= queue.element().bytes;
                 batch.add(queue.remove());
             }
             busy |= !batch.isEmpty();
@@ -199,14 +206,76 @@ public final class StreamProducer implements AutoCloseable {
         }
     }
 
+    /**
+     * Makes the calls to one leader. Small batches share a call, and so a log entry. While a small call is in flight,
+     * further small batches wait for it, because a call costs a node more than a few records do.
+     */
+    private final class Node {
+        private final Set<Lane> held = new LinkedHashSet<>();
+        private @Nullable Call small;
+
+        synchronized List<Call> take(List<Lane> ready) {
+            boolean holding = !held.isEmpty();
+            ready.stream().filter(lane -> lane.readyBytes() > 0).forEach(held::add);
+            if (small != null && held.stream().mapToLong(Lane::readyBytes).sum() < SMALL_CALL_BYTES) {
+                if (!holding && !held.isEmpty()) {
+                    small.holdOthers();
+                }
+                return List.of();
+            }
+            List<Call> calls = new ArrayList<>();
+            for (Lane lane : held) {
+                List<Waiting> batch = lane.take();
+                if (!batch.isEmpty()) {
+                    if (calls.isEmpty() || !calls.get(calls.size() - 1).takes(batch)) {
+                        calls.add(new Call(this));
+                    }
+                    calls.get(calls.size() - 1).carry(lane, batch);
+                }
+            }
+            held.clear();
+            small = calls.size() == 1 && calls.get(0).bytes < SMALL_CALL_BYTES ? calls.get(0) : null;
+            return calls;
+        }
+
+        /** Returns the shards that have waited for a call. */
+        synchronized List<Lane> release(Call call) {
+            if (!call.equals(small)) {
+                return List.of();
+            }
+            small = null;
+            List<Lane> released = List.copyOf(held);
+            held.clear();
+            return released;
+        }
+    }
+
     /** The batches of some shards with the same leader. */
     private final class Call {
+        private final Node node;
+        private final CompletableFuture<Void> end = new CompletableFuture<>();
         private final List<Lane> carried = new ArrayList<>();
         private final List<Waiting> records = new ArrayList<>();
+        private int bytes;
+
+        Call(Node node) {
+            this.node = node;
+        }
 
         boolean takes(List<Waiting> batch) {
-            return records.size() + batch.size() <= BATCH_RECORDS_MAX
-                    && bytes(records) + bytes(batch) <= BATCH_BYTES_MAX;
+            return records.size() + batch.size() <= BATCH_RECORDS_MAX && bytes + bytes(batch) <= BATCH_BYTES_MAX;
+        }
+
+        void carry(Lane lane, List<Waiting> batch) {
+            carried.add(lane);
+            records.addAll(batch);
+            bytes += bytes(batch);
+        }
+
+        /** A call that is throttled or waits for an election must not stop the other shards of its node. */
+        void holdOthers() {
+            var unused = end.completeOnTimeout(null, holdMillisMax, TimeUnit.MILLISECONDS)
+                    .thenRun(() -> dispatch(node.release(this)));
         }
 
         void put(List<Waiting> batch) {
@@ -256,7 +325,9 @@ public final class StreamProducer implements AutoCloseable {
             carried.forEach(Lane::release);
             // A call learns the leader of its first shard only.
             Collections.rotate(carried, 1);
+            carried.addAll(node.release(this));
             dispatch(carried);
+            end.complete(null);
         }
 
         private static int bytes(List<Waiting> records) {

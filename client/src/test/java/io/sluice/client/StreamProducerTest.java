@@ -2,6 +2,7 @@ package io.sluice.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.sluice.api.v1.PutRecordsResponse;
 import io.sluice.api.v1.PutRecordsResultEntry;
@@ -40,6 +41,7 @@ final class StreamProducerTest {
         var results = Stream.of("a", "b", "c", "a")
                 .map(key -> producer.send(OutgoingRecord.of(key, "")))
                 .toList();
+        await().until(() -> calls.size() > 1);
         assertThat(calls).map(Call::shard).containsExactly("low", "high");
         calls.take().answer("ProvisionedThroughputExceededException");
         for (String keys : List.of("b", "a", "ca")) {
@@ -82,7 +84,31 @@ final class StreamProducerTest {
         assertThat(calls).map(call -> call.records.size()).containsExactly(2);
     }
 
+    @Test
+    void aSmallBatchWaitsForTheSmallCallToItsNodeAndSharesTheNext() throws InterruptedException {
+        StreamProducer producer = producer(1 << 20, Long.MAX_VALUE);
+        Stream.of("a", "b", "c").forEach(key -> producer.sendAll(List.of(OutgoingRecord.of(key, ""))));
+        assertThat(calls).hasSize(1);
+
+        calls.take().answer("");
+
+        assertThat(calls).hasSize(1);
+        assertThat(calls.take().records).map(OutgoingRecord::partitionKey).containsExactlyInAnyOrder("b", "c");
+    }
+
+    @Test
+    void aLargeBatchWaitsForNoOtherShard() {
+        StreamProducer producer = producer(1 << 20, Long.MAX_VALUE);
+        producer.sendAll(List.of(OutgoingRecord.of("a", "")));
+        producer.sendAll(List.of(OutgoingRecord.of("b", new byte[100_000])));
+        assertThat(calls).map(Call::shard).containsExactly("low", "high");
+    }
+
     private StreamProducer producer(int bufferBytes) {
+        return producer(bufferBytes, 1);
+    }
+
+    private StreamProducer producer(int bufferBytes, long holdMillisMax) {
         BigInteger half = BigInteger.TWO.pow(127);
         BigInteger width = half.subtract(BigInteger.ONE);
         return new StreamProducer(
@@ -90,6 +116,7 @@ final class StreamProducerTest {
                         new ShardInfo("low", BigInteger.ZERO, width, List.of(), true),
                         new ShardInfo("high", half, half.add(width), List.of(), true)),
                 bufferBytes,
+                holdMillisMax,
                 shard -> Optional.of("n1"),
                 (shard, records) -> {
                     Call call = new Call(shard, records, new CompletableFuture<>());
