@@ -52,7 +52,8 @@ final class Meter {
     }
 
     private void record(Recorder recorder, long intendedNanos, long nowNanos) {
-        if (window.contains(intendedNanos)) {
+        // A load that has fallen behind may send nothing that was due in the window.
+        if (window.contains(intendedNanos) || window.contains(nowNanos)) {
             recorder.recordValue(Math.min(MICROS_MAX, Math.max(0, (nowNanos - intendedNanos) / 1000)));
         }
     }
