@@ -46,10 +46,13 @@ final class PromptCalls {
     }
 
     <Q, R> R work(MethodDescriptor<Q, R> method, Q request, String leaderKey, Duration work) {
-        return new Pending<R, R>(
-                        transport.call(method, request, new CallSpec(leaderKey, config.callTimeout(), work)),
-                        Function.identity())
-                .await();
+        return begin(method, request, leaderKey, work).await();
+    }
+
+    <Q, R> Pending<R, R> begin(MethodDescriptor<Q, R> method, Q request, String leaderKey, Duration work) {
+        return new Pending<>(
+                transport.call(method, request, new CallSpec(leaderKey, config.callTimeout(), work)),
+                Function.identity());
     }
 
     Optional<String> leaderOf(String leaderKey) {

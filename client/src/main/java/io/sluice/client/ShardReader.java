@@ -47,10 +47,7 @@ public final class ShardReader {
         try {
             return read(recordsMax, wait);
         } catch (SluiceException.Rejected rejected) {
-            if (!rejected.code().equals("ExpiredIteratorException") || !position.isFixed()) {
-                throw rejected;
-            }
-            iterator = seek();
+            renew(rejected);
             return read(recordsMax, wait);
         }
     }
@@ -74,6 +71,22 @@ public final class ShardReader {
         return lag;
     }
 
+    String leaderKey() {
+        return leaderKey;
+    }
+
+    String iterator() {
+        return iterator;
+    }
+
+    /** Replaces an iterator that has expired, or throws the rejection. */
+    void renew(SluiceException.Rejected rejected) {
+        if (!rejected.code().equals("ExpiredIteratorException") || !position.isFixed()) {
+            throw rejected;
+        }
+        iterator = seek();
+    }
+
     private String seek() {
         return calls.await(
                 StreamServiceGrpc.getGetShardIteratorMethod(),
@@ -83,13 +96,20 @@ public final class ShardReader {
     }
 
     private List<StreamRecord> read(int recordsMax, Duration wait) {
-        var request = GetRecordsRequest.newBuilder()
+        GetRecordsRequest request = request(recordsMax, wait).build();
+        return advance(calls.work(StreamServiceGrpc.getGetRecordsMethod(), request, leaderKey, wait));
+    }
+
+    GetRecordsRequest.Builder request(int recordsMax, Duration wait) {
+        return GetRecordsRequest.newBuilder()
                 .setShardIterator(iterator)
                 .setLimit(recordsMax)
                 .setPacked(true)
                 .setWaitMillis(Math.toIntExact(wait.toMillis()));
-        GetRecordsResponse response =
-                calls.work(StreamServiceGrpc.getGetRecordsMethod(), request.build(), leaderKey, wait);
+    }
+
+    /** Moves past the records of a response to {@link #iterator}, and returns them. */
+    List<StreamRecord> advance(GetRecordsResponse response) {
         List<StreamRecord> records = RecordBatches.unpack(shardId, response);
         lag = response.getRecordsBehindLatest();
         children = response.getChildShardsList().stream()

@@ -269,7 +269,7 @@ public final class StreamClient {
 
     /** Reads all shards from the oldest record, the latest, or a time. */
     public StreamReader read(String stream, StartPosition position) {
-        return new StreamReader(shards(stream), position, (shardId, from) -> read(stream, shardId, from));
+        return new StreamReader(calls, stream, shards(stream), position);
     }
 
     /** A producer with a buffer of 32 MiB. */

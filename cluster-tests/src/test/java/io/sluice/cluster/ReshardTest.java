@@ -16,6 +16,7 @@ import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.Topics;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -63,8 +64,15 @@ final class ReshardTest {
     void eachKeyArrivesWholeAndInOrder() throws Exception {
         streams.createStream(STREAM, 2);
         StreamReader live = streams.read(STREAM, StartPosition.latest());
+        StreamReader waiting = streams.read(STREAM, StartPosition.latest());
         Map<String, Integer> read = new ConcurrentHashMap<>();
+        Map<String, Integer> awaited = new ConcurrentHashMap<>();
         startWriters();
+        Future<?> waiter = threads.submit(() -> {
+            while (writing) {
+                count(waiting.poll(1_000, Duration.ofSeconds(1)), awaited);
+            }
+        });
         Future<?> reader = threads.submit(() -> {
             while (writing) {
                 readInOrder(live, read);
@@ -86,8 +94,14 @@ final class ReshardTest {
             writer.get();
         }
         reader.get();
+        waiter.get();
         Topics.awaitDelivered(client, STREAM);
         assertThat(readInOrder(live, read)).isEqualTo(written);
+        while (!awaited.equals(written)) {
+            List<StreamRecord> page = waiting.poll(1_000, Cluster.HEALTHY_WITHIN);
+            assertThat(page).isNotEmpty();
+            count(page, awaited);
+        }
         assertThat(readInOrder(streams.read(STREAM, StartPosition.oldest()), new HashMap<>()))
                 .isEqualTo(written);
         assertThat(open()).hasSize(5);
@@ -133,11 +147,15 @@ final class ReshardTest {
 
     private static Map<String, Integer> readInOrder(StreamReader reader, Map<String, Integer> counts) {
         for (List<StreamRecord> page = reader.poll(1_000); !page.isEmpty(); page = reader.poll(1_000)) {
-            page.forEach(record -> assertThat(counts.merge(record.partitionKey(), 1, Integer::sum))
-                    .as("%s", record)
-                    .hasToString(record.text()));
+            count(page, counts);
         }
         return counts;
+    }
+
+    private static void count(List<StreamRecord> page, Map<String, Integer> counts) {
+        page.forEach(record -> assertThat(counts.merge(record.partitionKey(), 1, Integer::sum))
+                .as("%s", record)
+                .hasToString(record.text()));
     }
 
     private void split(int position) {

@@ -8,6 +8,7 @@ import io.sluice.client.SluiceException;
 import io.sluice.client.StartPosition;
 import io.sluice.client.StreamClient;
 import io.sluice.client.StreamProducer;
+import io.sluice.client.StreamReader;
 import io.sluice.client.StreamRecord;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +36,10 @@ public final class StreamTarget implements FanoutTarget {
 
     private final Duration pollInterval;
 
-    /** Each reader polls each shard at most once per {@code pollInterval}, unless it is behind. */
+    /**
+     * Each reader polls each shard at most once per {@code pollInterval}, unless it is behind. With an interval of zero
+     * it waits on all shards at once.
+     */
     public StreamTarget(SluiceClient client, int shards, int readers, Duration pollInterval) {
         this(client, shards, readers, pollInterval, false);
     }
@@ -93,6 +98,11 @@ public final class StreamTarget implements FanoutTarget {
     @Override
     public List<Runnable> pollers(Sink sink) {
         List<ShardInfo> shards = streams.shards(stream);
+        if (pollInterval.isZero() && !afterwards) {
+            return IntStream.range(0, readers)
+                    .mapToObj(reader -> wholeStream(reader, shards, sink))
+                    .toList();
+        }
         List<Runnable> pollers = new ArrayList<>();
         for (int i = 0; i < readers * shards.size(); i++) {
             int reader = i % readers;
@@ -100,19 +110,25 @@ public final class StreamTarget implements FanoutTarget {
             ShardReader records = streams.read(stream, shards.get(shard).id(), StartPosition.oldest());
             pollers.add(() -> {
                 long nextNanos = System.nanoTime() + pollInterval.toNanos();
-                sink.acceptBytes(
-                        reader,
-                        shard,
-                        records.poll(RECORDS_MAX, WAIT).stream()
-                                .map(StreamRecord::data)
-                                .toList(),
-                        index -> false);
+                pass(records.poll(RECORDS_MAX, WAIT), reader, shard, sink);
                 if (records.lag() == 0) {
                     LockSupport.parkNanos(nextNanos - System.nanoTime());
                 }
             });
         }
         return pollers;
+    }
+
+    private Runnable wholeStream(int reader, List<ShardInfo> shards, Sink sink) {
+        List<String> ids = shards.stream().map(ShardInfo::id).toList();
+        StreamReader records = streams.read(stream, StartPosition.oldest());
+        return () -> records.poll(RECORDS_MAX, WAIT).stream()
+                .collect(Collectors.groupingBy(record -> record.id().shardId()))
+                .forEach((shard, ofShard) -> pass(ofShard, reader, ids.indexOf(shard), sink));
+    }
+
+    private static void pass(List<StreamRecord> records, int reader, int shard, Sink sink) {
+        sink.acceptBytes(reader, shard, records.stream().map(StreamRecord::data).toList(), index -> false);
     }
 
     @Override

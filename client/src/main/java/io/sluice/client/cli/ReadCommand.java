@@ -1,8 +1,11 @@
 package io.sluice.client.cli;
 
 import io.sluice.client.StartPosition;
+import io.sluice.client.StreamClient;
+import io.sluice.client.StreamReader;
 import io.sluice.client.StreamRecord;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Arrays;
@@ -30,6 +33,7 @@ class ReadCommand implements Callable<Integer> {
 
     private static final int RECORDS_MAX = 10_000;
     private static final long POLL_MILLIS = 200;
+    private static final Duration WAIT = Duration.ofSeconds(10);
 
     @Mixin
     private Cluster cluster;
@@ -66,9 +70,7 @@ class ReadCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         StartPosition position = position(from, shard);
         return cluster.run((client, out) -> {
-            IntFunction<List<StreamRecord>> reader = shard.isEmpty()
-                    ? client.streams().read(stream, position)::poll
-                    : client.streams().read(stream, shard, position)::poll;
+            IntFunction<List<StreamRecord>> reader = reader(client.streams(), position);
             while (remaining > 0 && !out.isClosed()) {
                 List<StreamRecord> records = reader.apply((int) Math.min(remaining, RECORDS_MAX));
                 records.forEach(record -> print(record, out));
@@ -81,6 +83,14 @@ class ReadCommand implements Callable<Integer> {
                 }
             }
         });
+    }
+
+    private IntFunction<List<StreamRecord>> reader(StreamClient streams, StartPosition position) {
+        if (!shard.isEmpty()) {
+            return streams.read(stream, shard, position)::poll;
+        }
+        StreamReader all = streams.read(stream, position);
+        return follow ? recordsMax -> all.poll(recordsMax, WAIT) : all::poll;
     }
 
     static StartPosition position(String from, String shard) {

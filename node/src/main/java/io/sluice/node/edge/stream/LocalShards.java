@@ -5,6 +5,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -23,9 +24,9 @@ public record LocalShards(
         Watch watch,
         Executor readers,
         BacklogPacer pacer) {
-    /** Waits for a shard to grow or close, at most for a time. */
+    /** Waits for one of some shards to grow or close, at most for a time. */
     public interface Watch {
-        CompletableFuture<Void> nextChange(ResourceId stream, int shard, long millisMax);
+        CompletableFuture<Void> nextChange(ResourceId stream, List<Integer> shards, long millisMax);
     }
 
     /** Empty if the replica is closed or rejects the query. */

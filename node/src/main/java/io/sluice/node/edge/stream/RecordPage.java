@@ -21,6 +21,7 @@ final class RecordPage {
     private final String encryption;
     private final boolean packed;
     private final List<JournalBatch> batches = new ArrayList<>();
+    private int room;
     private long next;
     private int count;
     private long bytes;
@@ -38,9 +39,19 @@ final class RecordPage {
     RecordPage(ShardIterator start, int limit, String encryption, boolean packed) {
         this.start = start;
         this.limit = limit;
+        this.room = limit;
         this.encryption = encryption;
         this.packed = packed;
         this.next = start.number();
+    }
+
+    int shard() {
+        return start.shard();
+    }
+
+    /** Leaves so many records of the limit to the pages before this one in the response. */
+    void leave(int records) {
+        room = limit - records;
     }
 
     boolean isFull() {
@@ -48,22 +59,22 @@ final class RecordPage {
     }
 
     StreamQuery.Read nextRead() {
-        return new StreamQuery.Read(start.id(), start.shard(), next, limit - count);
+        return new StreamQuery.Read(start.id(), start.shard(), next, room - count);
     }
 
     /** Adds records until the page has {@code bytesMax}. Returns whether the same replica has more that fit. */
-    boolean add(StreamReply.Batches read, int bytesMax) {
+    boolean add(StreamReply.Batches read, long bytesMax) {
         for (JournalBatch stored : read.batches()) {
             if (full) {
                 break;
             }
             JournalBatch batch =
-                    StoredBatches.slice(stored, Math.max(next, stored.first()), limit - count, bytesMax - bytes);
+                    StoredBatches.slice(stored, Math.max(next, stored.first()), room - count, bytesMax - bytes);
             batches.add(batch);
             next = batch.next();
             count += batch.count();
             bytes += batch.size();
-            full = count == limit || bytes >= bytesMax;
+            full = count == room || bytes >= bytesMax;
             // Clients take 0 for the end of the shard.
             ageMillis = Math.max(1, read.nowMillis() - batch.millis());
         }
@@ -114,7 +125,7 @@ final class RecordPage {
     }
 
     /** A response has either the children of an ended shard or the next iterator. */
-    GetRecordsResponse finish(List<ChildShard> children, long nowMillis) {
+    GetRecordsResponse.Builder finish(List<ChildShard> children, long nowMillis) {
         GetRecordsResponse.Builder response = GetRecordsResponse.newBuilder();
         LongFunction<ByteString> sequence = SequenceNumber.writer(start.id(), start.shard());
         for (JournalBatch batch : batches) {
@@ -130,8 +141,7 @@ final class RecordPage {
         return response.setMillisBehindLatest(ageMillis)
                 .setRecordsBehindLatest(unread)
                 .addAllChildShards(children)
-                .setNextShardIterator(children.isEmpty() ? position(nowMillis).text() : "")
-                .build();
+                .setNextShardIterator(children.isEmpty() ? position(nowMillis).text() : "");
     }
 
     private void unpack(JournalBatch batch, LongFunction<ByteString> sequence, GetRecordsResponse.Builder response) {

@@ -72,7 +72,7 @@ final class ShardPolls {
         reading++;
         CompletableFuture<Void> change = services.local()
                 .watch()
-                .nextChange(stream.id(), shard.position().shard(), IDLE_MILLIS);
+                .nextChange(stream.id(), List.of(shard.position().shard()), IDLE_MILLIS);
         ApiCall call = services.step();
         var unused = services.read(call, stream, shard.position(), peer.recordsMax())
                 .whenCompleteAsync(

@@ -18,6 +18,7 @@ import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.ServiceParts;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -126,7 +127,7 @@ final class ShardSubscriptions {
             RecordPage page = new RecordPage(position, ReadOperations.RECORDS_MAX, map.encryption());
             var unused = CompletableFuture.completedFuture(call)
                     .thenCompose(this::check)
-                    .thenCompose(checked -> reads.read(call, map, page, waitMillis))
+                    .thenCompose(checked -> reads.read(call, map, List.of(page), waitMillis))
                     .thenCompose(read -> send.apply(event(page, read)).orTimeout(UNREAD_SECONDS_MAX, TimeUnit.SECONDS))
                     .whenCompleteAsync(
                             (sent, thrown) -> {

@@ -3,23 +3,25 @@ package io.sluice.node.leader.stream;
 import io.sluice.node.model.ResourceId;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Wakes the readers that wait for this node's replica of a shard. Thread-safe. */
+/** Wakes the readers that wait for this node's replicas of shards. Thread-safe. */
 public final class ShardWatch {
     private final Map<Key, Set<CompletableFuture<Void>>> waiting = new HashMap<>();
 
     private record Key(ResourceId stream, int shard) {}
 
-    /** Completes with the next change, or after a time. A reader that stops waiting completes it. */
-    public synchronized CompletableFuture<Void> nextChange(ResourceId stream, int shard, long millisMax) {
-        Key key = new Key(stream, shard);
+    /** Completes with the next change of any of them, or after a time. A reader that stops waiting completes it. */
+    public synchronized CompletableFuture<Void> nextChange(ResourceId stream, List<Integer> shards, long millisMax) {
+        List<Key> keys = shards.stream().map(shard -> new Key(stream, shard)).toList();
         CompletableFuture<Void> change = new CompletableFuture<>();
-        waiting.computeIfAbsent(key, any -> new LinkedHashSet<>()).add(change);
-        var unused = change.whenComplete((done, thrown) -> forget(key, change));
+        keys.forEach(key ->
+                waiting.computeIfAbsent(key, any -> new LinkedHashSet<>()).add(change));
+        var unused = change.whenComplete((done, thrown) -> keys.forEach(key -> forget(key, change)));
         return change.completeOnTimeout(null, millisMax, TimeUnit.MILLISECONDS);
     }
 

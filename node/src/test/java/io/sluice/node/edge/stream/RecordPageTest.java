@@ -89,7 +89,7 @@ final class RecordPageTest {
                     .toList();
             more = page.add(new StreamReply.Batches(read, records.size() + 1L, 1_000, false), bytesMax);
         }
-        return page.finish(List.of(), 1_000);
+        return page.finish(List.of(), 1_000).build();
     }
 
     /** As the API describes it. */
