@@ -52,6 +52,7 @@ final class LongPolls {
     }
 
     void add(ShardReader reader) {
+        idle.removeIf(ShardReader::hasEnded);
         idle.add(reader);
     }
 

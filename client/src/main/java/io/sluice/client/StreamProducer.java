@@ -274,8 +274,8 @@ public final class StreamProducer implements AutoCloseable {
 
         /** A call that is throttled or waits for an election must not stop the other shards of its node. */
         void holdOthers() {
-            var unused = end.completeOnTimeout(null, holdMillisMax, TimeUnit.MILLISECONDS)
-                    .thenRun(() -> dispatch(node.release(this)));
+            var unused = end.thenRun(() -> dispatch(node.release(this)));
+            var unusedEnd = end.completeOnTimeout(null, holdMillisMax, TimeUnit.MILLISECONDS);
         }
 
         void put(List<Waiting> batch) {

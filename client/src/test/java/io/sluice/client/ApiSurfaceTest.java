@@ -31,6 +31,8 @@ final class ApiSurfaceTest {
                 TopicMessage.class,
                 StreamClient.class,
                 ShardReader.class,
+                StreamReader.class,
+                StreamProducer.class,
                 StartPosition.class,
                 OutgoingRecord.class,
                 StreamRecord.class,
