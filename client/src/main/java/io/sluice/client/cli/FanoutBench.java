@@ -49,6 +49,11 @@ final class FanoutBench {
             description = "Exit with 1 unless each reader gets each message once, intact, and in the promised order.")
     private boolean verify;
 
+    /** Messages per second; 0 for as many as possible. */
+    int rate() {
+        return rate;
+    }
+
     int run(Cluster cluster, int senders, int batch, Function<SluiceClient, FanoutTarget> target)
             throws InterruptedException {
         FanoutOptions options =
