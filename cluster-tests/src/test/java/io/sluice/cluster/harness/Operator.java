@@ -79,12 +79,16 @@ public record Operator(Cluster cluster, Map<String, String> environment) {
     }
 
     private ProcessBuilder command(String words) {
+        return command(words, ClassArchive.commandLineOptions(writing -> Commands.attempt(command("status", writing))));
+    }
+
+    private ProcessBuilder command(String words, List<String> jvmOptions) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-jar",
-                Objects.requireNonNull(System.getProperty("sluice.cli.jar"))));
+                "-XX:+UseSerialGC"));
+        command.addAll(jvmOptions);
+        command.addAll(List.of("-jar", Objects.requireNonNull(System.getProperty("sluice.cli.jar"))));
         command.addAll(List.of(words.split(" ")));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(name -> name.startsWith("SLUICE_") || name.startsWith("AWS_"));

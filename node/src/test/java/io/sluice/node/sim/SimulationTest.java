@@ -33,8 +33,7 @@ final class SimulationTest {
         long elections = 0;
         long purges = 0;
         Coverage.Counts coverage = new Coverage.Counts(0, 0, 0, 0, 0);
-        for (long seed : seeds(SEEDS)) {
-            Result result = onMemory(seed);
+        for (Result result : seeds(SEEDS).mapToObj(SimulationTest::onMemory).toList()) {
             entries += result.entries();
             crashes += result.crashes();
             elections += result.elections();
@@ -57,9 +56,7 @@ final class SimulationTest {
 
     @Test
     void aBacklogKeepsTheRules() {
-        for (long seed : seeds(BACKLOG_SEEDS)) {
-            onMemory(seed, Size.BACKLOG);
-        }
+        seeds(BACKLOG_SEEDS).forEach(seed -> onMemory(seed, Size.BACKLOG));
     }
 
     @Test
@@ -67,7 +64,7 @@ final class SimulationTest {
         StoreConfig config = StoreConfig.defaults();
         AtomicInteger directories = new AtomicInteger();
         try (StoreEngine engine = new StoreEngine(config)) {
-            for (long seed : seeds(ROCKS_SEEDS)) {
+            seeds(ROCKS_SEEDS).forEach(seed -> {
                 Result onRocks = new Simulation(
                                 seed,
                                 Size.SMALL,
@@ -76,7 +73,7 @@ final class SimulationTest {
                         .run();
 
                 assertThat(onRocks.digest()).isEqualTo(onMemory(seed).digest());
-            }
+            });
         }
     }
 
@@ -97,11 +94,11 @@ final class SimulationTest {
         return new Simulation(seed, size, MemoryReplicaStore::new, number -> Machines.create()).run();
     }
 
-    private static long[] seeds(int otherwise) {
+    private static LongStream seeds(int otherwise) {
         Long only = Long.getLong("sim.seed");
         return only == null
                 ? LongStream.rangeClosed(1, Integer.getInteger("sim.seeds", otherwise))
-                        .toArray()
-                : new long[] {only};
+                        .parallel()
+                : LongStream.of(only);
     }
 }
