@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -54,7 +55,7 @@ final class InstallerTest {
                 new Deaf(),
                 (from, tablet, into) -> {
                     try (TabletStore rows = stores.open(tablet, into)) {
-                        rows.write(tx -> {
+                        rows.write(Optional.empty(), tx -> {
                             tx.put(TabletTables.APPLIED, new Keys.Only(), new AppliedRow(1, 7, 1, LATER));
                             return true;
                         });
