@@ -2,7 +2,6 @@ package io.sluice.node.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.storage.StoreConfig;
@@ -15,7 +14,6 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,7 +26,6 @@ final class JournalSimulationTest {
     }
 
     @ParameterizedTest
-    @Execution(CONCURRENT)
     @MethodSource("seeds")
     void eachQueueGetsWhatItSubscribedToOnce(long seed) {
         assertThat(new TopicSimulation(seed, Machines::create, MemoryReplicaStore::new)
@@ -39,7 +36,6 @@ final class JournalSimulationTest {
     }
 
     @ParameterizedTest
-    @Execution(CONCURRENT)
     @MethodSource("seeds")
     void readersSeeWhatWasPutAndHasNotExpired(long seed) {
         StreamSimulation.Result result = new StreamSimulation(seed, Machines::create, MemoryReplicaStore::new).run();
@@ -48,14 +44,12 @@ final class JournalSimulationTest {
     }
 
     @ParameterizedTest
-    @Execution(CONCURRENT)
     @MethodSource("seeds")
     void keysStayWholeAndInOrderThroughReshards(long seed) {
         assertThat(new ReshardSimulation(seed, Machines::create).run()).isGreaterThan(2);
     }
 
     @ParameterizedTest
-    @Execution(CONCURRENT)
     @MethodSource("seeds")
     void eachShardOfAGroupHasOneOwnerAfterItsParents(long seed) {
         GroupSimulation.Result result = new GroupSimulation(seed, Machines::create).run();
@@ -65,7 +59,6 @@ final class JournalSimulationTest {
     }
 
     @ParameterizedTest
-    @Execution(CONCURRENT)
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void endpointsAreRetriedAndReplaysAreWhole(long seed) {
         assertThat(new EndpointSimulation(seed, Machines::create, MemoryReplicaStore::new).run())
@@ -88,7 +81,6 @@ final class JournalSimulationTest {
     }
 
     @ParameterizedTest
-    @Execution(CONCURRENT)
     @EnumSource(JournalMutation.class)
     void aPlantedBugIsCaught(JournalMutation mutation) {
         assertThat(LongStream.rangeClosed(1, 8)

@@ -1,14 +1,10 @@
 package io.sluice.node.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.sim.MoveSimulation.Result;
-import java.util.List;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -30,11 +26,8 @@ final class MoveSimulationTest {
         int redriven = 0;
         int undone = 0;
         int passes = 0;
-        List<Result> results = LongStream.rangeClosed(1, Integer.getInteger("sim.moves", SEEDS))
-                .parallel()
-                .mapToObj(seed -> new MoveSimulation(seed, Machines::create).run(MILLIS))
-                .toList();
-        for (Result result : results) {
+        for (long seed = 1; seed <= Integer.getInteger("sim.moves", SEEDS); seed++) {
+            Result result = new MoveSimulation(seed, Machines::create).run(MILLIS);
             deadLetters += result.deadLetters();
             carried += result.carried();
             moved += result.moved();
@@ -79,7 +72,6 @@ final class MoveSimulationTest {
     }
 
     @ParameterizedTest
-    @Execution(CONCURRENT)
     @EnumSource(MoveMutation.class)
     void aMistakeIsCaught(MoveMutation mutation) {
         Mistakes.caught(mutation, SEEDS_MAX, seed -> new MoveSimulation(seed, mutation::machine).run(MILLIS));

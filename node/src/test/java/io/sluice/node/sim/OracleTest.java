@@ -1,13 +1,11 @@
 package io.sluice.node.sim;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.sluice.node.machine.Machine;
 import io.sluice.node.machine.assembly.Machines;
 import java.util.List;
 import java.util.function.IntFunction;
-import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -17,7 +15,6 @@ final class OracleTest {
     private static final int SEEDS_MAX = 20;
 
     @ParameterizedTest
-    @Execution(CONCURRENT)
     @MethodSource
     void aMistakeIsCaught(Mistake mistake) {
         Mistakes.caught(mistake, SEEDS_MAX, seed -> run(seed, number -> mistake.machine()));
@@ -28,7 +25,6 @@ final class OracleTest {
     }
 
     @ParameterizedTest
-    @Execution(CONCURRENT)
     @EnumSource(DifferingMachine.Difference.class)
     void aReplicaThatDiffersIsCaught(DifferingMachine.Difference difference) {
         assertThatThrownBy(() -> {

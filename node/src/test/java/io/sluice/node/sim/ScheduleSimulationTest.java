@@ -1,14 +1,10 @@
 package io.sluice.node.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.sim.ScheduleSimulation.Result;
-import java.util.List;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -24,11 +20,8 @@ final class ScheduleSimulationTest {
         int recurring = 0;
         int skipped = 0;
         int cancelled = 0;
-        List<Result> results = LongStream.rangeClosed(1, Integer.getInteger("sim.schedules", SEEDS))
-                .parallel()
-                .mapToObj(seed -> new ScheduleSimulation(seed, Machines::create).run(MILLIS))
-                .toList();
-        for (Result result : results) {
+        for (long seed = 1; seed <= Integer.getInteger("sim.schedules", SEEDS); seed++) {
+            Result result = new ScheduleSimulation(seed, Machines::create).run(MILLIS);
             once += result.once();
             recurring += result.recurring();
             skipped += result.skipped();
@@ -51,7 +44,6 @@ final class ScheduleSimulationTest {
     }
 
     @ParameterizedTest
-    @Execution(CONCURRENT)
     @EnumSource(ScheduleMutation.class)
     void aMistakeIsCaught(ScheduleMutation mutation) {
         Mistakes.caught(mutation, SEEDS_MAX, seed -> new ScheduleSimulation(seed, mutation::machine).run(MILLIS));

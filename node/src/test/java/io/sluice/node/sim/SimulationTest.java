@@ -33,7 +33,8 @@ final class SimulationTest {
         long elections = 0;
         long purges = 0;
         Coverage.Counts coverage = new Coverage.Counts(0, 0, 0, 0, 0);
-        for (Result result : seeds(SEEDS).mapToObj(SimulationTest::onMemory).toList()) {
+        for (long seed : seeds(SEEDS)) {
+            Result result = onMemory(seed);
             entries += result.entries();
             crashes += result.crashes();
             elections += result.elections();
@@ -56,7 +57,9 @@ final class SimulationTest {
 
     @Test
     void aBacklogKeepsTheRules() {
-        seeds(BACKLOG_SEEDS).forEach(seed -> onMemory(seed, Size.BACKLOG));
+        for (long seed : seeds(BACKLOG_SEEDS)) {
+            onMemory(seed, Size.BACKLOG);
+        }
     }
 
     @Test
@@ -64,7 +67,7 @@ final class SimulationTest {
         StoreConfig config = StoreConfig.defaults();
         AtomicInteger directories = new AtomicInteger();
         try (StoreEngine engine = new StoreEngine(config)) {
-            seeds(ROCKS_SEEDS).forEach(seed -> {
+            for (long seed : seeds(ROCKS_SEEDS)) {
                 Result onRocks = new Simulation(
                                 seed,
                                 Size.SMALL,
@@ -73,7 +76,7 @@ final class SimulationTest {
                         .run();
 
                 assertThat(onRocks.digest()).isEqualTo(onMemory(seed).digest());
-            });
+            }
         }
     }
 
@@ -94,11 +97,11 @@ final class SimulationTest {
         return new Simulation(seed, size, MemoryReplicaStore::new, number -> Machines.create()).run();
     }
 
-    private static LongStream seeds(int otherwise) {
+    private static long[] seeds(int otherwise) {
         Long only = Long.getLong("sim.seed");
         return only == null
                 ? LongStream.rangeClosed(1, Integer.getInteger("sim.seeds", otherwise))
-                        .parallel()
-                : LongStream.of(only);
+                        .toArray()
+                : new long[] {only};
     }
 }

@@ -6,7 +6,6 @@ import static io.sluice.node.storage.Samples.ONLY;
 import static io.sluice.node.storage.Samples.due;
 import static io.sluice.node.storage.Samples.key;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.sluice.node.fixture.MemoryStore;
 import io.sluice.node.state.Keys;
@@ -22,7 +21,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -34,7 +32,6 @@ class DifferentialTest {
     Path dir;
 
     @ParameterizedTest
-    @Execution(CONCURRENT)
     @ValueSource(longs = {1, 2, 3, 4})
     void bothStoresAgree(long seed) {
         StoreConfig config = Samples.small().withOverlayBytesMax(seed % 2 == 0 ? 4 << 10 : 64 << 10);
