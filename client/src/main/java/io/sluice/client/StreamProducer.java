@@ -28,9 +28,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts records in batches, straight to the leaders of their shards. Each shard has one call in flight, and each node one
- * small call; the records that arrive meanwhile form the next. So there is no delay to tune, and each key stays in order. Retries store nothing
- * twice.
+ * Puts records in batches, straight to the leaders of their shards. Each shard has one call in flight, and each node
+ * one small call; the records that arrive meanwhile form the next. So there is no delay to tune, and each key stays in
+ * order. Retries store nothing twice.
  *
  * <p>If a call fails for good, its records and all that are not yet sent fail, so that none overtakes a lost one; make
  * a new producer then. It keeps batching by the shards that it began with, which is also correct after a reshard.

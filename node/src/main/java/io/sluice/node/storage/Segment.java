@@ -11,6 +11,9 @@ import java.nio.ByteBuffer;
  * @param rows how many pointers lead to it
  */
 record Segment(ResourceId resource, int length, int rows) {
+    /** A resource with fewer bytes in a spill stays in RocksDB, so quiet streams cost no file and no fsync. */
+    static final int RUN_BYTES_MIN = 256 << 10;
+
     static Segment decode(byte[] value) {
         ByteBuffer in = ByteBuffer.wrap(value);
         return new Segment(new ResourceId(in.getLong()), in.getInt(), in.getInt());

@@ -20,9 +20,6 @@ import org.rocksdb.WriteBatch;
 
 /** Puts the new payloads of a write buffer into segment files, and counts off the deleted ones. Not thread-safe. */
 final class SegmentWriter {
-    /** A resource with fewer bytes in a spill stays in RocksDB, so quiet streams cost no file and no fsync. */
-    static final int RUN_BYTES_MIN = 256 << 10;
-
     private static final int FILE_BYTES_FULL = 64 << 20;
     /** The fsyncs of the Raft log should not wait behind more than this. */
     private static final int UNSYNCED_BYTES_MAX = 4 << 20;
@@ -113,7 +110,7 @@ final class SegmentWriter {
     }
 
     private void add(ResourceId resource, Map<Keys.InLine, Bytes> rows, WriteBatch batch) throws RocksDBException {
-        if (rows.values().stream().mapToLong(Bytes::size).sum() < RUN_BYTES_MIN) {
+        if (rows.values().stream().mapToLong(Bytes::size).sum() < Segment.RUN_BYTES_MIN) {
             for (Map.Entry<Keys.InLine, Bytes> row : rows.entrySet()) {
                 index.put(batch, row.getKey(), SegmentPointer.inline(row.getValue()));
             }

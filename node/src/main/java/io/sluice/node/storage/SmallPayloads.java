@@ -9,18 +9,18 @@ import java.util.Set;
  * nothing by waiting there: each garbage collection would copy them, and their spill would come as one burst.
  */
 final class SmallPayloads {
-    private final Set<ResourceId> streams = new HashSet<>();
+    private final Set<ResourceId> resources = new HashSet<>();
     private long smallBytes;
     private long allBytes;
 
-    void count(ResourceId stream, int rowBytes) {
-        streams.add(stream);
+    void count(ResourceId resource, int rowBytes) {
+        resources.add(resource);
         allBytes += rowBytes;
         smallBytes += rowBytes < LoggedRows.ROW_BYTES_MIN ? rowBytes : 0;
     }
 
     /** Whether they are enough for an append to each stream's segment file, and too many for a link to the log's. */
     boolean areDue() {
-        return smallBytes >= (long) streams.size() * SegmentWriter.RUN_BYTES_MIN && smallBytes > allBytes / 2;
+        return smallBytes >= (long) resources.size() * Segment.RUN_BYTES_MIN && smallBytes > allBytes / 2;
     }
 }

@@ -94,12 +94,12 @@ final class LogLinkTest {
     @Test
     void smallRowsLeaveTheBufferAsSoonAsTheyAreWorthAnAppend() throws IOException {
         int rowBytes = 4_096;
-        for (int number = 0; number < SegmentWriter.RUN_BYTES_MIN / rowBytes; number++) {
+        for (int number = 0; number < Segment.RUN_BYTES_MIN / rowBytes; number++) {
             assertThat(PayloadRows.files(directory)).isEmpty();
             apply(log.append(key(number), row(number).slice(0, rowBytes)));
         }
 
-        await().until(() -> store.stats().segmentBytes() == SegmentWriter.RUN_BYTES_MIN);
+        await().until(() -> store.stats().segmentBytes() == Segment.RUN_BYTES_MIN);
     }
 
     @Test

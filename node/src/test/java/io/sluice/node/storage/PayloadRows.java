@@ -22,7 +22,7 @@ import java.util.stream.LongStream;
 final class PayloadRows {
     static final List<Table<?, ?>> TABLES = List.of(JournalTables.PAYLOADS);
     static final ResourceId STREAM = new ResourceId(1);
-    static final int BYTES = SegmentWriter.RUN_BYTES_MIN / 4;
+    static final int BYTES = Segment.RUN_BYTES_MIN / 4;
 
     private PayloadRows() {}
 
