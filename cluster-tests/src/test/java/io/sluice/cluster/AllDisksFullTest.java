@@ -51,8 +51,11 @@ final class AllDisksFullTest {
             Endpoint endpoint = cluster.endpoints().get(0);
 
             String purged = cluster.createQueue("purged", Map.of());
-            fill(endpoint, purged);
-            assertTold(cluster);
+            // The first refusal may not last: a nearly full node flushes and purges its log, which frees space.
+            await().atMost(SPACE_WITHIN).untilAsserted(() -> {
+                fill(endpoint, purged);
+                assertTold(cluster);
+            });
             receiveAndDelete(endpoint, purged);
             purge(endpoint, purged);
             awaitSend(endpoint, purged);
