@@ -93,7 +93,7 @@ final class AwsClients {
     /** The words begin with the service. */
     static String aws(AccessCredentials key, String endpoint, List<String> words) {
         String program = "/usr/bin/aws";
-        if (Commands.attempt(program, "--version").exitCode() != 0) {
+        if (!Files.isExecutable(Path.of(program))) {
             ForeignClient.missing("the AWS command line", REMEDY);
         }
         List<String> command = new ArrayList<>(List.of("env"));

@@ -1,12 +1,13 @@
 package io.sluice.cluster.harness;
 
+import io.sluice.client.SluiceClient;
+import io.sluice.client.TopicMessage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -49,13 +50,12 @@ final class ClassArchive {
         return archive.toFile().lastModified() < jar.toFile().lastModified();
     }
 
-    /** A cluster of one node writes it when it stops in order. An empty file notes that it did not. */
+    /** A node of a cluster that has done some work writes it when it stops. An empty file notes that it did not. */
     private static void make() throws IOException {
         Path fresh = ARCHIVE.resolveSibling("node-classes.jsa.new");
         Files.deleteIfExists(fresh);
-        ClusterPlan one = new ClusterPlan(1, 512, Map.of(), Map.of(), false, Optional.empty(), Optional.empty());
-        try (Cluster cluster = Cluster.start(one, TRAINING, writing(fresh))) {
-            cluster.nodes().get(0).stop();
+        try (Cluster cluster = Cluster.start(ClusterPlan.ofThree(), TRAINING, writing(fresh))) {
+            train(cluster).stop();
         }
         Directories.delete(TRAINING);
         Files.deleteIfExists(ARCHIVE);
@@ -63,6 +63,21 @@ final class ClassArchive {
             Files.move(fresh, ARCHIVE);
         } else {
             Files.createFile(ARCHIVE);
+        }
+    }
+
+    /** Uses a queue, a topic and a stream, and returns the node that has loaded the most classes for it. */
+    private static NodeProcess train(Cluster cluster) {
+        try (SluiceClient client = cluster.client()) {
+            String queue = client.queues().createQueue("training");
+            client.topics().createTopic("training");
+            client.topics().subscribe("training", "training", Map.of());
+            client.topics().publish("training", TopicMessage.of("message"));
+            Topics.drain(client, "training", queue);
+            new NumberedRecords(client, "training", 4).put();
+            cluster.nodes().forEach(cluster::isReady);
+            cluster.awaitConverged();
+            return cluster.leaderOf(queue);
         }
     }
 }

@@ -58,7 +58,7 @@ public final class FirstRelease {
     }
 
     private static boolean maven(List<String> options) throws IOException {
-        List<String> command = new ArrayList<>(List.of("./mvnw", "-B", "-q", "-Dquick", "-DskipTests"));
+        List<String> command = new ArrayList<>(List.of("./mvnw", "-B", "-q", "-Dquick", "-Dmaven.test.skip"));
         command.addAll(options);
         command.addAll(List.of("-pl", "node", "-am", "package"));
         ProcessBuilder builder = new ProcessBuilder(command)
@@ -66,6 +66,7 @@ public final class FirstRelease {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseParallelGC");
         Process process = builder.start();
         try {
             if (process.waitFor(BUILD_MINUTES_MAX, TimeUnit.MINUTES)) {

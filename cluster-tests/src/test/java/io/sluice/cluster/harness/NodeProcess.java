@@ -25,6 +25,7 @@ public final class NodeProcess {
             "-XX:MaxDirectMemorySize=256m",
             "-XX:MetaspaceSize=128m",
             "-XX:TieredStopAtLevel=1",
+            "-XX:ReservedCodeCacheSize=240m", // the default with both compilers
             "-Xss512k",
             "-XX:+UseParallelGC",
             "-XX:NewRatio=1",
