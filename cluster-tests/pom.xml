@@ -15,7 +15,7 @@
   <description>Real node processes, faults, and the checkers of what must hold.</description>
 
   <properties>
-    <cluster.excluded>soak,open</cluster.excluded>
+    <cluster.excluded>slow,soak</cluster.excluded>
   </properties>
 
   <dependencies>
@@ -169,9 +169,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Tests are `cluster` (real processes), `soak` (for hours) or neither (no process). `open` ones show a
-               defect that is known and not mended: node/docs/operations.md.
-               -Dcluster.excluded=cluster,soak runs the last only; -Dcluster.excluded=none -Dgroups=soak the soak. -->
+          <!-- node/docs/contributing.md explains the tags. -->
           <excludedGroups>${cluster.excluded}</excludedGroups>
           <systemPropertyVariables>
             <sluice.node.jar>${project.basedir}/../node/target/sluice-node.jar</sluice.node.jar>

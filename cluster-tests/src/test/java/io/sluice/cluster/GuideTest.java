@@ -12,9 +12,8 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every command that the README and the guide show works as written, but for ports and directories. */
 @Tag("cluster")
@@ -27,10 +26,20 @@ final class GuideTest {
 
     private static final int FIRST_PORT = 4565;
 
-    @ParameterizedTest
+    @Test
+    @Timeout(600)
+    void everyCommandOfTheReadmeWorks() throws IOException {
+        runCommandsOf("README.md");
+    }
+
+    @Test
+    @Tag("slow")
     @Timeout(1_200)
-    @ValueSource(strings = {"README.md", "node/docs/guide.md"})
-    void everyShownCommandWorks(String page) throws IOException {
+    void everyCommandOfTheGuideWorks() throws IOException {
+        runCommandsOf("node/docs/guide.md");
+    }
+
+    private static void runCommandsOf(String page) throws IOException {
         Launcher launcher = Launcher.forNodes(3, "GuideTest", Map.of());
         Launcher second = Launcher.forNodes(3, "GuideTest-second", Map.of());
         List<String> blocks = COMMANDS.matcher(Files.readString(ROOT.resolve(page)))

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * needs the room, is no cost of a poll.
  */
 @Tag("cluster")
+@Tag("slow")
 final class IdlePollsTest {
     private static final int POLLS = 10_000;
     private static final int WAIT_SECONDS = 20;

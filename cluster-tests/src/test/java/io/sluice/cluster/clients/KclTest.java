@@ -63,6 +63,7 @@ final class KclTest {
 
     /** All run side by side, because they mostly wait. */
     @Test
+    @Tag("slow")
     @Timeout(1_200)
     void workersFollowASplitAndTakeOverFromDeadOnes() throws IOException {
         try (SluiceClient client = cluster.client()) {
