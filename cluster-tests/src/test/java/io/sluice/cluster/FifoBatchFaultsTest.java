@@ -47,6 +47,7 @@ final class FifoBatchFaultsTest {
     }
 
     @Test
+    @Tag("slow")
     void aPausedLeaderLeavesAttemptsTheirBatches() throws Exception {
         var unused = new FaultRun(CLUSTER.get(), "pause-attempts.fifo", WorkloadPlan.repeating(6)).run(load -> {
             CLUSTER.get().leaderOf(load.queueUrl()).whilePaused(() -> load.runFor(PAUSE));
@@ -132,6 +133,7 @@ final class FifoBatchFaultsTest {
     }
 
     @Test
+    @Tag("slow")
     void aPausedLeaderGivesBatchesBackAsAWhole() throws Exception {
         Cluster cluster = CLUSTER.get();
         var unused = new FaultRun(cluster, "pause-batches.fifo", WorkloadPlan.releasing(8)).run(load -> {

@@ -41,6 +41,7 @@ final class FifoFaultsTest {
     }
 
     @Test
+    @Tag("slow")
     void aPausedLeaderKeepsGroupsInOrder() throws Exception {
         var unused = new FaultRun(CLUSTER.get(), "pause.fifo", WorkloadPlan.fifo(2)).run(load -> {
             CLUSTER.get().leaderOf(load.queueUrl()).whilePaused(() -> load.runFor(PAUSE));
@@ -61,6 +62,7 @@ final class FifoFaultsTest {
     }
 
     @Test
+    @Tag("slow")
     void deadLettersAndMovesSurviveAPausedLeader() throws Exception {
         redrive("sleep", (cluster, load) -> {
             for (NodeProcess node : twoOf(cluster)) {

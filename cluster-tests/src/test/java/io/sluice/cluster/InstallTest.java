@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The release, unpacked in an empty folder by an ordinary user without the source tree, runs the demo. */
 @Tag("cluster")
+@Tag("slow")
 final class InstallTest {
     @Test
     @Timeout(600)

@@ -35,6 +35,7 @@ final class PurgeFaultsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("slow")
     void aPurgeIsAPointThoughTheLeaderStandsStill(boolean fifo) throws Exception {
         var unused = run("pause-purge", fifo).run(load -> {
             NodeProcess leader = CLUSTER.get().leaderOf(load.queueUrl());

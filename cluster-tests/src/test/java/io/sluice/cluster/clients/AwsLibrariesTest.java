@@ -13,6 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * node that lives; what it is told meanwhile it has to get over by itself.
  */
 @Tag("cluster")
+@Tag("slow")
 final class AwsLibrariesTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.shared();

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Stock clients that sign with an access key, or bear one, run through the death of a node that asks for keys. */
 @Tag("cluster")
+@Tag("slow")
 final class KeyedClientsTest {
     private static final String ACCOUNT = "111111111111";
 
