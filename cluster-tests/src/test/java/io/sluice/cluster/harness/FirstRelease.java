@@ -66,7 +66,7 @@ public final class FirstRelease {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseParallelGC");
+        builder.environment().put("MAVEN_OPTS", "-XX:+UseParallelGC " + String.join(" ", NodeProcess.C1_ONLY));
         Process process = builder.start();
         try {
             if (process.waitFor(BUILD_MINUTES_MAX, TimeUnit.MINUTES)) {

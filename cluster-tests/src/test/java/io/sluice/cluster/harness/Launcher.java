@@ -74,8 +74,8 @@ public final class Launcher {
         builder.environment().keySet().removeIf(name -> name.startsWith("SLUICE_"));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("SLUICE_DATA", data.toString());
-        // As in NodeProcess. InstallTest runs the launcher without it.
-        builder.environment().put("SLUICE_JVM_OPTS", "-XX:TieredStopAtLevel=1");
+        // InstallTest runs the launcher without it.
+        builder.environment().put("SLUICE_JVM_OPTS", String.join(" ", NodeProcess.C1_ONLY));
         builder.environment().putAll(environment);
         return builder;
     }

@@ -20,12 +20,16 @@ public final class NodeProcess {
     /** How long an orderly stop may take before the process is killed. */
     private static final long STOP_SECONDS_MAX = 30;
 
-    /** As the launcher starts a node, but without the optimizing compiler, which costs a short life half its CPU. */
+    /**
+     * Turns off the optimizing compiler, which costs a short life half its CPU. That alone would shrink the code cache
+     * to 48 MB.
+     */
+    static final List<String> C1_ONLY = List.of("-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m");
+
+    /** As the launcher starts a node. */
     private static final List<String> JVM = List.of(
             "-XX:MaxDirectMemorySize=256m",
             "-XX:MetaspaceSize=128m",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:ReservedCodeCacheSize=240m", // the default with both compilers
             "-Xss512k",
             "-XX:+UseParallelGC",
             "-XX:NewRatio=1",
@@ -75,6 +79,7 @@ public final class NodeProcess {
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.add("-Xmx" + plan.heapMegabytes() + "m");
         words.addAll(JVM);
+        words.addAll(C1_ONLY);
         if (program.isEmpty()) {
             words.addAll(jvmOptions); // they name an archive of this build's classes
         }
