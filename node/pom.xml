@@ -207,6 +207,9 @@
         <configuration>
           <!-- The simulations take most of the time, and each has one thread. -->
           <forkCount>2</forkCount>
+          <systemPropertyVariables>
+            <sluice.fork>${surefire.forkNumber}</sluice.fork>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>

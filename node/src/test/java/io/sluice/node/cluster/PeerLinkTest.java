@@ -3,6 +3,7 @@ package io.sluice.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.node.fixture.Ports;
 import io.grpc.StatusRuntimeException;
 import io.sluice.node.command.NodeAddress;
 import io.sluice.node.model.NodeId;
@@ -22,7 +23,7 @@ final class PeerLinkTest {
 
     @Test
     void aPeerThatIsGoneIsTriedAgainWithoutEverLongerPauses() throws IOException {
-        try (ServerSocket door = new ServerSocket(0, ATTEMPTS, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket door = new ServerSocket(Ports.free(), ATTEMPTS, InetAddress.getLoopbackAddress())) {
             NodeAddress address = new NodeAddress(
                     new NodeId("n2"), door.getInetAddress().getHostAddress(), 0, 0, door.getLocalPort(), 0);
             try (PeerLink link = new PeerLink(address, Optional.empty())) {

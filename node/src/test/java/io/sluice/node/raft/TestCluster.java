@@ -2,6 +2,7 @@ package io.sluice.node.raft;
 
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.node.fixture.Ports;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
@@ -18,8 +19,6 @@ import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,28 +67,34 @@ final class TestCluster implements AutoCloseable {
     private final Path root;
     private final UnaryOperator<RaftConfig> adjust;
 
-    TestCluster(Path root) throws IOException {
+    TestCluster(Path root) {
         this(root, UnaryOperator.identity());
     }
 
-    TestCluster(Path root, UnaryOperator<RaftConfig> adjust) throws IOException {
+    TestCluster(Path root, UnaryOperator<RaftConfig> adjust) {
         ExitUtils.disableSystemExit();
         this.adjust = adjust;
         this.root = root;
         for (int i = 1; i <= 3; i++) {
             NodeId node = new NodeId("n" + i);
-            peers.put(node, "127.0.0.1:" + freePort());
+            peers.put(node, "127.0.0.1:" + Ports.free());
         }
     }
 
+    /** Closes the cluster if it fails, because the caller does not hold it yet. */
     TestCluster startAll(RaftLimits limits) throws IOException {
-        for (NodeId node : peers.keySet()) {
-            start(node, limits);
+        try {
+            for (NodeId node : peers.keySet()) {
+                start(node, limits);
+            }
+            for (NodeId node : peers.keySet()) {
+                host(node).create(TABLET, List.copyOf(peers.keySet())).join();
+            }
+            return this;
+        } catch (IOException | RuntimeException e) {
+            close();
+            throw e;
         }
-        for (NodeId node : peers.keySet()) {
-            host(node).create(TABLET, List.copyOf(peers.keySet())).join();
-        }
-        return this;
     }
 
     void start(NodeId node, RaftLimits limits) throws IOException {
@@ -264,12 +269,6 @@ final class TestCluster implements AutoCloseable {
             Files.copy(from, to);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return probe.getLocalPort();
         }
     }
 
