@@ -3,9 +3,9 @@ package io.sluice.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sluice.node.fixture.Ports;
 import io.grpc.StatusRuntimeException;
 import io.sluice.node.command.NodeAddress;
+import io.sluice.node.fixture.Ports;
 import io.sluice.node.model.NodeId;
 import io.sluice.peer.v1.StatusRequest;
 import java.io.IOException;

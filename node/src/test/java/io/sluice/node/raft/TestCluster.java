@@ -2,7 +2,6 @@ package io.sluice.node.raft;
 
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.node.fixture.Ports;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
@@ -12,6 +11,7 @@ import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.EntryCodec;
+import io.sluice.node.fixture.Ports;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
