@@ -28,6 +28,8 @@ client() {
             life=(-Xms640m -Xmx640m -XX:NewRatio=1 ${huge_pages[@]+"${huge_pages[@]}"} "${quick_warmup[@]}")
             # Promote long-lived objects early: the benchmark's own GC pauses count as latency.
             life+=(-XX:MaxTenuringThreshold=1)
+            # Buffer pools as in a node: smaller chunks would be allocated and freed all the time.
+            life+=(-Dio.netty.allocator.maxOrder=10 -Dio.netty.allocator.numDirectArenas=2)
             ;;
     esac
     # Java opens files by names that the locale can write; without one, as under cron, that is ASCII.

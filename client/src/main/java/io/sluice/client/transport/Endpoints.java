@@ -7,7 +7,9 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.WriteBufferWaterMark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -29,6 +31,9 @@ final class Endpoints {
     /** Shorter than the attempt timeout, because an unreachable node can be abandoned sooner than a slow one. */
     private static final int CONNECT_MILLIS = 1_500;
 
+    /** The most for one read or write of a socket. Netty's 64 KiB cost a batch many calls, and copies of cut frames. */
+    private static final int SOCKET_BYTES = 1 << 20;
+
     private final TransportConfig config;
     private final ChannelCredentials credentials;
     private final CopyOnWriteArrayList<Endpoint> all = new CopyOnWriteArrayList<>();
@@ -44,6 +49,9 @@ final class Endpoints {
     private Endpoint open(Address address) {
         ManagedChannel channel = NettyChannelBuilder.forAddress(address.host(), address.port(), credentials)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
+                .withOption(ChannelOption.RECVBUF_ALLOCATOR, new AdaptiveRecvByteBufAllocator(64, 2048, SOCKET_BYTES))
+                .withOption(
+                        ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(SOCKET_BYTES / 2, SOCKET_BYTES))
                 .directExecutor()
                 .maxInboundMessageSize(config.inboundBytesMax())
                 .keepAliveTime(config.keepAlive().toMillis(), TimeUnit.MILLISECONDS)

@@ -22,6 +22,7 @@ public final class Main {
 
     /** Exits with 0 or 143 (SIGTERM) after an orderly shutdown, otherwise with an {@link ExitCode}. */
     public static void main(String[] args) {
+        NettyPools.configure();
         Optional<Integer> code = run(System.getenv(), System.out, System.err, args);
         if (code.isPresent()) {
             System.exit(code.get());

@@ -8,6 +8,9 @@ import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.WriteBufferWaterMark;
 import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.resource.ServiceEndpoint;
 import java.io.IOException;
@@ -25,6 +28,9 @@ public final class EdgeServer implements AutoCloseable {
 
     private static final int METADATA_BYTES_MAX = 16 << 10;
     private static final int WINDOW_BYTES = 4 << 20;
+    /** The most for one read or write of a socket. Netty's 64 KiB cost a batch many calls, and copies of cut frames. */
+    private static final int SOCKET_BYTES = 1 << 20;
+
     private static final long CLIENT_PING_SECONDS_MIN = 5;
     private static final long PING_SECONDS = 30;
     private static final long PING_ANSWER_SECONDS = 10;
@@ -61,6 +67,10 @@ public final class EdgeServer implements AutoCloseable {
                 .maxConcurrentCallsPerConnection(config.callsPerConnectionMax())
                 .addTransportFilter(new ConnectionLimit(config.connectionsMax()))
                 .flowControlWindow(WINDOW_BYTES)
+                .withChildOption(
+                        ChannelOption.RECVBUF_ALLOCATOR, new AdaptiveRecvByteBufAllocator(64, 2048, SOCKET_BYTES))
+                .withChildOption(
+                        ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(SOCKET_BYTES / 2, SOCKET_BYTES))
                 .permitKeepAliveTime(CLIENT_PING_SECONDS_MIN, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
                 .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)

@@ -13,6 +13,8 @@ import org.apache.ratis.server.RaftServerConfigKeys.Read;
 import org.apache.ratis.server.RaftServerConfigKeys.Rpc;
 import org.apache.ratis.server.RaftServerConfigKeys.Snapshot;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.thirdparty.io.netty.channel.AdaptiveRecvByteBufAllocator;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelOption;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
@@ -32,15 +34,23 @@ final class RaftSettings {
     static final String APPEND_RETRIES =
             "MultipleLinearRandomRetry,20ms,1,40ms,1,80ms,1,160ms,1,320ms,1,500ms,2147483647";
 
+    /** The most for one read of a socket. With Netty's 64 KiB most reads cut a frame, and are then copied. */
+    private static final int READ_BYTES = 1 << 20;
+
     private RaftSettings() {}
 
     /**
-     * Settings that Ratis takes as objects: the request filter and TLS. The property {@code raft.grpc.tls.enabled} has
-     * no effect in 3.3.0.
+     * Settings that Ratis takes as objects: the request filter, read buffers and TLS. The property {@code
+     * raft.grpc.tls.enabled} has no effect in 3.3.0.
      */
     static Parameters parameters(RaftConfig config, ServerInterceptor filter) {
         Parameters parameters = new Parameters();
-        GrpcConfigKeys.Server.setServicesCustomizer(parameters, (server, types) -> server.intercept(filter));
+        GrpcConfigKeys.Server.setServicesCustomizer(
+                parameters,
+                (server, types) -> server.intercept(filter)
+                        .withChildOption(
+                                ChannelOption.RCVBUF_ALLOCATOR,
+                                new AdaptiveRecvByteBufAllocator(64, 2048, READ_BYTES)));
         config.tls()
                 .ifPresent(tls -> GrpcConfigKeys.TLS.setConf(
                         parameters,
