@@ -208,7 +208,8 @@
           <!-- The simulations take most of the time, and each has one thread. -->
           <forkCount>2</forkCount>
           <systemPropertyVariables>
-            <sluice.fork>${surefire.forkNumber}</sluice.fork>
+            <!-- A thousand ports for each fork. -->
+            <sluice.ports.lowest>1${surefire.forkNumber}000</sluice.ports.lowest>
           </systemPropertyVariables>
         </configuration>
       </plugin>
