@@ -31,7 +31,7 @@ final class Endpoints {
     /** Shorter than the attempt timeout, because an unreachable node can be abandoned sooner than a slow one. */
     private static final int CONNECT_MILLIS = 1_500;
 
-    /** The most for one read or write of a socket. Netty's 64 KiB cost a batch many calls, and copies of cut frames. */
+    /** Largest socket read or write. Netty's default of 64 KiB needs more system calls and copies split frames. */
     private static final int SOCKET_BYTES = 1 << 20;
 
     private final TransportConfig config;

@@ -28,7 +28,7 @@ public final class EdgeServer implements AutoCloseable {
 
     private static final int METADATA_BYTES_MAX = 16 << 10;
     private static final int WINDOW_BYTES = 4 << 20;
-    /** The most for one read or write of a socket. Netty's 64 KiB cost a batch many calls, and copies of cut frames. */
+    /** Largest socket read or write. Netty's default of 64 KiB needs more system calls and copies split frames. */
     private static final int SOCKET_BYTES = 1 << 20;
 
     private static final long CLIENT_PING_SECONDS_MIN = 5;

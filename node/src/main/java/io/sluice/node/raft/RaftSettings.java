@@ -34,7 +34,7 @@ final class RaftSettings {
     static final String APPEND_RETRIES =
             "MultipleLinearRandomRetry,20ms,1,40ms,1,80ms,1,160ms,1,320ms,1,500ms,2147483647";
 
-    /** The most for one read of a socket. With Netty's 64 KiB most reads cut a frame, and are then copied. */
+    /** Largest socket read. With Netty's default of 64 KiB, most reads split an HTTP/2 frame, which forces a copy. */
     private static final int READ_BYTES = 1 << 20;
 
     private RaftSettings() {}
