@@ -42,7 +42,8 @@ final class Endpoints {
 
     Endpoints(TransportConfig config) {
         this.config = config;
-        this.credentials = config.tls().map(TlsFiles::credentials).orElseGet(InsecureChannelCredentials::create);
+        this.credentials =
+                LargeFrames.with(config.tls().map(TlsFiles::credentials).orElseGet(InsecureChannelCredentials::create));
         config.addresses().stream().distinct().forEach(address -> all.add(open(address)));
     }
 

@@ -1,11 +1,14 @@
 package io.sluice.node.edge;
 
 import io.grpc.BindableService;
+import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
+import io.grpc.ServerCredentials;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.NettySslContextServerCredentials;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -60,7 +63,11 @@ public final class EdgeServer implements AutoCloseable {
     }
 
     private Server build() {
-        NettyServerBuilder builder = NettyServerBuilder.forAddress(new InetSocketAddress(config.host(), config.port()))
+        ServerCredentials credentials = tls.map(EdgeTls::grpc)
+                .map(NettySslContextServerCredentials::create)
+                .orElseGet(InsecureServerCredentials::create);
+        NettyServerBuilder builder = NettyServerBuilder.forAddress(
+                        new InetSocketAddress(config.host(), config.port()), LargeFrames.with(credentials))
                 .directExecutor()
                 .maxInboundMessageSize(config.messageBytesMax())
                 .maxInboundMetadataSize(METADATA_BYTES_MAX)
@@ -79,7 +86,6 @@ public final class EdgeServer implements AutoCloseable {
                 .addService(ProtoReflectionServiceV1.newInstance());
         administration.forEach(builder::addService);
         endpoints.forEach(builder::addService);
-        tls.map(EdgeTls::grpc).ifPresent(builder::sslContext);
         // gRPC calls interceptors in reverse order of their registration.
         for (ServerInterceptor interceptor : interceptors()) {
             builder.intercept(interceptor);

@@ -2,6 +2,7 @@ package io.sluice.node.raft;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -13,8 +14,6 @@ import org.apache.ratis.server.RaftServerConfigKeys.Read;
 import org.apache.ratis.server.RaftServerConfigKeys.Rpc;
 import org.apache.ratis.server.RaftServerConfigKeys.Snapshot;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
-import org.apache.ratis.thirdparty.io.netty.channel.AdaptiveRecvByteBufAllocator;
-import org.apache.ratis.thirdparty.io.netty.channel.ChannelOption;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
@@ -34,35 +33,31 @@ final class RaftSettings {
     static final String APPEND_RETRIES =
             "MultipleLinearRandomRetry,20ms,1,40ms,1,80ms,1,160ms,1,320ms,1,500ms,2147483647";
 
-    /** Largest socket read. With Netty's default of 64 KiB, most reads split an HTTP/2 frame, which forces a copy. */
-    private static final int READ_BYTES = 1 << 20;
-
     private RaftSettings() {}
 
     /**
-     * Settings that Ratis takes as objects: the request filter, read buffers and TLS. The property {@code
+     * Settings that Ratis takes as objects: the request filter, sockets and TLS. The property {@code
      * raft.grpc.tls.enabled} has no effect in 3.3.0.
      */
     static Parameters parameters(RaftConfig config, ServerInterceptor filter) {
         Parameters parameters = new Parameters();
+        Optional<GrpcTlsConfig> tls = config.tls().map(RaftSettings::mutualTls);
+        tls.ifPresent(used -> GrpcConfigKeys.TLS.setConf(parameters, used));
+        RaftSockets.enlargeWrites();
         GrpcConfigKeys.Server.setServicesCustomizer(
-                parameters,
-                (server, types) -> server.intercept(filter)
-                        .withChildOption(
-                                ChannelOption.RCVBUF_ALLOCATOR,
-                                new AdaptiveRecvByteBufAllocator(64, 2048, READ_BYTES)));
-        config.tls()
-                .ifPresent(tls -> GrpcConfigKeys.TLS.setConf(
-                        parameters,
-                        GrpcTlsConfig.newBuilder()
-                                .setName("peers")
-                                .setKeyManager(tls.keys())
-                                .setTrustManager(tls.trust())
-                                .setMutualTls(true)
-                                // The native library in Ratis's shaded copy would be one more thing to patch.
-                                .setSslProvider(SslProvider.JDK)
-                                .build()));
+                parameters, (server, types) -> RaftSockets.enlargeReads(server.intercept(filter), tls));
         return parameters;
+    }
+
+    private static GrpcTlsConfig mutualTls(PeerTls tls) {
+        return GrpcTlsConfig.newBuilder()
+                .setName("peers")
+                .setKeyManager(tls.keys())
+                .setTrustManager(tls.trust())
+                .setMutualTls(true)
+                // The native library in Ratis's shaded copy would be one more thing to patch.
+                .setSslProvider(SslProvider.JDK)
+                .build();
     }
 
     static RaftProperties of(RaftConfig config) {

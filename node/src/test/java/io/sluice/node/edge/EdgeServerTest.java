@@ -42,6 +42,7 @@ import io.sluice.node.edge.queue.Pauses;
 import io.sluice.node.edge.queue.QueueEndpoint;
 import io.sluice.node.edge.queue.TestRouters;
 import io.sluice.node.edge.queue.message.Receipts;
+import io.sluice.node.fixture.Http2Settings;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
@@ -122,6 +123,11 @@ final class EdgeServerTest {
         server.drain();
         assertThat(health("")).isEqualTo(ServingStatus.NOT_SERVING);
         assertThat(health("sluice.api.v1.QueueService")).isEqualTo(ServingStatus.NOT_SERVING);
+    }
+
+    @Test
+    void takesLargeFrames() throws IOException {
+        assertThat(Http2Settings.maxFrameSize(server.port())).isEqualTo(256 << 10);
     }
 
     @Test
