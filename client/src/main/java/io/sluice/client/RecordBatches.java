@@ -1,6 +1,9 @@
 package io.sluice.client;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 import io.sluice.api.v1.GetRecordsResponse;
 import io.sluice.api.v1.PackedRecord;
@@ -9,13 +12,12 @@ import io.sluice.api.v1.RecordBatch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Unpacks the records of a response. Generated code would make three more objects for each. */
+/** Packs and unpacks records. Generated code would make three more objects for each. */
 final class RecordBatches {
     private RecordBatches() {}
 
@@ -34,7 +36,7 @@ final class RecordBatches {
     }
 
     private static void unpack(String shardId, RecordBatch batch, List<StreamRecord> records) throws IOException {
-        byte[] sequence = batch.getFirstSequenceNumberBytes().toByteArray();
+        RecordIds ids = new RecordIds(shardId, batch.getFirstSequenceNumber());
         Instant arrival = Instant.ofEpochMilli(batch.getApproximateArrivalTimestamp());
         ByteBuffer bytes = batch.getRecords().asReadOnlyByteBuffer();
         ByteBuffer empty = bytes.slice(bytes.position(), 0);
@@ -59,17 +61,57 @@ final class RecordBatches {
                 }
             }
             input.popLimit(outer);
-            RecordId id = new RecordId(shardId, new String(sequence, StandardCharsets.ISO_8859_1));
-            records.add(new StreamRecord(id, arrival, key, data));
-            increment(sequence);
+            records.add(new StreamRecord(ids.next(), arrival, key, data));
         }
     }
 
-    private static void increment(byte[] digits) {
-        int at = digits.length - 1;
-        while (digits[at] == '9') {
-            digits[at--] = '0';
+    /** An encoded {@link PackedRecords}. */
+    static ByteString pack(List<OutgoingRecord> records) {
+        int[] sizes = new int[records.size()];
+        int total = 0;
+        for (int i = 0; i < sizes.length; i++) {
+            OutgoingRecord record = records.get(i);
+            sizes[i] = fieldBytes(record.partitionKey())
+                    + (record.data().hasRemaining() ? fieldBytes(record.data().remaining()) : 0)
+                    + fieldBytes(record.explicitHashKey());
+            total += fieldBytes(sizes[i]);
         }
-        digits[at]++;
+        byte[] bytes = new byte[total];
+        CodedOutputStream output = CodedOutputStream.newInstance(bytes);
+        try {
+            for (int i = 0; i < sizes.length; i++) {
+                writeLength(output, PackedRecords.RECORDS_FIELD_NUMBER, sizes[i]);
+                pack(records.get(i), output);
+            }
+        } catch (IOException e) {
+            throw new IllegalStateException("a record was changed while it was sent", e);
+        }
+        return UnsafeByteOperations.unsafeWrap(bytes);
+    }
+
+    private static void pack(OutgoingRecord record, CodedOutputStream output) throws IOException {
+        if (!record.partitionKey().isEmpty()) {
+            output.writeString(PackedRecord.PARTITION_KEY_FIELD_NUMBER, record.partitionKey());
+        }
+        if (record.data().hasRemaining()) {
+            writeLength(output, PackedRecord.DATA_FIELD_NUMBER, record.data().remaining());
+            output.write(record.data().duplicate());
+        }
+        if (!record.explicitHashKey().isEmpty()) {
+            output.writeString(PackedRecord.EXPLICIT_HASH_KEY_FIELD_NUMBER, record.explicitHashKey());
+        }
+    }
+
+    private static void writeLength(CodedOutputStream output, int field, int length) throws IOException {
+        output.writeTag(field, WireFormat.WIRETYPE_LENGTH_DELIMITED);
+        output.writeUInt32NoTag(length);
+    }
+
+    private static int fieldBytes(String text) {
+        return text.isEmpty() ? 0 : 1 + CodedOutputStream.computeStringSizeNoTag(text);
+    }
+
+    private static int fieldBytes(int length) {
+        return 1 + CodedOutputStream.computeUInt32SizeNoTag(length) + length;
     }
 }

@@ -283,9 +283,9 @@ public final class StreamClient {
                 bufferBytes,
                 HOLD_MILLIS_MAX,
                 shardId -> calls.leaderOf(stream + " " + shardId),
-                (shardId, records) -> calls.call(
+                (shardId, records, packed) -> calls.call(
                                 StreamServiceGrpc.getPutRecordsMethod(),
-                                request(stream, records),
+                                packed ? packedRequest(stream, records) : request(stream, records),
                                 stream + " " + shardId,
                                 Function.identity())
                         .future(callbacks));
@@ -312,6 +312,14 @@ public final class StreamClient {
             throw new SluiceException.Rejected(result.getErrorCode(), result.getErrorMessage());
         }
         return new RecordId(result.getShardId(), result.getSequenceNumber());
+    }
+
+    private PutRecordsRequest packedRequest(String stream, List<OutgoingRecord> records) {
+        return PutRecordsRequest.newBuilder()
+                .setStreamName(stream)
+                .setRequestId(calls.requestId())
+                .setPackedRecords(RecordBatches.pack(records))
+                .build();
     }
 
     private PutRecordsRequest request(String stream, List<OutgoingRecord> records) {

@@ -1,7 +1,6 @@
 package io.sluice.client;
 
 import io.sluice.api.v1.PutRecordsResponse;
-import io.sluice.api.v1.PutRecordsResultEntry;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -37,10 +36,6 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class StreamProducer implements AutoCloseable {
-    private static final int BATCH_RECORDS_MAX = 500;
-    /** A node stores up to 512 KiB with one command. */
-    private static final int BATCH_BYTES_MAX = 512 << 10;
-
     private static final int SMALL_CALL_BYTES = 64 << 10;
     private static final int RECORD_OVERHEAD_BYTES = 128;
     private static final long THROTTLED_MILLIS = 100;
@@ -54,9 +49,24 @@ public final class StreamProducer implements AutoCloseable {
     private final Map<String, Node> nodes = new ConcurrentHashMap<>();
     private volatile @Nullable RuntimeException failure;
     private volatile boolean closed;
+    private volatile Form form = Form.PLAIN;
 
     interface Putter {
-        CompletableFuture<PutRecordsResponse> put(String shardId, List<OutgoingRecord> records);
+        CompletableFuture<PutRecordsResponse> put(String shardId, List<OutgoingRecord> records, boolean packed);
+    }
+
+    /** The forms of a request, each with what a node stores with one command. Responses say which to use. */
+    private enum Form {
+        PLAIN(500, 512 << 10),
+        PACKED(10_000, 1 << 20);
+
+        final int recordsMax;
+        final int bytesMax;
+
+        Form(int recordsMax, int bytesMax) {
+            this.recordsMax = recordsMax;
+            this.bytesMax = bytesMax;
+        }
     }
 
     private record Waiting(OutgoingRecord record, int bytes, CompletableFuture<RecordId> stored) {}
@@ -184,14 +194,12 @@ public final class StreamProducer implements AutoCloseable {
         }
 
         /** Empty while a call is in flight. */
-        synchronized List<Waiting> take() {
+        synchronized List<Waiting> take(Form form) {
             List<Waiting> batch = new ArrayList<>();
             long bytes = 0;
             while (!busy && !queue.isEmpty()) {
                 bytes += queue.element().bytes;
-                if (failure == null
-                        && !batch.isEmpty()
-                        && (batch.size() == BATCH_RECORDS_MAX || bytes > BATCH_BYTES_MAX)) {
+                if (failure == null && !batch.isEmpty() && (batch.size() == form.recordsMax || bytes > form.bytesMax)) {
                     break;
                 }
                 queuedBytes -= queue.element().bytes;
@@ -223,12 +231,13 @@ public final class StreamProducer implements AutoCloseable {
                 }
                 return List.of();
             }
+            Form used = form;
             List<Call> calls = new ArrayList<>();
             for (Lane lane : held) {
-                List<Waiting> batch = lane.take();
+                List<Waiting> batch = lane.take(used);
                 if (!batch.isEmpty()) {
                     if (calls.isEmpty() || !calls.get(calls.size() - 1).takes(batch)) {
-                        calls.add(new Call(this));
+                        calls.add(new Call(this, used));
                     }
                     calls.get(calls.size() - 1).carry(lane, batch);
                 }
@@ -253,17 +262,19 @@ public final class StreamProducer implements AutoCloseable {
     /** The batches of some shards with the same leader. */
     private final class Call {
         private final Node node;
+        private final Form form;
         private final CompletableFuture<Void> end = new CompletableFuture<>();
         private final List<Lane> carried = new ArrayList<>();
         private final List<Waiting> records = new ArrayList<>();
         private int bytes;
 
-        Call(Node node) {
+        Call(Node node, Form form) {
             this.node = node;
+            this.form = form;
         }
 
         boolean takes(List<Waiting> batch) {
-            return records.size() + batch.size() <= BATCH_RECORDS_MAX && bytes + bytes(batch) <= BATCH_BYTES_MAX;
+            return records.size() + batch.size() <= form.recordsMax && bytes + bytes(batch) <= form.bytesMax;
         }
 
         void carry(Lane lane, List<Waiting> batch) {
@@ -284,7 +295,8 @@ public final class StreamProducer implements AutoCloseable {
                     ? CompletableFuture.failedFuture(failed)
                     : putter.put(
                             carried.get(0).shardId,
-                            batch.stream().map(Waiting::record).toList());
+                            batch.stream().map(Waiting::record).toList(),
+                            form == Form.PACKED);
             var unused = call.whenComplete((response, thrown) -> {
                 if (thrown == null) {
                     answered(batch, response);
@@ -295,8 +307,10 @@ public final class StreamProducer implements AutoCloseable {
         }
 
         private void answered(List<Waiting> batch, PutRecordsResponse response) {
+            StreamProducer.this.form = response.getPrefersPacked() ? Form.PACKED : Form.PLAIN;
+            List<@Nullable RecordId> ids = RecordIds.of(response);
             List<Waiting> throttled = IntStream.range(0, batch.size())
-                    .filter(i -> !response.getRecords(i).getErrorCode().isEmpty())
+                    .filter(i -> ids.get(i) == null)
                     .mapToObj(batch::get)
                     .toList();
             if (throttled.isEmpty()) {
@@ -307,9 +321,9 @@ public final class StreamProducer implements AutoCloseable {
             }
             room.release(bytes(batch) - bytes(throttled));
             for (int i = 0; i < batch.size(); i++) {
-                PutRecordsResultEntry result = response.getRecords(i);
-                if (result.getErrorCode().isEmpty()) {
-                    batch.get(i).stored.complete(new RecordId(result.getShardId(), result.getSequenceNumber()));
+                RecordId id = ids.get(i);
+                if (id != null) {
+                    batch.get(i).stored.complete(id);
                 }
             }
         }

@@ -10,6 +10,9 @@ import io.sluice.api.v1.PackedRecord;
 import io.sluice.api.v1.PackedRecords;
 import io.sluice.api.v1.RecordBatch;
 import io.sluice.api.v1.ShardRecord;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +54,30 @@ final class RecordBatchesTest {
         assertThat(RecordBatches.unpack("shard", packed.build()))
                 .hasSize(single.getRecordsCount())
                 .isEqualTo(RecordBatches.unpack("shard", single.build()));
+    }
+
+    @Test
+    void packingGivesTheBytesOfGeneratedCode() {
+        Random random = new Random(6);
+        List<OutgoingRecord> records = new ArrayList<>();
+        PackedRecords.Builder expected = PackedRecords.newBuilder();
+        for (int i = 0; i < 1_000; i++) {
+            byte[] data = new byte[1 + random.nextInt(1 << random.nextInt(16))];
+            random.nextBytes(data);
+            ByteBuffer part = ByteBuffer.wrap(data, 1, data.length - 1).asReadOnlyBuffer();
+            String key = "ключ🔑".repeat(random.nextInt(20));
+            String hashKey = random.nextBoolean() ? "" : Integer.toString(i);
+            records.add(new OutgoingRecord(key, part, hashKey));
+            expected.addRecordsBuilder()
+                    .setPartitionKey(key)
+                    .setData(ByteString.copyFrom(part.duplicate()))
+                    .setExplicitHashKey(hashKey);
+        }
+
+        assertThat(RecordBatches.pack(records)).isEqualTo(expected.build().toByteString());
+        assertThat(RecordBatches.pack(records))
+                .as("packed again")
+                .isEqualTo(expected.build().toByteString());
     }
 
     @Test

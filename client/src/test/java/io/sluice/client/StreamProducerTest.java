@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.api.v1.PutRecordsResponse;
 import io.sluice.api.v1.PutRecordsResultEntry;
+import io.sluice.api.v1.PutRecordsRun;
 import java.math.BigInteger;
 import java.util.Collections;
 import java.util.List;
@@ -22,7 +23,11 @@ import org.junit.jupiter.api.Timeout;
 final class StreamProducerTest {
     private final BlockingQueue<Call> calls = new LinkedBlockingQueue<>();
 
-    private record Call(String shard, List<OutgoingRecord> records, CompletableFuture<PutRecordsResponse> response) {
+    private record Call(
+            String shard,
+            List<OutgoingRecord> records,
+            boolean packed,
+            CompletableFuture<PutRecordsResponse> response) {
         void answer(String error) {
             response.complete(PutRecordsResponse.newBuilder()
                     .addAllRecords(Collections.nCopies(
@@ -31,6 +36,13 @@ final class StreamProducerTest {
                                     .setShardId(shard)
                                     .setErrorCode(error)
                                     .build()))
+                    .build());
+        }
+
+        void answerRuns(boolean prefersPacked, PutRecordsRun... runs) {
+            response.complete(PutRecordsResponse.newBuilder()
+                    .addAllRuns(List.of(runs))
+                    .setPrefersPacked(prefersPacked)
                     .build());
         }
     }
@@ -104,6 +116,38 @@ final class StreamProducerTest {
         assertThat(calls).map(Call::shard).containsExactly("low", "high");
     }
 
+    @Test
+    void batchesArePackedAndLargerWhileTheNodesPreferIt() throws InterruptedException {
+        StreamProducer producer = producer(8 << 20);
+        var results = producer.sendAll(Collections.nCopies(10_000, OutgoingRecord.of("a", "")));
+
+        Call first = calls.take();
+        first.answerRuns(true, run("4900001", 500));
+        Call second = calls.take();
+        int count = second.records.size();
+        second.answerRuns(false, run("4900501", count - 600), run("", 600));
+        Call throttled = calls.take();
+        throttled.answerRuns(false, run("5000000", 600));
+        Call last = calls.take();
+
+        assertThat(List.of(first, second, throttled, last))
+                .map(call -> call.packed + " " + call.records.size())
+                .containsExactly("false 500", "true 8004", "true 600", "false 500");
+        assertThat(Stream.of(0, 499, 500, 1_499, 500 + count - 1))
+                .map(index -> results.get(index).join().sequenceNumber())
+                .containsExactly("4900001", "4900500", "4900501", "4901500", "5000599");
+    }
+
+    /** Throttled if it has no sequence number. */
+    private static PutRecordsRun run(String firstSequenceNumber, int count) {
+        return PutRecordsRun.newBuilder()
+                .setFirst(PutRecordsResultEntry.newBuilder()
+                        .setSequenceNumber(firstSequenceNumber)
+                        .setErrorCode(firstSequenceNumber.isEmpty() ? "ProvisionedThroughputExceededException" : ""))
+                .setCount(count)
+                .build();
+    }
+
     private StreamProducer producer(int bufferBytes) {
         return producer(bufferBytes, 1);
     }
@@ -118,8 +162,8 @@ final class StreamProducerTest {
                 bufferBytes,
                 holdMillisMax,
                 shard -> Optional.of("n1"),
-                (shard, records) -> {
-                    Call call = new Call(shard, records, new CompletableFuture<>());
+                (shard, records, packed) -> {
+                    Call call = new Call(shard, records, packed, new CompletableFuture<>());
                     calls.add(call);
                     return call.response;
                 });

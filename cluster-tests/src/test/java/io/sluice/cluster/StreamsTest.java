@@ -19,6 +19,7 @@ import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.StartPosition;
 import io.sluice.client.StreamClient;
+import io.sluice.client.StreamProducer;
 import io.sluice.client.StreamRecord;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
@@ -34,6 +35,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -112,6 +115,28 @@ final class StreamsTest {
             assertThat(ByteString.copyFrom(record.data()))
                     .isEqualTo(request.getRecords(i).getData());
         });
+    }
+
+    @Test
+    void aProducerLearnsWhereEachRecordIsStored() {
+        streams.createStream("produced", 3);
+        Random random = new Random(2);
+        List<OutgoingRecord> records = IntStream.range(0, 20_000)
+                .mapToObj(i -> OutgoingRecord.of("k" + i, "x".repeat(i % 5_000 == 0 ? 1 << 20 : random.nextInt(500))))
+                .toList();
+        List<CompletableFuture<RecordId>> ids;
+        try (StreamProducer producer = streams.producer("produced")) {
+            ids = producer.sendAll(records);
+        }
+
+        Map<RecordId, StreamRecord> stored = readAll("produced", StartPosition.oldest(), 10_000).stream()
+                .collect(Collectors.toMap(StreamRecord::id, record -> record));
+        assertThat(stored).hasSize(records.size());
+        assertThat(ids).map(id -> stored.get(id.join())).zipSatisfy(records, (found, sent) -> {
+            assertThat(found.partitionKey()).isEqualTo(sent.partitionKey());
+            assertThat(found.data()).isEqualTo(sent.data());
+        });
+        streams.deleteStream("produced");
     }
 
     @Test

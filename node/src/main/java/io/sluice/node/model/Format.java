@@ -14,7 +14,7 @@ public final class Format {
     /** Adds journals, topics and streams. */
     public static final int THIRD = 3;
 
-    /** Adds consumer groups, pipes, item tables, and receives of more than 100 messages. */
+    /** Adds consumer groups, pipes, item tables, packed puts, and receives of more than 100 messages. */
     public static final int FOURTH = 4;
 
     /** The newest version that this release supports. */

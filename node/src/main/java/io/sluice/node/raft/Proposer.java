@@ -31,7 +31,7 @@ final class Proposer {
     static final int COMMANDS_MAX = 2_000;
 
     /**
-     * Encoded size up to which commands share an entry. It holds four full puts of a stream, because an entry costs the
+     * Encoded size up to which commands share an entry. It holds two full puts of a stream, because an entry costs the
      * same fsyncs and hand-overs whatever its size. Ratis rejects entries above 4 MiB.
      */
     static final int ENTRY_BYTES_MAX = (2 << 20) + 65_536;

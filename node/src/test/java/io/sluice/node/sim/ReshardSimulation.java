@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.api.v1.CreateStreamRequest;
 import io.sluice.api.v1.GetRecordsResponse;
+import io.sluice.api.v1.PackedRecords;
 import io.sluice.api.v1.PutRecordsRequest;
 import io.sluice.api.v1.PutRecordsResponse;
 import io.sluice.api.v1.RegisterStreamConsumerRequest;
@@ -112,8 +113,8 @@ final class ReshardSimulation {
         router.underFaults(
                 12_000,
                 List.of(
-                        () -> put("a"),
-                        () -> put("b"),
+                        () -> put("a", false),
+                        () -> put("b", true),
                         this::publish,
                         this::deliverSomewhere,
                         this::deliverSomewhere,
@@ -147,13 +148,19 @@ final class ReshardSimulation {
     }
 
     /** The same call reaches a second node, at once or after further reshards. */
-    private CompletableFuture<?> put(String writer) {
+    private CompletableFuture<?> put(String writer, boolean packs) {
         PutRecordsRequest.Builder request =
                 PutRecordsRequest.newBuilder().setStreamName("s").setRequestId("call-" + calls++);
+        PackedRecords.Builder packed = PackedRecords.newBuilder();
         for (int i = random.below(8); i >= 0; i--) {
             String key = writer + random.below(6);
-            request.addRecordsBuilder().setPartitionKey(key).setData(next(key));
+            if (packs) {
+                packed.addRecordsBuilder().setPartitionKey(key).setData(next(key));
+            } else {
+                request.addRecordsBuilder().setPartitionKey(key).setData(next(key));
+            }
         }
+        request.setPackedRecords(packed.build().toByteString());
         Supplier<CompletableFuture<PutRecordsResponse>> attempt =
                 () -> node().call(StreamServiceGrpc.getPutRecordsMethod(), request.build());
         return attempt.get()

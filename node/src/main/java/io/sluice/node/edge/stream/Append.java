@@ -1,7 +1,5 @@
 package io.sluice.node.edge.stream;
 
-import com.google.protobuf.ByteString;
-import io.sluice.api.v1.PutRecordsResultEntry;
 import io.sluice.node.cluster.Futures;
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
@@ -14,15 +12,12 @@ import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.resource.LocatedResource;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -39,7 +34,6 @@ final class Append {
     private final ApiCall call;
     private final CallId id;
     private final RecordBatcher records;
-    private final PutRecordsResultEntry[] results;
     private final RateLimit limit;
 
     Append(StreamRouting routing, LocalShards local, ApiCall call, CallId id, RecordBatcher records, RateLimit limit) {
@@ -48,18 +42,18 @@ final class Append {
         this.call = call;
         this.id = id;
         this.records = records;
-        this.results = new PutRecordsResultEntry[records.count()];
         this.limit = limit;
     }
 
-    CompletableFuture<List<PutRecordsResultEntry>> run(ShardMap map) {
-        return under(map, map.after(-1)).thenApply(done -> List.of(results));
+    CompletableFuture<PutResults> run(ShardMap map) {
+        PutResults results = new PutResults(map.stream(), records.count());
+        return under(map, map.after(-1), results).thenApply(done -> results);
     }
 
-    private CompletableFuture<Void> under(ShardMap map, ShardLayout layout) {
+    private CompletableFuture<Void> under(ShardMap map, ShardLayout layout, PutResults results) {
         LocatedResource stream = map.stream();
         boolean former = layout.number() < map.current().number();
-        Collection<List<RecordBatcher.Part>> tablets = records.split(layout, index -> results[index] == null);
+        Collection<List<RecordBatcher.Part>> tablets = records.split(layout, results::lacks);
         call.concerns(records.firstTablet(layout));
         return Futures.each(
                         tablets,
@@ -67,15 +61,15 @@ final class Append {
                                 parts,
                                 part -> former && wasNeverStored(stream, part)
                                         ? CompletableFuture.allOf()
-                                        : send(stream, part)))
+                                        : send(stream, part, results)))
                 .thenCompose(sent -> {
-                    if (!Arrays.asList(results).contains(null)) {
+                    if (results.isComplete()) {
                         return CompletableFuture.allOf();
                     }
                     return (former
                                     ? CompletableFuture.completedFuture(map)
                                     : routing.maps().settle(stream))
-                            .thenCompose(newer -> under(newer, newer.after(layout.number())));
+                            .thenCompose(newer -> under(newer, newer.after(layout.number()), results));
                 });
     }
 
@@ -90,18 +84,18 @@ final class Append {
                 && !local.answered().test(part.tablet, id.part(part.fingerprint));
     }
 
-    private CompletableFuture<Void> send(LocatedResource stream, RecordBatcher.Part part) {
+    private CompletableFuture<Void> send(LocatedResource stream, RecordBatcher.Part part, PutResults results) {
         return stage(stream, part)
                 .thenCompose(put -> routing.execute(call, part.tablet, id.part(part.fingerprint), put))
                 .thenAccept(reply -> {
                     if (StreamErrors.isRejected(reply, RejectionCode.RATE_EXCEEDED)) {
-                        collect(stream, part, List.of(0L));
+                        collect(part, List.of(PutResults.THROTTLED), results);
                     } else if (!StreamErrors.isRejected(reply, RejectionCode.LAYOUT_CHANGED)) {
                         collect(
-                                stream,
                                 part,
                                 StreamErrors.expect(StreamReply.Appended.class, reply, stream.name())
-                                        .numbers());
+                                        .numbers(),
+                                results);
                     }
                 });
     }
@@ -126,23 +120,8 @@ final class Append {
                 .thenApply(staged -> new StreamCommand.Put(stream.id(), List.of(last), part.layout, limit, upload));
     }
 
-    private void collect(LocatedResource stream, RecordBatcher.Part part, List<Long> numbers) {
+    private static void collect(RecordBatcher.Part part, List<Long> numbers, PutResults results) {
         Iterator<Long> firstNumbers = numbers.iterator();
-        part.shards.forEach((shard, indexes) -> {
-            long number = firstNumbers.next();
-            PutRecordsResultEntry.Builder result = PutRecordsResultEntry.newBuilder();
-            if (number == 0) {
-                ApiError error = StreamErrors.rateExceeded(stream.name(), shard).error();
-                result.setErrorCode(error.shape().shapeName()).setErrorMessage(error.text());
-                indexes.forEach(index -> results[index] = result.build());
-                return;
-            }
-            LongFunction<ByteString> sequence = SequenceNumber.writer(stream.id(), shard);
-            result.setShardIdBytes(ByteString.copyFromUtf8(ShardIds.of(shard)));
-            for (int index : indexes) {
-                results[index] =
-                        result.setSequenceNumberBytes(sequence.apply(number++)).build();
-            }
-        });
+        part.shards.forEach((shard, indexes) -> results.set(indexes, shard, firstNumbers.next()));
     }
 }

@@ -13,8 +13,8 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceName;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -62,11 +62,9 @@ record PutOperations(StreamRouting routing, LocalShards local, StreamMeters mete
         CallId id =
                 routing.id(request.getRequestId(), single ? ApiOperation.PUT_RECORD : ApiOperation.PUT_RECORDS, name);
         Function<ShardMap, CompletableFuture<PutRecordsResponse>> attempt = map -> {
+            IncomingRecords incoming = IncomingRecords.of(request);
             RecordBatcher records = new RecordBatcher(
-                    map.definition(),
-                    id,
-                    request.getRecordsList(),
-                    index -> single ? "" : "records." + (index + 1) + ".member.");
+                    map.definition(), id, incoming, index -> single ? "" : "records." + (index + 1) + ".member.");
             StreamErrors.stopIfDryRun(request.getDryRun(), single ? "PutRecord" : "PutRecords");
             RateLimit limit = single ? RateLimit.WHOLE : RateLimit.PER_SHARD;
             return new Append(
@@ -77,7 +75,7 @@ record PutOperations(StreamRouting routing, LocalShards local, StreamMeters mete
                             records,
                             map.definition().has(StreamSetting.RATE_LIMITS) ? limit : RateLimit.NONE)
                     .run(map)
-                    .thenApply(results -> response(map, results));
+                    .thenApply(results -> response(map, results, incoming.isPacked()));
         };
         return routing.shards(call, name).thenCompose(map -> {
             try {
@@ -89,15 +87,18 @@ record PutOperations(StreamRouting routing, LocalShards local, StreamMeters mete
         });
     }
 
-    private PutRecordsResponse response(ShardMap map, List<PutRecordsResultEntry> results) {
-        int failed = (int) results.stream()
-                .filter(result -> !result.getErrorCode().isEmpty())
-                .count();
+    private PutRecordsResponse response(ShardMap map, PutResults results, boolean packed) {
+        int failed = results.throttled();
         meters.throttled().increment(failed);
-        return PutRecordsResponse.newBuilder()
-                .addAllRecords(results)
+        PutRecordsResponse.Builder response = PutRecordsResponse.newBuilder()
                 .setFailedRecordCount(failed)
                 .setEncryptionType(map.encryption())
-                .build();
+                .setPrefersPacked(prefersPacked(map));
+        return (packed ? response.addAllRuns(results.runs()) : response.addAllRecords(results.entries())).build();
+    }
+
+    /** A retry may reach any node. Under a rate limit, one large batch would block its shard for seconds. */
+    private boolean prefersPacked(ShardMap map) {
+        return routing.catalogFormat() >= Format.FOURTH && !map.definition().has(StreamSetting.RATE_LIMITS);
     }
 }

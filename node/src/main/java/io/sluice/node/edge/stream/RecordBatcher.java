@@ -1,7 +1,8 @@
 package io.sluice.node.edge.stream;
 
 import com.google.protobuf.ByteString;
-import io.sluice.api.v1.PutRecordsRequestEntry;
+import com.google.protobuf.CodedOutputStream;
+import io.sluice.api.v1.PackedRecord;
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.ShardBatch;
 import io.sluice.node.command.ShardLayout;
@@ -31,17 +32,22 @@ import java.util.regex.Pattern;
 final class RecordBatcher {
     static final int RECORD_KIB_DEFAULT = 1024;
     static final Pattern HASH_KEY = Pattern.compile("0|[1-9]\\d{0,38}");
-    private static final int RECORDS_MAX = 500;
     private static final int CALL_BYTES_MAX = 10 << 20;
     private static final int KEY_CHARS_MAX = 256;
     private static final int HASH_BITS = 128;
     /** Of a command with more than one record. */
     private static final int PART_BYTES_MAX = 512 * 1024;
 
+    /** The same for packed records. They can be so many that their tags and lengths count too. */
+    private static final int PACKED_PART_BYTES_MAX = 1 << 20;
+
+    private static final int RECORD_OVERHEAD_BYTES = 16;
+
     private static final long FNV_PRIME = 0x100000001B3L;
     private static final Digests DIGESTS = new Digests();
 
-    private final List<PutRecordsRequestEntry> records;
+    private final IncomingRecords incoming;
+    private final List<PackedRecord> records;
     private final BigInteger[] hashKeys;
     private final ByteString[] keys;
 
@@ -64,38 +70,27 @@ final class RecordBatcher {
         private void add(int shard, int index) {
             shards.computeIfAbsent(shard, any -> new ArrayList<>()).add(index);
             fingerprint = (((fingerprint ^ shard) * FNV_PRIME) ^ index) * FNV_PRIME;
-            bytes += size(index);
+            bytes += partBytes(index);
         }
 
         List<ShardBatch> batches() {
             List<ShardBatch> batches = new ArrayList<>(shards.size());
-            shards.forEach((shard, indexes) -> {
-                StoredRecords.Builder stored = StoredRecords.newBuilder();
-                for (int i : indexes) {
-                    stored.addRecords(StoredRecord.newBuilder()
-                            .setPartitionKey(keys[i])
-                            .setData(records.get(i).getData()));
-                }
-                batches.add(new ShardBatch(
-                        shard, indexes.size(), new Bytes(stored.build().toByteArray())));
-            });
+            shards.forEach((shard, indexes) -> batches.add(new ShardBatch(shard, indexes.size(), encode(indexes))));
             return batches;
         }
     }
 
     /** {@code path} names a record in errors. */
-    RecordBatcher(StreamDefinition stream, CallId id, List<PutRecordsRequestEntry> records, IntFunction<String> path) {
-        if (records.isEmpty() || records.size() > RECORDS_MAX) {
-            throw StreamErrors.violation("records", "have length between 1 and " + RECORDS_MAX);
-        }
-        this.records = records;
+    RecordBatcher(StreamDefinition stream, CallId id, IncomingRecords incoming, IntFunction<String> path) {
+        this.incoming = incoming;
+        this.records = incoming.list();
         this.hashKeys = new BigInteger[records.size()];
         this.keys = new ByteString[records.size()];
         boolean spread = stream.has(StreamSetting.AUTO_DISTRIBUTION);
         int bytesMax = recordKibMax(stream) * 1024;
         long total = 0;
         for (int i = 0; i < records.size(); i++) {
-            PutRecordsRequestEntry record = records.get(i);
+            PackedRecord record = records.get(i);
             String key = record.getPartitionKey();
             if ((key.isEmpty() && !spread) || key.codePointCount(0, key.length()) > KEY_CHARS_MAX) {
                 throw StreamErrors.violation(
@@ -130,18 +125,53 @@ final class RecordBatcher {
 
     /** For each tablet the parts, which must be applied in order. */
     Collection<List<Part>> split(ShardLayout layout, IntPredicate wanted) {
+        int bytesMax = incoming.isPacked() ? PACKED_PART_BYTES_MAX : PART_BYTES_MAX;
         SortedMap<TabletId, List<Part>> byTablet = new TreeMap<>();
         for (int i = 0; i < records.size(); i++) {
             if (wanted.test(i)) {
                 ShardPlacement shard = layout.shardOf(hashKeys[i]);
                 List<Part> parts = byTablet.computeIfAbsent(shard.tablet(), any -> new ArrayList<>());
-                if (parts.isEmpty() || parts.get(parts.size() - 1).bytes + size(i) > PART_BYTES_MAX) {
+                if (parts.isEmpty() || parts.get(parts.size() - 1).bytes + partBytes(i) > bytesMax) {
                     parts.add(new Part(shard.tablet(), layout.number()));
                 }
                 parts.get(parts.size() - 1).add(shard.index(), i);
             }
         }
         return byTablet.values();
+    }
+
+    /** Packed records that are one batch stay as they came, unless they have bytes that are not to be stored. */
+    private Bytes encode(List<Integer> indexes) {
+        if (indexes.size() == records.size()
+                && incoming.isPacked()
+                && incoming.packed().size() == encodedBytes()) {
+            return incoming.packed();
+        }
+        StoredRecords.Builder stored = StoredRecords.newBuilder();
+        for (int i : indexes) {
+            stored.addRecords(StoredRecord.newBuilder()
+                    .setPartitionKey(keys[i])
+                    .setData(records.get(i).getData()));
+        }
+        return new Bytes(stored.build().toByteArray());
+    }
+
+    /** The size of the shortest encoding of all keys and data. */
+    private int encodedBytes() {
+        int bytes = 0;
+        for (int i = 0; i < keys.length; i++) {
+            bytes += fieldBytes(fieldBytes(keys[i].size())
+                    + fieldBytes(records.get(i).getData().size()));
+        }
+        return bytes;
+    }
+
+    private static int fieldBytes(int length) {
+        return length == 0 ? 0 : 1 + CodedOutputStream.computeUInt32SizeNoTag(length) + length;
+    }
+
+    private int partBytes(int index) {
+        return size(index) + (incoming.isPacked() ? RECORD_OVERHEAD_BYTES : 0);
     }
 
     private int size(int index) {

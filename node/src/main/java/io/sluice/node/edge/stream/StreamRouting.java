@@ -101,6 +101,11 @@ final class StreamRouting extends ResourceRouting {
                 .thenCompose(found -> maps.get(found.orElseThrow(missing), call.deadlineNanos()));
     }
 
+    /** A format that every node understands. */
+    int catalogFormat() {
+        return router.format(TabletId.CATALOG);
+    }
+
     ShardMaps maps() {
         return maps;
     }
