@@ -53,7 +53,7 @@ final class Cluster {
     /** Runs {@code inquiry} with another call timeout. */
     <X extends Exception> int call(Duration callTimeout, Inquiry<X> inquiry) throws X {
         global().requireListener();
-        return await(callTimeout, inquiry);
+        return await(global().callTimeout(callTimeout), inquiry);
     }
 
     /** Runs {@code inquiry} without first checking that a node listens, for a cluster that may still be starting. */

@@ -22,6 +22,7 @@ final class GlobalOptions {
     static final String MIXIN = "global";
 
     private static final String DEFAULT_ENDPOINTS = "127.0.0.1:4565,127.0.0.1:4575,127.0.0.1:4585";
+    private static final int CALL_SECONDS_DEFAULT = 10;
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
@@ -46,8 +47,8 @@ final class GlobalOptions {
             names = "--call-timeout",
             scope = ScopeType.INHERIT,
             paramLabel = "SECONDS",
-            defaultValue = "10",
-            description = "Timeout of a call that no node answers (default: ${DEFAULT-VALUE}).",
+            defaultValue = "" + CALL_SECONDS_DEFAULT,
+            description = "Timeout of a call that no node answers (default: ${DEFAULT-VALUE}; more for slow commands).",
             converter = Seconds.class)
     private int callTimeoutSeconds;
 
@@ -85,6 +86,12 @@ final class GlobalOptions {
 
     SluiceClient open() {
         return open(Duration.ofSeconds(callTimeoutSeconds));
+    }
+
+    /** The timeout of a command that has its own, which the option can only raise. */
+    Duration callTimeout(Duration own) {
+        Duration chosen = Duration.ofSeconds(callTimeoutSeconds);
+        return callTimeoutSeconds > CALL_SECONDS_DEFAULT && chosen.compareTo(own) > 0 ? chosen : own;
     }
 
     SluiceClient open(Duration callTimeout) {
