@@ -89,6 +89,15 @@ final class RecordBatches {
         return UnsafeByteOperations.unsafeWrap(bytes);
     }
 
+    /** The reverse of {@link #pack}. */
+    static List<PackedRecord> parse(ByteString packed) {
+        try {
+            return PackedRecords.parseFrom(packed).getRecordsList();
+        } catch (IOException e) {
+            throw new UncheckedIOException("unreadable records", e);
+        }
+    }
+
     private static void pack(OutgoingRecord record, CodedOutputStream output) throws IOException {
         if (!record.partitionKey().isEmpty()) {
             output.writeString(PackedRecord.PARTITION_KEY_FIELD_NUMBER, record.partitionKey());

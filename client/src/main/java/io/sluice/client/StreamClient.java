@@ -1,5 +1,6 @@
 package io.sluice.client;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.MethodDescriptor;
 import io.sluice.api.v1.AddTagsToStreamRequest;
@@ -15,6 +16,7 @@ import io.sluice.api.v1.ListStreamsRequest;
 import io.sluice.api.v1.ListStreamsResponse;
 import io.sluice.api.v1.ListTagsForStreamRequest;
 import io.sluice.api.v1.MergeShardsRequest;
+import io.sluice.api.v1.PackedRecord;
 import io.sluice.api.v1.PutRecordsRequest;
 import io.sluice.api.v1.PutRecordsRequestEntry;
 import io.sluice.api.v1.PutRecordsResultEntry;
@@ -285,7 +287,7 @@ public final class StreamClient {
                 shardId -> calls.leaderOf(stream + " " + shardId),
                 (shardId, records, packed) -> calls.call(
                                 StreamServiceGrpc.getPutRecordsMethod(),
-                                packed ? packedRequest(stream, records) : request(stream, records),
+                                request(stream, records, packed),
                                 stream + " " + shardId,
                                 Function.identity())
                         .future(callbacks));
@@ -314,12 +316,18 @@ public final class StreamClient {
         return new RecordId(result.getShardId(), result.getSequenceNumber());
     }
 
-    private PutRecordsRequest packedRequest(String stream, List<OutgoingRecord> records) {
-        return PutRecordsRequest.newBuilder()
-                .setStreamName(stream)
-                .setRequestId(calls.requestId())
-                .setPackedRecords(RecordBatches.pack(records))
-                .build();
+    private PutRecordsRequest request(String stream, ByteString records, boolean packed) {
+        var request = PutRecordsRequest.newBuilder().setStreamName(stream).setRequestId(calls.requestId());
+        if (packed) {
+            return request.setPackedRecords(records).build();
+        }
+        for (PackedRecord record : RecordBatches.parse(records)) {
+            request.addRecords(PutRecordsRequestEntry.newBuilder()
+                    .setPartitionKey(record.getPartitionKey())
+                    .setData(record.getData())
+                    .setExplicitHashKey(record.getExplicitHashKey()));
+        }
+        return request.build();
     }
 
     private PutRecordsRequest request(String stream, List<OutgoingRecord> records) {

@@ -1,5 +1,6 @@
 package io.sluice.client;
 
+import com.google.protobuf.ByteString;
 import io.sluice.api.v1.PutRecordsResponse;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -9,11 +10,14 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -37,7 +41,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StreamProducer implements AutoCloseable {
     private static final int SMALL_CALL_BYTES = 64 << 10;
-    private static final int RECORD_OVERHEAD_BYTES = 128;
     private static final long THROTTLED_MILLIS = 100;
 
     private final Putter putter;
@@ -52,7 +55,8 @@ public final class StreamProducer implements AutoCloseable {
     private volatile Form form = Form.PLAIN;
 
     interface Putter {
-        CompletableFuture<PutRecordsResponse> put(String shardId, List<OutgoingRecord> records, boolean packed);
+        /** Sends an encoded {@code PackedRecords}, in the plain form of a request unless {@code packed}. */
+        CompletableFuture<PutRecordsResponse> put(String shardId, ByteString records, boolean packed);
     }
 
     /** The forms of a request, each with what a node stores with one command. Responses say which to use. */
@@ -67,9 +71,11 @@ public final class StreamProducer implements AutoCloseable {
             this.recordsMax = recordsMax;
             this.bytesMax = bytesMax;
         }
-    }
 
-    private record Waiting(OutgoingRecord record, int bytes, CompletableFuture<RecordId> stored) {}
+        boolean takes(int records, long bytes) {
+            return records <= recordsMax && bytes <= bytesMax;
+        }
+    }
 
     StreamProducer(
             List<ShardInfo> shards,
@@ -89,8 +95,8 @@ public final class StreamProducer implements AutoCloseable {
     }
 
     /**
-     * Blocks while the buffer is full. The data must not change until the future completes. Callbacks of the future
-     * must not send or flush, because they may occupy the thread that frees the buffer.
+     * Copies the record, and blocks while the buffer is full. Callbacks of the future must not send or flush, because
+     * they may occupy the thread that frees the buffer.
      */
     public CompletableFuture<RecordId> send(OutgoingRecord record) {
         return sendAll(List.of(record)).get(0);
@@ -101,23 +107,17 @@ public final class StreamProducer implements AutoCloseable {
         if (closed) {
             throw new SluiceException.Closed("the producer is closed");
         }
+        List<OutgoingRecord> all = List.copyOf(records);
         MessageDigest md5 = md5();
-        List<Lane> chosen = records.stream()
+        List<Lane> chosen = all.stream()
                 .map(record -> lanes.floorEntry(hashKey(record, md5)).getValue())
                 .toList();
         Set<Lane> used = new LinkedHashSet<>(chosen);
-        List<CompletableFuture<RecordId>> results = new ArrayList<>(records.size());
-        for (OutgoingRecord record : records) {
-            int bytes = Math.min(
-                    bufferBytes,
-                    record.data().remaining() + 3 * record.partitionKey().length() + RECORD_OVERHEAD_BYTES);
-            if (room.hasQueuedThreads() || !room.tryAcquire(bytes)) {
-                dispatch(used);
-                acquire(bytes);
-            }
-            Waiting waiting = new Waiting(record, bytes, new CompletableFuture<>());
-            chosen.get(results.size()).add(waiting);
-            results.add(waiting.stored);
+        List<CompletableFuture<RecordId>> results = new ArrayList<>(all.size());
+        while (results.size() < all.size()) {
+            int from = results.size();
+            int to = endOfStep(all, from);
+            results.addAll(enqueue(all.subList(from, to), chosen.subList(from, to), used));
         }
         dispatch(used);
         return results;
@@ -140,6 +140,40 @@ public final class StreamProducer implements AutoCloseable {
         flush();
     }
 
+    /** A step has one record, or as many as fit the buffer and a call of either form. */
+    private int endOfStep(List<OutgoingRecord> records, int from) {
+        int last = Math.min(records.size(), from + Form.PLAIN.recordsMax);
+        long bytes = 0;
+        for (int i = from; i < last; i++) {
+            bytes += RecordChunk.bytes(records.get(i));
+            if (i > from && bytes > Math.min(bufferBytes, Form.PLAIN.bytesMax)) {
+                return i;
+            }
+        }
+        return last;
+    }
+
+    /** Adds one chunk to each chosen lane. Dispatches the {@code used} ones before it waits for the buffer. */
+    private List<CompletableFuture<RecordId>> enqueue(List<OutgoingRecord> step, List<Lane> chosen, Set<Lane> used) {
+        Map<Lane, List<OutgoingRecord>> byLane = new LinkedHashMap<>();
+        for (int i = 0; i < step.size(); i++) {
+            byLane.computeIfAbsent(chosen.get(i), any -> new ArrayList<>()).add(step.get(i));
+        }
+        Map<Lane, Iterator<CompletableFuture<RecordId>>> results = new HashMap<>();
+        byLane.forEach((lane, records) -> {
+            RecordChunk chunk = RecordChunk.of(records, bufferBytes);
+            if (room.hasQueuedThreads() || !room.tryAcquire(chunk.bytes())) {
+                dispatch(used);
+                acquire(chunk.bytes());
+            }
+            lane.add(chunk);
+            results.put(lane, chunk.results().iterator());
+        });
+        return chosen.stream()
+                .map(lane -> Objects.requireNonNull(results.get(lane)).next())
+                .toList();
+    }
+
     private void dispatch(Collection<Lane> ready) {
         Map<String, List<Lane>> byLeader = new LinkedHashMap<>();
         for (Lane lane : ready) {
@@ -147,7 +181,7 @@ public final class StreamProducer implements AutoCloseable {
                     .add(lane);
         }
         byLeader.forEach((leader, led) ->
-                nodes.computeIfAbsent(leader, any -> new Node()).take(led).forEach(call -> call.put(call.records)));
+                nodes.computeIfAbsent(leader, any -> new Node()).take(led).forEach(call -> call.put(call.chunks)));
     }
 
     private void acquire(int bytes) {
@@ -176,7 +210,7 @@ public final class StreamProducer implements AutoCloseable {
     /** The records for one shard. */
     private final class Lane {
         private final String shardId;
-        private final Queue<Waiting> queue = new ArrayDeque<>();
+        private final Queue<RecordChunk> queue = new ArrayDeque<>();
         private long queuedBytes;
         private boolean busy;
 
@@ -184,9 +218,9 @@ public final class StreamProducer implements AutoCloseable {
             this.shardId = shardId;
         }
 
-        synchronized void add(Waiting waiting) {
-            queue.add(waiting);
-            queuedBytes += waiting.bytes;
+        synchronized void add(RecordChunk chunk) {
+            queue.add(chunk);
+            queuedBytes += chunk.bytes();
         }
 
         synchronized long readyBytes() {
@@ -194,15 +228,17 @@ public final class StreamProducer implements AutoCloseable {
         }
 
         /** Empty while a call is in flight. */
-        synchronized List<Waiting> take(Form form) {
-            List<Waiting> batch = new ArrayList<>();
+        synchronized List<RecordChunk> take(Form form) {
+            List<RecordChunk> batch = new ArrayList<>();
             long bytes = 0;
+            int count = 0;
             while (!busy && !queue.isEmpty()) {
-                bytes += queue.element().bytes;
-                if (failure == null && !batch.isEmpty() && (batch.size() == form.recordsMax || bytes > form.bytesMax)) {
+                bytes += queue.element().bytes();
+                count += queue.element().count();
+                if (failure == null && !batch.isEmpty() && !form.takes(count, bytes)) {
                     break;
                 }
-                queuedBytes -= queue.element().bytes;
+                queuedBytes -= queue.element().bytes();
                 batch.add(queue.remove());
             }
             busy |= !batch.isEmpty();
@@ -234,7 +270,7 @@ public final class StreamProducer implements AutoCloseable {
             Form used = form;
             List<Call> calls = new ArrayList<>();
             for (Lane lane : held) {
-                List<Waiting> batch = lane.take(used);
+                List<RecordChunk> batch = lane.take(used);
                 if (!batch.isEmpty()) {
                     if (calls.isEmpty() || !calls.get(calls.size() - 1).takes(batch)) {
                         calls.add(new Call(this, used));
@@ -265,7 +301,8 @@ public final class StreamProducer implements AutoCloseable {
         private final Form form;
         private final CompletableFuture<Void> end = new CompletableFuture<>();
         private final List<Lane> carried = new ArrayList<>();
-        private final List<Waiting> records = new ArrayList<>();
+        private final List<RecordChunk> chunks = new ArrayList<>();
+        private int count;
         private int bytes;
 
         Call(Node node, Form form) {
@@ -273,14 +310,15 @@ public final class StreamProducer implements AutoCloseable {
             this.form = form;
         }
 
-        boolean takes(List<Waiting> batch) {
-            return records.size() + batch.size() <= form.recordsMax && bytes + bytes(batch) <= form.bytesMax;
+        boolean takes(List<RecordChunk> batch) {
+            return form.takes(count + RecordChunk.count(batch), (long) bytes + RecordChunk.bytes(batch));
         }
 
-        void carry(Lane lane, List<Waiting> batch) {
+        void carry(Lane lane, List<RecordChunk> batch) {
             carried.add(lane);
-            records.addAll(batch);
-            bytes += bytes(batch);
+            chunks.addAll(batch);
+            count += RecordChunk.count(batch);
+            bytes += RecordChunk.bytes(batch);
         }
 
         /** A call that is throttled or waits for an election must not stop the other shards of its node. */
@@ -289,14 +327,11 @@ public final class StreamProducer implements AutoCloseable {
             var unusedEnd = end.completeOnTimeout(null, holdMillisMax, TimeUnit.MILLISECONDS);
         }
 
-        void put(List<Waiting> batch) {
+        void put(List<RecordChunk> batch) {
             RuntimeException failed = failure;
             CompletableFuture<PutRecordsResponse> call = failed != null
                     ? CompletableFuture.failedFuture(failed)
-                    : putter.put(
-                            carried.get(0).shardId,
-                            batch.stream().map(Waiting::record).toList(),
-                            form == Form.PACKED);
+                    : putter.put(carried.get(0).shardId, RecordChunk.join(batch), form == Form.PACKED);
             var unused = call.whenComplete((response, thrown) -> {
                 if (thrown == null) {
                     answered(batch, response);
@@ -306,12 +341,12 @@ public final class StreamProducer implements AutoCloseable {
             });
         }
 
-        private void answered(List<Waiting> batch, PutRecordsResponse response) {
+        private void answered(List<RecordChunk> batch, PutRecordsResponse response) {
             StreamProducer.this.form = response.getPrefersPacked() ? Form.PACKED : Form.PLAIN;
-            List<@Nullable RecordId> ids = RecordIds.of(response);
-            List<Waiting> throttled = IntStream.range(0, batch.size())
-                    .filter(i -> ids.get(i) == null)
-                    .mapToObj(batch::get)
+            List<List<@Nullable RecordId>> ids = RecordChunk.split(RecordIds.of(response), batch);
+            List<RecordChunk> throttled = IntStream.range(0, batch.size())
+                    .mapToObj(i -> batch.get(i).notStored(ids.get(i)))
+                    .flatMap(Optional::stream)
                     .toList();
             if (throttled.isEmpty()) {
                 goOn();
@@ -319,19 +354,14 @@ public final class StreamProducer implements AutoCloseable {
                 CompletableFuture.delayedExecutor(THROTTLED_MILLIS, TimeUnit.MILLISECONDS)
                         .execute(() -> put(throttled));
             }
-            room.release(bytes(batch) - bytes(throttled));
-            for (int i = 0; i < batch.size(); i++) {
-                RecordId id = ids.get(i);
-                if (id != null) {
-                    batch.get(i).stored.complete(id);
-                }
-            }
+            room.release(RecordChunk.bytes(batch) - RecordChunk.bytes(throttled));
+            IntStream.range(0, batch.size()).forEach(i -> batch.get(i).complete(ids.get(i)));
         }
 
-        private void failed(List<Waiting> batch, RuntimeException cause) {
+        private void failed(List<RecordChunk> batch, RuntimeException cause) {
             failure = cause;
-            room.release(bytes(batch));
-            batch.forEach(waiting -> waiting.stored.completeExceptionally(cause));
+            room.release(RecordChunk.bytes(batch));
+            batch.forEach(chunk -> chunk.fail(cause));
             goOn();
         }
 
@@ -342,10 +372,6 @@ public final class StreamProducer implements AutoCloseable {
             carried.addAll(node.release(this));
             dispatch(carried);
             end.complete(null);
-        }
-
-        private static int bytes(List<Waiting> records) {
-            return records.stream().mapToInt(Waiting::bytes).sum();
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.api.v1.PackedRecord;
 import io.sluice.api.v1.PutRecordsResponse;
 import io.sluice.api.v1.PutRecordsResultEntry;
 import io.sluice.api.v1.PutRecordsRun;
@@ -24,10 +25,7 @@ final class StreamProducerTest {
     private final BlockingQueue<Call> calls = new LinkedBlockingQueue<>();
 
     private record Call(
-            String shard,
-            List<OutgoingRecord> records,
-            boolean packed,
-            CompletableFuture<PutRecordsResponse> response) {
+            String shard, List<PackedRecord> records, boolean packed, CompletableFuture<PutRecordsResponse> response) {
         void answer(String error) {
             response.complete(PutRecordsResponse.newBuilder()
                     .addAllRecords(Collections.nCopies(
@@ -58,7 +56,7 @@ final class StreamProducerTest {
         calls.take().answer("ProvisionedThroughputExceededException");
         for (String keys : List.of("b", "a", "ca")) {
             Call call = calls.take();
-            assertThat(call.records).map(OutgoingRecord::partitionKey).containsExactly(keys.split(""));
+            assertThat(call.records).map(PackedRecord::getPartitionKey).containsExactly(keys.split(""));
             call.answer("");
         }
         producer.close();
@@ -105,7 +103,7 @@ final class StreamProducerTest {
         calls.take().answer("");
 
         assertThat(calls).hasSize(1);
-        assertThat(calls.take().records).map(OutgoingRecord::partitionKey).containsExactlyInAnyOrder("b", "c");
+        assertThat(calls.take().records).map(PackedRecord::getPartitionKey).containsExactlyInAnyOrder("b", "c");
     }
 
     @Test
@@ -132,10 +130,25 @@ final class StreamProducerTest {
 
         assertThat(List.of(first, second, throttled, last))
                 .map(call -> call.packed + " " + call.records.size())
-                .containsExactly("false 500", "true 8004", "true 600", "false 500");
+                .containsExactly("false 500", "true 8000", "true 600", "false 500");
         assertThat(Stream.of(0, 499, 500, 1_499, 500 + count - 1))
                 .map(index -> results.get(index).join().sequenceNumber())
                 .containsExactly("4900001", "4900500", "4900501", "4901500", "5000599");
+    }
+
+    @Test
+    void onlyTheThrottledRecordsOfAChunkAreSentAgain() throws InterruptedException {
+        var results = producer(1 << 20)
+                .sendAll(Stream.of("1", "2", "3")
+                        .map(text -> OutgoingRecord.of("a", text))
+                        .toList());
+
+        calls.take().answerRuns(true, run("41", 1), run("", 1), run("51", 1));
+        Call again = calls.take();
+        again.answerRuns(true, run("61", 1));
+
+        assertThat(again.records).map(record -> record.getData().toStringUtf8()).containsExactly("2");
+        assertThat(results).map(result -> result.join().sequenceNumber()).containsExactly("41", "61", "51");
     }
 
     /** Throttled if it has no sequence number. */
@@ -163,7 +176,7 @@ final class StreamProducerTest {
                 holdMillisMax,
                 shard -> Optional.of("n1"),
                 (shard, records, packed) -> {
-                    Call call = new Call(shard, records, packed, new CompletableFuture<>());
+                    Call call = new Call(shard, RecordBatches.parse(records), packed, new CompletableFuture<>());
                     calls.add(call);
                     return call.response;
                 });
