@@ -4,7 +4,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -15,21 +15,41 @@ public final class BacklogPacer {
     static final long OLD_MILLIS = 60_000;
     static final long HELD_MILLIS_MAX = 1_000;
 
+    private static final long TICK_BYTES = 512 << 10;
+
+    /** A reader of several shards waits at the other nodes between its calls to this one. */
+    private static final int WATCHED_TICKS = 10;
+
     private final BooleanSupplier processorsHaveRoom;
-    private final Queue<CompletableFuture<Void>> held = new ConcurrentLinkedQueue<>();
-    private final AtomicBoolean asked = new AtomicBoolean();
+    private final Queue<Held> held = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger ticksToWatch = new AtomicInteger();
     private volatile boolean busy;
+
+    /** What the last released response had beyond its tick. Used by the ticking thread only. */
+    private long excessBytes;
+
+    private record Held(CompletableFuture<Void> turn, long bytes) {}
 
     public BacklogPacer(BooleanSupplier processorsHaveRoom) {
         this.processorsHaveRoom = processorsHaveRoom;
     }
 
-    /** Releases one response, or all if the processors have room. Measures only while somebody reads old records. */
+    /**
+     * Releases one response, or all if the processors have room. A large response also uses up the next ticks. Measures
+     * only while somebody reads old records.
+     */
     public void tick() {
-        busy = (asked.getAndSet(false) || !held.isEmpty()) && !processorsHaveRoom.getAsBoolean();
-        held.removeIf(CompletableFuture::isDone);
-        for (CompletableFuture<Void> next = held.poll(); next != null; next = busy ? null : held.poll()) {
-            next.complete(null);
+        boolean asked = ticksToWatch.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
+        busy = (asked || !held.isEmpty()) && !processorsHaveRoom.getAsBoolean();
+        held.removeIf(response -> response.turn.isDone());
+        if (busy && excessBytes > 0) {
+            excessBytes -= TICK_BYTES;
+            return;
+        }
+        excessBytes = 0;
+        for (Held next = held.poll(); next != null; next = busy ? null : held.poll()) {
+            excessBytes = busy ? next.bytes - TICK_BYTES : 0;
+            next.turn.complete(null);
         }
     }
 
@@ -37,13 +57,13 @@ public final class BacklogPacer {
         if (ageMillis < OLD_MILLIS) {
             return false;
         }
-        asked.set(true);
+        ticksToWatch.set(WATCHED_TICKS);
         return busy;
     }
 
-    CompletableFuture<Void> turn(long millisMax) {
+    CompletableFuture<Void> turn(long bytes, long millisMax) {
         CompletableFuture<Void> turn = new CompletableFuture<>();
-        held.add(turn);
+        held.add(new Held(turn, bytes));
         return turn.completeOnTimeout(null, millisMax, TimeUnit.MILLISECONDS);
     }
 }

@@ -80,7 +80,7 @@ final class PageFiller {
                     .map(batches -> add(page, batches))
                     .orElse(false)) {
                 if (local.pacer().holds(page.ageMillis())) {
-                    return local.pacer().turn(heldMillisMax(page));
+                    return local.pacer().turn(bytes, heldMillisMax(page));
                 }
             }
             if (!page.hasEnded() && needsLeader.test(page)) {
