@@ -45,8 +45,8 @@ final class PeerConnections implements AutoCloseable {
 
     private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(32);
 
-    /** After this time without a replacement the pause starts at the minimum again. */
-    private static final long CALM_NANOS = TimeUnit.SECONDS.toNanos(60);
+    /** Connections that work at this age have ended the outage, so the pause starts at the minimum again. */
+    private static final long SETTLED_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final String KEY = "sluice.peer-connections";
     private static final Logger LOG = LoggerFactory.getLogger(PeerConnections.class);
@@ -57,9 +57,7 @@ final class PeerConnections implements AutoCloseable {
     /** Time of the last replacement, and the pause until the next one. */
     private record Renewal(long atNanos, long pauseNanos) {
         Renewal next(long nowNanos) {
-            return nowNanos - atNanos >= CALM_NANOS
-                    ? new Renewal(nowNanos, PAUSE_NANOS_MIN)
-                    : new Renewal(nowNanos, Math.min(PAUSE_NANOS_MAX, 2 * pauseNanos));
+            return new Renewal(nowNanos, Math.min(PAUSE_NANOS_MAX, 2 * pauseNanos));
         }
     }
 
@@ -108,17 +106,23 @@ final class PeerConnections implements AutoCloseable {
     }
 
     /**
-     * Records an answer of a node and returns whether Ratis's connections to it must be replaced.
+     * Records an answer of a node and returns whether Ratis's connections to it must be replaced. The time since the
+     * previous answer counts as silence too: TCP may resume the connection for heartbeats long before that for entries.
      *
      * @param silentMillis time since this node, as the leader of some tablet, last heard from the other one through
-     *     Ratis; if empty, because this node leads none, the time since the previous answer counts instead
+     *     Ratis; empty if this node leads none
      */
     boolean areStuck(NodeId node, OptionalLong silentMillis, long nowNanos) {
         Long before = heardNanos.put(node, nowNanos);
         long gapMillis = before == null ? 0 : TimeUnit.NANOSECONDS.toMillis(nowNanos - before);
         Renewal last = renewals.get(node);
-        boolean stuck = silentMillis.orElse(gapMillis) >= SILENT_MILLIS
-                && (last == null || nowNanos - last.atNanos() >= last.pauseNanos());
+        if (Math.max(gapMillis, silentMillis.orElse(0)) < SILENT_MILLIS) {
+            if (last != null && nowNanos - last.atNanos() >= SETTLED_NANOS) {
+                renewals.remove(node);
+            }
+            return false;
+        }
+        boolean stuck = last == null || nowNanos - last.atNanos() >= last.pauseNanos();
         if (stuck) {
             renewals.put(node, last == null ? new Renewal(nowNanos, PAUSE_NANOS_MIN) : last.next(nowNanos));
         }

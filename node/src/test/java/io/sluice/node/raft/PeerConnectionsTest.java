@@ -33,6 +33,41 @@ final class PeerConnectionsTest {
     }
 
     @Test
+    void anOutageDoesNotDelayTheRecoveryFromTheNextOne() {
+        try (PeerConnections connections = new PeerConnections()) {
+            long millis = 0;
+            for (int outage = 1; outage <= 10; outage++) {
+                for (long end = millis + 5_000; millis < end; millis += 500) {
+                    assertThat(connections.areStuck(NODE, HEARD, at(millis))).isFalse();
+                }
+                millis += 4_000;
+                assertThat(connections.areStuck(NODE, SILENT, at(millis)))
+                        .as("after outage %d", outage)
+                        .isTrue();
+            }
+        }
+    }
+
+    @Test
+    void aNodeThatIsHeardOnlyForAMomentStillGetsLongerPauses() {
+        try (PeerConnections connections = new PeerConnections()) {
+            assertThat(connections.areStuck(NODE, SILENT, at(0))).isTrue();
+            assertThat(connections.areStuck(NODE, SILENT, at(2_000))).isTrue();
+            assertThat(connections.areStuck(NODE, HEARD, at(2_500))).isFalse();
+            assertThat(connections.areStuck(NODE, SILENT, at(5_500))).isFalse();
+        }
+    }
+
+    /** TCP may resume the connection for heartbeats long before the one for entries. */
+    @Test
+    void aLeaderReplacesConnectionsToANodeThatWasAwayAlthoughHeartbeatsAreAnsweredAgain() {
+        try (PeerConnections connections = new PeerConnections()) {
+            assertThat(connections.areStuck(NODE, HEARD, at(0))).isFalse();
+            assertThat(connections.areStuck(NODE, HEARD, at(13_000))).isTrue();
+        }
+    }
+
+    @Test
     void aFollowerReplacesConnectionsToANodeThatWasAway() {
         try (PeerConnections connections = new PeerConnections()) {
             assertThat(connections.areStuck(NODE, OptionalLong.empty(), at(0))).isFalse();
