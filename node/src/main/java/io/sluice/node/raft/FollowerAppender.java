@@ -11,14 +11,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Resumes appends to a follower whose snapshot ends right before the first entry of the leader's log. Ratis 3.3.0 asks
  * such a follower to install a snapshot, is told that none is needed, and asks again without end. Also sends each
- * {@link CommitNotice}.
+ * {@link CommitNotice}, and applies {@link AppendBackoff}.
  */
 final class FollowerAppender extends GrpcLogAppender {
     private final CommitNotice notice;
+    private final AppendBackoff backoff;
 
     FollowerAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
         super(server, leader, follower);
         this.notice = new CommitNotice(follower);
+        this.backoff = new AppendBackoff(follower.getErrorState());
     }
 
     @Override
@@ -37,6 +39,7 @@ final class FollowerAppender extends GrpcLogAppender {
     @Override
     public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
             throws RaftLogIOException {
+        backoff.observe(getFollower().getLastRpcResponseTime().elapsedTimeMs());
         AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
         if (request == null && notice.isDue(getRaftLog().getLastCommittedIndex())) {
             request = super.newAppendEntriesRequest(callId, true);

@@ -1,0 +1,26 @@
+package io.sluice.node.raft;
+
+import org.apache.ratis.server.leader.FollowerInfo;
+
+/**
+ * Restarts the pauses between failed appends when a follower answers again. Ratis counts a rejected append as one more
+ * failure, and finds where two logs agree by one rejection for each entry. After an outage each would cost the longest
+ * pause. For the appender's thread only.
+ */
+final class AppendBackoff {
+    private final FollowerInfo.ErrorState failures;
+    private boolean away;
+
+    AppendBackoff(FollowerInfo.ErrorState failures) {
+        this.failures = failures;
+    }
+
+    /** Takes the time since the follower's last answer. */
+    void observe(long silentMillis) {
+        boolean silent = silentMillis >= PeerConnections.SILENT_MILLIS;
+        if (away && !silent) {
+            failures.updateErrorCount(false);
+        }
+        away = silent;
+    }
+}
