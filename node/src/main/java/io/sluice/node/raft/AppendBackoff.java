@@ -8,6 +8,9 @@ import org.apache.ratis.server.leader.FollowerInfo;
  * pause. For the appender's thread only.
  */
 final class AppendBackoff {
+    /** Silence that counts as an outage; a follower that only rejects appends answers several times within it. */
+    static final long OUTAGE_MILLIS = 3_000;
+
     private final FollowerInfo.ErrorState failures;
     private boolean away;
 
@@ -17,7 +20,7 @@ final class AppendBackoff {
 
     /** Takes the time since the follower's last answer. */
     void observe(long silentMillis) {
-        boolean silent = silentMillis >= PeerConnections.SILENT_MILLIS;
+        boolean silent = silentMillis >= OUTAGE_MILLIS;
         if (away && !silent) {
             failures.updateErrorCount(false);
         }

@@ -11,7 +11,7 @@ final class AppendBackoffTest {
 
     @Test
     void theFailuresOfAnOutageAreForgottenWhenTheFollowerAnswers() {
-        fail(20, PeerConnections.SILENT_MILLIS);
+        fail(20, AppendBackoff.OUTAGE_MILLIS);
         assertThat(failures.count).isEqualTo(20);
 
         backoff.observe(0);
@@ -21,7 +21,7 @@ final class AppendBackoffTest {
 
     @Test
     void aFollowerThatKeepsRejectingGetsLongerPauses() {
-        fail(20, PeerConnections.SILENT_MILLIS);
+        fail(20, AppendBackoff.OUTAGE_MILLIS);
 
         fail(10, 0);
 
