@@ -2,6 +2,7 @@ package io.sluice.client;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
@@ -47,6 +48,11 @@ public record ClientConfig(
      * {@link AccessCredentials#of}.
      */
     public static ClientConfig of(List<String> addresses) {
+        return of(addresses, System.getenv());
+    }
+
+    /** Returns the defaults for these addresses, with the credentials from these environment variables. */
+    public static ClientConfig of(List<String> addresses, Map<String, String> environment) {
         return new ClientConfig(
                 addresses,
                 Duration.ofSeconds(30),
@@ -57,7 +63,7 @@ public record ClientConfig(
                 Duration.ofSeconds(2),
                 16 << 20,
                 Optional.empty(),
-                AccessCredentials.of(System.getenv()),
+                AccessCredentials.of(environment),
                 ForkJoinPool.commonPool());
     }
 

@@ -49,7 +49,6 @@ final class BackupCommands {
         @Option(
                 names = "--s3-endpoint",
                 paramLabel = "URL",
-                defaultValue = "${env:AWS_ENDPOINT_URL_S3}",
                 description = "An S3-compatible server (default: $AWS_ENDPOINT_URL_S3, or AWS).")
         private @Nullable URI endpoint;
 

@@ -31,7 +31,7 @@ final class GlobalOptions {
             names = "--endpoints",
             scope = ScopeType.INHERIT,
             paramLabel = "HOST:PORT,...",
-            defaultValue = "${env:SLUICE_ENDPOINTS:-" + DEFAULT_ENDPOINTS + "}",
+            defaultValue = DEFAULT_ENDPOINTS,
             description = "gRPC addresses of nodes (default: $SLUICE_ENDPOINTS or ${DEFAULT-VALUE}).")
     private String endpoints;
 
@@ -56,7 +56,6 @@ final class GlobalOptions {
             names = "--tls-ca",
             scope = ScopeType.INHERIT,
             paramLabel = "FILE|system",
-            defaultValue = "${env:SLUICE_TLS_CA}",
             description = "Use TLS, and trust the certificate authorities in FILE or those of the system"
                     + " (default: $SLUICE_TLS_CA).")
     private @Nullable String tlsAuthorities;
@@ -65,7 +64,6 @@ final class GlobalOptions {
             names = "--tls-cert",
             scope = ScopeType.INHERIT,
             paramLabel = "FILE",
-            defaultValue = "${env:SLUICE_TLS_CERT}",
             description = "Client certificate (default: $SLUICE_TLS_CERT).")
     private @Nullable Path tlsCertificate;
 
@@ -73,7 +71,6 @@ final class GlobalOptions {
             names = "--tls-key",
             scope = ScopeType.INHERIT,
             paramLabel = "FILE",
-            defaultValue = "${env:SLUICE_TLS_KEY}",
             description = "Private key of the client certificate, PKCS #8 (default: $SLUICE_TLS_KEY).")
     private @Nullable Path tlsKey;
 
@@ -105,7 +102,7 @@ final class GlobalOptions {
 
     /** Returns the client settings from the global options; other settings have their defaults. */
     ClientConfig connection() {
-        return ClientConfig.of(endpoints()).with(tls());
+        return ClientConfig.of(endpoints(), Main.environmentOf(spec)).with(tls());
     }
 
     private Optional<ClientTls> tls() {

@@ -5,6 +5,7 @@ import java.io.FileOutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -62,7 +63,11 @@ public final class Main implements Runnable {
     @Mixin(name = GlobalOptions.MIXIN)
     GlobalOptions options;
 
-    Main() {}
+    private final Map<String, String> environment;
+
+    private Main(Map<String, String> environment) {
+        this.environment = environment;
+    }
 
     /** Runs a command and exits with its exit code. */
     public static void main(String[] args) {
@@ -74,7 +79,7 @@ public final class Main implements Runnable {
         int code = ExitCode.USAGE;
         try {
             String[] typed = Utf8Arguments.of(args);
-            code = run(out, err, typed);
+            code = run(System.getenv(), out, err, typed);
         } catch (Utf8Arguments.NotText unreadable) {
             err.println("sluice: " + unreadable.getMessage());
         }
@@ -87,9 +92,9 @@ public final class Main implements Runnable {
         return new PrintWriter(new FileOutputStream(descriptor), true, StandardCharsets.UTF_8);
     }
 
-    /** Runs a command and returns its exit code. */
-    static int run(PrintWriter out, PrintWriter err, String... args) {
-        return commandLine(args)
+    /** Runs a command with these environment variables, and returns its exit code. */
+    public static int run(Map<String, String> environment, PrintWriter out, PrintWriter err, String... args) {
+        return commandLine(environment, args)
                 .setOut(out)
                 .setErr(err)
                 .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.AUTO))
@@ -101,15 +106,19 @@ public final class Main implements Runnable {
     }
 
     /** Has only the command that the arguments begin with, if any, because building all is slow. */
-    static CommandLine commandLine(String... args) {
+    static CommandLine commandLine(Map<String, String> environment, String... args) {
         List<Class<?>> named = COMMANDS.stream()
                 .filter(command -> args.length > 0
                         && command.getAnnotation(Command.class).name().equals(args[0]))
                 .filter(command -> command != CompletionCommand.class) // it needs all
                 .toList();
-        CommandLine commandLine = new CommandLine(new Main());
+        CommandLine commandLine = new CommandLine(new Main(environment));
         (named.isEmpty() ? COMMANDS : named).forEach(commandLine::addSubcommand);
-        return commandLine;
+        return commandLine.setDefaultValueProvider(new EnvironmentDefaults(environment));
+    }
+
+    static Map<String, String> environmentOf(CommandSpec command) {
+        return ((Main) command.root().userObject()).environment;
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -22,7 +23,7 @@ final class ReleasedCommandLineTest {
     @Test
     void everyReleasedVerbAndFlagIsStillThere() throws IOException {
         List<String> present = new ArrayList<>();
-        describe(Main.commandLine(), "sluice", present);
+        describe(Main.commandLine(Map.of()), "sluice", present);
 
         if (Boolean.getBoolean("golden.rewrite")) {
             TreeSet<String> all = new TreeSet<>(Files.readAllLines(RELEASED));

@@ -8,6 +8,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -50,7 +51,8 @@ final class Terminal implements BeforeEachCallback, AfterEachCallback {
         }
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int code = Main.run(new PrintWriter(out, true), new PrintWriter(err, true), all.toArray(new String[0]));
+        int code =
+                Main.run(Map.of(), new PrintWriter(out, true), new PrintWriter(err, true), all.toArray(new String[0]));
         return new Ended(code, out.toString(), err.toString());
     }
 }
