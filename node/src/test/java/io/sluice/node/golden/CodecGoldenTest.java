@@ -8,11 +8,13 @@ import io.sluice.node.command.Entry;
 import io.sluice.node.command.GroupChange;
 import io.sluice.node.command.MoveState;
 import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.codec.EntryCodec;
+import io.sluice.node.command.codec.QueryCodec;
 import io.sluice.node.command.codec.ReplyCodec;
 import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.model.RequestId;
@@ -58,6 +60,30 @@ final class CodecGoldenTest {
         add(text, entry, EntryCodec.encode(entry));
 
         Golden.check(Golden.resources().resolve("codec/commands.txt"), text.toString());
+    }
+
+    /** Nodes of two releases send these to each other during an upgrade. */
+    @Test
+    void queriesKeepTheirBytes() {
+        StringBuilder text = new StringBuilder();
+        for (Class<?> type : Records.family(Query.class)) {
+            Query query = (Query) new Records(RandomValues.counting()).of(type);
+            add(text, query, QueryCodec.encode(query).toByteArray());
+        }
+        Golden.check(Golden.resources().resolve("codec/queries.txt"), text.toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void queriesSurviveTheirCodec(long seed) {
+        Records records = new Records(RandomValues.random(new Random(seed)));
+        List<Class<?>> types = Records.family(Query.class);
+        for (int i = 0; i < ROUNDS; i++) {
+            for (Class<?> type : types) {
+                Query query = (Query) records.of(type);
+                assertThat(QueryCodec.decode(QueryCodec.encode(query))).isEqualTo(query);
+            }
+        }
     }
 
     @Test
