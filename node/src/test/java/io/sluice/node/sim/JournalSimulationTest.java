@@ -17,12 +17,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Seeded simulations of topics and streams; {@code -Dsim.journals=N} runs more seeds. */
 final class JournalSimulationTest {
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Integer.getInteger("sim.journals", 16));
+        return LongStream.of(Seeds.first("sim.journals", 16));
+    }
+
+    static LongStream endpointSeeds() {
+        return LongStream.of(Seeds.first("sim.endpoints", 6));
     }
 
     @ParameterizedTest
@@ -59,7 +62,7 @@ final class JournalSimulationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    @MethodSource("endpointSeeds")
     void endpointsAreRetriedAndReplaysAreWhole(long seed) {
         assertThat(new EndpointSimulation(seed, Machines::create, MemoryReplicaStore::new).run())
                 .isNotEmpty();
@@ -83,11 +86,11 @@ final class JournalSimulationTest {
     @ParameterizedTest
     @EnumSource(JournalMutation.class)
     void aPlantedBugIsCaught(JournalMutation mutation) {
-        assertThat(LongStream.rangeClosed(1, 8)
-                        .anyMatch(seed ->
-                                cause(catchThrowable(() -> run(mutation, 2 * seed))) instanceof Rule.BrokenRule broken
-                                        && mutation.broken().contains(broken.rule())))
-                .isTrue();
+        Seeds.assertOneCatches(
+                mutation,
+                8,
+                seed -> cause(catchThrowable(() -> run(mutation, 2 * seed))) instanceof Rule.BrokenRule broken
+                        && mutation.broken().contains(broken.rule()));
     }
 
     private static void run(JournalMutation mutation, long seed) {

@@ -1,7 +1,6 @@
 package io.sluice.node.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
 
 import java.util.List;
 import java.util.Optional;
@@ -35,21 +34,21 @@ final class Mistakes {
                 .toList();
     }
 
-    /** Runs seeds, from the first, until the mistake is caught under its first rule; till then under another of its. */
+    /** Some seed must catch the mistake under its first rule; others that are tried may break another of its rules. */
     static void caught(Mistake mistake, int seedsMax, LongConsumer seed) {
-        for (long number = 1; number <= seedsMax; number++) {
-            Optional<Throwable> caught = caught(number, seed);
-            if (caught.isPresent()) {
-                assertThat(caught.get()).isInstanceOf(Rule.BrokenRule.class);
-                Rule rule = ((Rule.BrokenRule) caught.get()).rule();
-                assertThat(mistake.broken()).as(caught.get().getMessage()).contains(rule);
-                if (rule == mistake.broken().get(0)) {
-                    return;
-                }
-            }
-        }
-        fail("in " + seedsMax + " seeds nobody noticed that it breaks "
-                + mistake.broken().get(0));
+        Seeds.assertOneCatches(
+                mistake,
+                seedsMax,
+                number -> caught(number, seed)
+                        .filter(thrown -> breaksFirstRule(mistake, thrown))
+                        .isPresent());
+    }
+
+    private static boolean breaksFirstRule(Mistake mistake, Throwable thrown) {
+        assertThat(thrown).isInstanceOf(Rule.BrokenRule.class);
+        Rule rule = ((Rule.BrokenRule) thrown).rule();
+        assertThat(mistake.broken()).as(thrown.getMessage()).contains(rule);
+        return rule == mistake.broken().get(0);
     }
 
     private static Optional<Throwable> caught(long number, LongConsumer seed) {

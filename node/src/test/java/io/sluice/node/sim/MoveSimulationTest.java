@@ -26,7 +26,7 @@ final class MoveSimulationTest {
         int redriven = 0;
         int undone = 0;
         int passes = 0;
-        for (long seed = 1; seed <= Integer.getInteger("sim.moves", SEEDS); seed++) {
+        for (long seed : Seeds.first("sim.moves", SEEDS)) {
             Result result = new MoveSimulation(seed, Machines::create).run(MILLIS);
             deadLetters += result.deadLetters();
             carried += result.carried();
@@ -56,6 +56,9 @@ final class MoveSimulationTest {
         assertThat(deadLetters).isPositive();
         assertThat(carried).isPositive();
         assertThat(moved).isPositive();
+        if (!Seeds.areAll()) {
+            return;
+        }
         assertThat(dropped).isPositive();
         assertThat(expired).isPositive();
         assertThat(skipped).isPositive();

@@ -20,7 +20,7 @@ final class ScheduleSimulationTest {
         int recurring = 0;
         int skipped = 0;
         int cancelled = 0;
-        for (long seed = 1; seed <= Integer.getInteger("sim.schedules", SEEDS); seed++) {
+        for (long seed : Seeds.first("sim.schedules", SEEDS)) {
             Result result = new ScheduleSimulation(seed, Machines::create).run(MILLIS);
             once += result.once();
             recurring += result.recurring();

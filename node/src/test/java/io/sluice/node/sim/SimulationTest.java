@@ -10,7 +10,6 @@ import io.sluice.node.storage.StoreConfig;
 import io.sluice.node.storage.StoreEngine;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -99,9 +98,6 @@ final class SimulationTest {
 
     private static long[] seeds(int otherwise) {
         Long only = Long.getLong("sim.seed");
-        return only == null
-                ? LongStream.rangeClosed(1, Integer.getInteger("sim.seeds", otherwise))
-                        .toArray()
-                : new long[] {only};
+        return only == null ? Seeds.first("sim.seeds", otherwise) : new long[] {only};
     }
 }
