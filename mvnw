@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the installed Maven after checking that it is new enough. Nothing is downloaded by this script.
+# Runs the installed Maven after checking that it is new enough, and reports on the tests. It downloads nothing itself.
 set -euo pipefail
 
 readonly needed=3.8.7
@@ -27,4 +27,24 @@ if [[ $(printf '%s\n' "$needed" "$found" | sort -V | head -n 1) != "$needed" ]];
     explain "found Maven '$found'"
 fi
 
-exec "$mvn" "$@"
+# After tests: what took longest, and how many nodes were started, which is the largest cost.
+report() {
+    local reports starts=0
+    reports=$(find . -path '*/target/surefire-reports/*.txt' -newer "$began" -exec grep -h 'Time elapsed.* -- in ' {} +) ||
+        return 0
+    [[ -n $reports ]] || return 0
+    echo "Slowest test classes:"
+    sed -E 's/.*Time elapsed: ([0-9]+).* -- in io\.sluice\.(.*)/\1 \2/' <<<"$reports" | sort -rn |
+        awk 'NR <= 20 { printf "%6d s  %s\n", $1, $2 }'
+    [[ ! -f $node_starts ]] || starts=$(($(wc -l <"$node_starts")))
+    echo "Node starts: $starts"
+}
+
+readonly node_starts=cluster-tests/target/node-starts.txt
+began=$(mktemp)
+trap 'rm -f "$began"' EXIT
+rm -f "$node_starts"
+status=0
+"$mvn" "$@" || status=$?
+report
+exit $status

@@ -72,9 +72,17 @@
     <palantir.version>2.103.0</palantir.version>
     <buf.version>1.61.0</buf.version>
     <buf.classifier>linux-x86_64</buf.classifier>
+    <errorprone.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.sluice -XepOpt:NullAway:UnannotatedClasses=org.apache.ratis.server.raftlog.segmented.LogSegment -XepOpt:NullAway:CheckOptionalEmptiness=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand,picocli.CommandLine.Mixin,picocli.CommandLine.Spec -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:InlineMeSuggester:OFF</errorprone.plugin>
+
+    <!-- The level of `./mvnw verify`; the profiles ci and release raise it. node/docs/contributing.md explains them. -->
+    <cluster.excluded>ci,release,soak</cluster.excluded>
+    <sim.percent>10</sim.percent>
+    <!-- The compiler's argument must not be empty: this one repeats a default. -->
+    <errorprone.for.tests>-implicit:class</errorprone.for.tests>
 
     <!-- Set by the profiles below, for -Dquick and for the JDK that runs the build. -->
     <classes.prefix></classes.prefix>
+    <test.classes.prefix></test.classes.prefix>
     <lint.newer.jdk></lint.newer.jdk>
     <test.newer.jdk></test.newer.jdk>
     <test.heap>1g</test.heap>
@@ -337,7 +345,7 @@
 
   <build>
     <outputDirectory>${project.build.directory}/${classes.prefix}classes</outputDirectory>
-    <testOutputDirectory>${project.build.directory}/${classes.prefix}test-classes</testOutputDirectory>
+    <testOutputDirectory>${project.build.directory}/${classes.prefix}${test.classes.prefix}test-classes</testOutputDirectory>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -364,6 +372,7 @@
             <argLine>-Xmx${test.heap} ${test.jvm} -XX:+EnableDynamicAgentLoading ${test.newer.jdk}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
+              <sim.percent>${sim.percent}</sim.percent>
               <sluice.root>${maven.multiModuleProjectDirectory}</sluice.root>
               <java.util.logging.manager>java.util.logging.LogManager</java.util.logging.manager>
             </systemPropertyVariables>
@@ -520,7 +529,6 @@
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.sluice -XepOpt:NullAway:UnannotatedClasses=org.apache.ratis.server.raftlog.segmented.LogSegment -XepOpt:NullAway:CheckOptionalEmptiness=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand,picocli.CommandLine.Mixin,picocli.CommandLine.Spec -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:InlineMeSuggester:OFF</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>
@@ -535,6 +543,24 @@
                   </path>
                 </annotationProcessorPaths>
               </configuration>
+              <executions>
+                <execution>
+                  <id>default-compile</id>
+                  <configuration>
+                    <compilerArgs combine.children="append">
+                      <arg>${errorprone.plugin}</arg>
+                    </compilerArgs>
+                  </configuration>
+                </execution>
+                <execution>
+                  <id>default-testCompile</id>
+                  <configuration>
+                    <compilerArgs combine.children="append">
+                      <arg>${errorprone.for.tests}</arg>
+                    </compilerArgs>
+                  </configuration>
+                </execution>
+              </executions>
             </plugin>
           </plugins>
         </pluginManagement>
@@ -551,6 +577,42 @@
       </activation>
       <properties>
         <classes.prefix>quick-</classes.prefix>
+      </properties>
+    </profile>
+
+    <!-- Also checks of test code, all seeds, faults, foreign clients, the upgrade and the install. -->
+    <profile>
+      <id>ci</id>
+      <properties>
+        <cluster.excluded>release,soak</cluster.excluded>
+        <sim.percent>100</sim.percent>
+        <errorprone.for.tests>${errorprone.plugin}</errorprone.for.tests>
+        <test.classes.prefix>checked-</test.classes.prefix>
+      </properties>
+    </profile>
+
+    <!-- Also the guide, the KCL, backlogs, idle polls and chaos. -->
+    <profile>
+      <id>release</id>
+      <properties>
+        <cluster.excluded>soak</cluster.excluded>
+        <sim.percent>100</sim.percent>
+        <errorprone.for.tests>${errorprone.plugin}</errorprone.for.tests>
+        <test.classes.prefix>checked-</test.classes.prefix>
+      </properties>
+    </profile>
+
+    <!-- -Dtest=NAME runs that test, whatever its level and its module. -->
+    <profile>
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <cluster.excluded>none</cluster.excluded>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
     </profile>
 

@@ -14,10 +14,6 @@
   <name>sluice-cluster-tests</name>
   <description>Real node processes, faults, and the checkers of what must hold.</description>
 
-  <properties>
-    <cluster.excluded>slow,soak</cluster.excluded>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.sluice</groupId>
@@ -54,6 +50,12 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+    </dependency>
+    <!-- For the command line, which the tests call in their own JVM. -->
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <scope>test</scope>
     </dependency>
     <!-- Changes a dead node's rows behind its back. -->
     <dependency>

@@ -50,6 +50,8 @@
   </dependencies>
 
   <build>
+    <!-- Generated code is never checked, so -Dquick shares these classes. -->
+    <outputDirectory>${project.build.directory}/classes</outputDirectory>
     <plugins>
       <plugin>
         <groupId>io.github.ascopes</groupId>

@@ -9,6 +9,7 @@ import (
 	"crypto/rand"
 	"flag"
 	"fmt"
+	"io"
 	"log"
 	"os"
 	"strings"
@@ -115,6 +116,7 @@ func main() {
 	for number := range *count {
 		if number == *count/2 {
 			fmt.Println(`{"event": "half_sent"}`)
+			must(io.ReadAll(os.Stdin)) // until the test has gathered all clients for one fault
 		}
 		text := fmt.Sprint(number)
 		must(topics.Publish(ctx, &api.PublishRequest{TopicArn: *name, Message: text, RequestId: rand.Text()}))

@@ -10,6 +10,7 @@
 
 const { parseArgs } = require('node:util');
 const sqs = require('@aws-sdk/client-sqs');
+const { reportHalfSent } = require('./half_sent');
 
 const BATCH = 10;
 const QUIET_RECEIVES = 3;
@@ -67,7 +68,7 @@ async function sendAll(call, QueueUrl, name, messages) {
     await call(new sqs.SendMessageCommand({ QueueUrl, MessageBody, MessageAttributes }));
     acknowledged.add(MessageBody);
   }
-  say({ event: 'half_sent' });
+  await reportHalfSent();
   for (let first = half; first < messages; first += BATCH) {
     const Entries = [];
     for (let number = first; number < Math.min(first + BATCH, messages); number++) {

@@ -7,6 +7,7 @@ const { setTimeout: sleep } = require('node:timers/promises');
 const { Kinesis } = require('@aws-sdk/client-kinesis');
 const { SNS } = require('@aws-sdk/client-sns');
 const { SQS } = require('@aws-sdk/client-sqs');
+const { reportHalfSent } = require('./half_sent');
 
 const string = { type: 'string' };
 const { values: options } = parseArgs({
@@ -54,7 +55,7 @@ async function main() {
 
   const sent = Array.from({ length: options.messages }, (_, number) => `${number} "ä€😀" <&>\r\n`);
   for (const [number, text] of sent.entries()) {
-    if (number === sent.length >> 1) say({ event: 'half_sent' });
+    if (number === sent.length >> 1) await reportHalfSent();
     await sns('publishBatch', { TopicArn, PublishBatchRequestEntries: [{ Id: 'one', Message: text }] });
     await kinesis('putRecords', { StreamName: name, Records: [{ PartitionKey: text, Data: Buffer.from(text) }] });
   }

@@ -14,6 +14,7 @@ const fs = require('node:fs');
 const { parseArgs, promisify } = require('node:util');
 const grpc = require('@grpc/grpc-js');
 const loader = require('@grpc/proto-loader');
+const { reportHalfSent } = require('./half_sent');
 
 const BATCH = 10;
 const QUIET_RECEIVES = 3;
@@ -44,7 +45,7 @@ async function sendAll(call, url, name, messages) {
     await call('sendMessage', { queue_url: url, message_body: body, request_id: `${name}-send-${number}` });
     acknowledged.add(body);
     if (number === Math.floor(messages / 2)) {
-      say({ event: 'half_sent' });
+      await reportHalfSent();
     }
   }
   return acknowledged;

@@ -10,6 +10,7 @@
 const { parseArgs } = require('node:util');
 const sqs = require('@aws-sdk/client-sqs');
 const { Consumer } = require('sqs-consumer');
+const { reportHalfSent } = require('./half_sent');
 
 const BATCH = 10;
 const QUIET_MILLIS = 2500;
@@ -93,7 +94,7 @@ async function main() {
   for (let first = 0; first < total; first += BATCH) {
     const bodies = Array.from({ length: Math.min(BATCH, total - first) }, (_, i) => `${options.queue}-${first + i}`);
     if (first === Math.floor(total / 2 / BATCH) * BATCH) {
-      say({ event: 'half_sent' });
+      await reportHalfSent();
     }
     await sendBatch(client, urls[(first / BATCH) % urls.length], bodies, deadline);
     bodies.forEach((body) => sent.add(body));

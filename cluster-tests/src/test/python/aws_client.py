@@ -81,6 +81,7 @@ def send_all(cluster, name, messages):
         cluster.call("send_message", name, MessageBody=body, MessageAttributes=attributes)
         acknowledged.add(body)
     say(event="half_sent")
+    sys.stdin.read()  # until the test has gathered all clients for one fault
     for first in range(messages // 2, messages, BATCH):
         entries = [
             {"Id": str(number), "MessageBody": f"{name}-{number}-{CORNERS}"}

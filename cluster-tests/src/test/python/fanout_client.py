@@ -5,6 +5,7 @@ A text counts as received when it came both ways. Arguments and output are those
 
 import argparse
 import json
+import sys
 import time
 
 from aws_client import CORNERS, Cluster, say
@@ -27,6 +28,7 @@ def main():
     for number, text in enumerate(sent):
         if number == len(sent) // 2:
             say(event="half_sent")
+            sys.stdin.read()  # until the test has gathered all clients for one fault
         sns.call("publish", TopicArn=topic, Message=text)
         kinesis.call("put_record", StreamName=name, PartitionKey=str(number), Data=text.encode())
 

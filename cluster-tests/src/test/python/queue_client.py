@@ -41,6 +41,7 @@ def send_all(service, url, name, messages):
         acknowledged.add(body)
         if number == messages // 2:
             say(event="half_sent")
+            sys.stdin.read()  # until the test has gathered all clients for one fault
     return acknowledged
 
 

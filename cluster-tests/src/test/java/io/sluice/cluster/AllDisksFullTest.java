@@ -24,29 +24,21 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Messages fill the disks of all nodes; then the queues can be emptied, and sends succeed again by themselves. */
-@Tag("cluster")
+@Tag("ci")
 final class AllDisksFullTest {
     private static final int DISK_MEGABYTES = 768;
     private static final String BODY = "x".repeat(100_000);
     private static final Duration SPACE_WITHIN = Duration.ofMinutes(2);
-    private static final String MISSING = "needs the right to mount a tmpfs: run as root";
     private static final Path DIRECTORY = Path.of("target", "clusters", "AllDisksFullTest");
 
     @Test
     void aClusterThatMessagesFilledTwiceNeedsNoHand() throws Exception {
-        Optional<SmallDisk> mounted = SmallDisk.mount(
-                DIRECTORY.resolveSibling("AllDisksFullTest-disk").toAbsolutePath(), DISK_MEGABYTES);
-        if (mounted.isEmpty() && Boolean.parseBoolean(System.getenv("CI"))) {
-            throw new AssertionError(MISSING);
-        }
-        Assumptions.assumeTrue(mounted.isPresent(), MISSING);
-        try (SmallDisk disk = mounted.orElseThrow();
+        try (SmallDisk disk = SmallDisk.mount(
+                        DIRECTORY.resolveSibling("AllDisksFullTest-disk").toAbsolutePath(), DISK_MEGABYTES);
                 Cluster cluster = Cluster.start(plan(disk.directory()), DIRECTORY)) {
             Endpoint endpoint = cluster.endpoints().get(0);
 
@@ -77,6 +69,7 @@ final class AllDisksFullTest {
         return ClusterPlan.ofThree()
                 // Of a small disk the log takes a small part.
                 .with("SLUICE_RAFT_LOG_ENTRIES_KEPT", "20")
+                .with("SLUICE_RAFT_SNAPSHOT_INTERVAL", "5s")
                 .withData(1, disk.resolve("n1"))
                 .withData(2, disk.resolve("n2"))
                 .withData(3, disk.resolve("n3"));

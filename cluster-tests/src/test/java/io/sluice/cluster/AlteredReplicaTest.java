@@ -11,27 +11,30 @@ import io.sluice.cluster.check.ReplicaCheck;
 import io.sluice.cluster.check.Violation;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
-import io.sluice.cluster.harness.ClusterPlan;
+import io.sluice.cluster.harness.ClustersInTurn;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.ReplicaRows;
 import io.sluice.cluster.harness.Requests;
+import io.sluice.cluster.harness.SharedCluster;
 import java.util.Map;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A replica that has lost one row, and by every index looks as good as the others, is found. */
-@Tag("cluster")
+@Tag("ci")
+@Order(ClustersInTurn.DAMAGES_CLUSTER)
 final class AlteredReplicaTest {
     private static final int MESSAGES = 20;
 
     @RegisterExtension
-    static final ClusterExtension CLUSTER =
-            ClusterExtension.of(() -> ClusterPlan.ofThree().with("SLUICE_RAFT_SNAPSHOT_INTERVAL", "1s"));
+    static final ClusterExtension CLUSTER = ClusterExtension.shared(SharedCluster.SHORT_LOGS);
 
     @Test
     void aMessageThatOneNodeHasLostIsFound() {
         Cluster cluster = CLUSTER.get();
+        cluster.awaitNoResources();
         String url = cluster.createQueue("altered", Map.of());
         send(cluster, url);
         assertThat(cluster.awaitConverged()).isEmpty();

@@ -14,6 +14,7 @@ import io.sluice.client.StreamRecord;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.ClusterPlan;
+import io.sluice.cluster.harness.ClustersInTurn;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.NumberedWrites;
 import io.sluice.cluster.harness.Operator;
@@ -25,14 +26,17 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Backups of a cluster under load, restored into clusters of other names and sizes. */
-@Tag("cluster")
+@Tag("ci")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class BackupTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.ofThree();
@@ -40,6 +44,7 @@ final class BackupTest {
     private final Cluster cluster = CLUSTER.get();
 
     @Test
+    @Order(ClustersInTurn.KILLS_NODES)
     @Timeout(600)
     void aQueueThatWasDeletedComesBackAsItWasJustBefore() throws Exception {
         Operator operator = new Operator(cluster);
@@ -83,7 +88,7 @@ final class BackupTest {
     @Test
     @Timeout(600)
     void backupsInS3AreIncremental() throws Exception {
-        Assumptions.assumeTrue(S3Server.isInstalled(), "needs weed, the program of SeaweedFS");
+
         try (S3Server s3 = new S3Server(cluster.directory().resolve("s3"));
                 SluiceClient client = cluster.client();
                 NumberedWrites writes = new NumberedWrites(cluster, "latest")) {

@@ -82,6 +82,7 @@ final class ConsumerGroupsTest {
     }
 
     @Test
+    @Tag("ci")
     void anOwnerThatDoesNotHandOverIsFenced() {
         new NumberedRecords(client, stream, 2).put();
         try (ManualMember slow = member(0, GROUP)) {
@@ -259,6 +260,7 @@ final class ConsumerGroupsTest {
     }
 
     @Test
+    @Tag("ci")
     void idleGroupsWriteNothingToTheLog() {
         client.streams().createStream(stream, 1);
         List<ManualMember> members = new ArrayList<>();

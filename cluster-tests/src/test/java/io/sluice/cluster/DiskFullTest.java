@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.api.v1.TabletStatus;
-import io.sluice.api.v1.TransferLeaderRequest;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterPlan;
-import io.sluice.cluster.harness.EachInTurn;
 import io.sluice.cluster.harness.FaultRun;
+import io.sluice.cluster.harness.Leaders;
 import io.sluice.cluster.harness.Nemesis;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.SmallDisk;
@@ -17,13 +16,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A leader whose disk is full gives way to the others, and is whole again when there is space. */
-@Tag("cluster")
+@Tag("ci")
 final class DiskFullTest {
     private static final int DISK_MEGABYTES = 768;
 
@@ -31,25 +28,19 @@ final class DiskFullTest {
     private static final Duration FULL = Duration.ofSeconds(6);
 
     private static final Duration STALL_MAX = Duration.ofSeconds(10);
-    private static final String MISSING = "needs the right to mount a tmpfs: run as root";
     private static final Duration POLL = Duration.ofMillis(50);
     private static final Path DIRECTORY = Path.of("target", "clusters", "DiskFullTest");
 
     @Test
     void oneFullDiskLosesNothingAndStallsBriefly() throws Exception {
-        Optional<SmallDisk> mounted =
-                SmallDisk.mount(DIRECTORY.resolveSibling("DiskFullTest-disk").toAbsolutePath(), DISK_MEGABYTES);
-        if (mounted.isEmpty() && Boolean.parseBoolean(System.getenv("CI"))) {
-            throw new AssertionError(MISSING);
-        }
-        Assumptions.assumeTrue(mounted.isPresent(), MISSING);
-        try (SmallDisk disk = mounted.orElseThrow();
+        try (SmallDisk disk = SmallDisk.mount(
+                        DIRECTORY.resolveSibling("DiskFullTest-disk").toAbsolutePath(), DISK_MEGABYTES);
                 Cluster cluster = Cluster.start(ClusterPlan.ofThree().withData(2, disk.directory()), DIRECTORY)) {
             FaultRun run = new FaultRun(cluster, "disk-full", WorkloadPlan.unruly(9));
 
             FaultRun.Report report = run.run(load -> {
                 NodeProcess full = cluster.node(2);
-                lead(cluster, full);
+                Leaders.gather(cluster, full);
                 Path ballast = Nemesis.fillDisk(disk.directory());
                 awaitNoLead(cluster, full);
                 load.runFor(FULL);
@@ -60,21 +51,6 @@ final class DiskFullTest {
 
             assertThat(report.longestStall()).isLessThan(STALL_MAX);
         }
-    }
-
-    /** A node that has just started may be too far behind to lead, and is asked again then. */
-    private static void lead(Cluster cluster, NodeProcess node) {
-        TransferLeaderRequest transfer = TransferLeaderRequest.newBuilder()
-                .setTabletId(cluster.busiest().getTabletId())
-                .setNodeId(node.id())
-                .build();
-        var unused =
-                new EachInTurn(cluster).askNode(endpoint -> endpoint.admin().transferLeader(transfer));
-        // The node that was asked knows at once; the one that answers now may learn it a moment later.
-        await("the lead of " + node)
-                .atMost(Cluster.HEALTHY_WITHIN)
-                .pollInterval(POLL)
-                .until(() -> cluster.leader() == node);
     }
 
     private static void awaitNoLead(Cluster cluster, NodeProcess node) {

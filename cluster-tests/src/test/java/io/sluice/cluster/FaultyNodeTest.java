@@ -22,6 +22,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -37,6 +39,7 @@ final class FaultyNodeTest {
 
     @ParameterizedTest
     @CsvSource({"ACKNOWLEDGE_UNSENT,Q1", "SEND_TWICE,Q2", "ACKNOWLEDGE_UNDELETED,Q4", "REPLAY_RECEIVE,Q6"})
+    @Execution(ExecutionMode.CONCURRENT)
     void aBrokenBuildIsCaught(InjectedFault lie, String rule) {
         String queue = "lies-" + lie.name().toLowerCase(Locale.ROOT);
         caught(
@@ -49,6 +52,7 @@ final class FaultyNodeTest {
 
     @ParameterizedTest
     @CsvSource({"TURN_ROUND,F2", "FORGET_DEDUPLICATION,F6"})
+    @Execution(ExecutionMode.CONCURRENT)
     void aBuildThatMixesGroupsUpIsCaught(InjectedFault lie, String rule) {
         String queue = "lies-" + lie.name().toLowerCase(Locale.ROOT) + ".fifo";
         caught(
@@ -61,6 +65,7 @@ final class FaultyNodeTest {
 
     @ParameterizedTest
     @CsvSource({"FORGET_ATTEMPT,REPEATS,F7", "RELEASE_IN_PARTS,RELEASES,F9"})
+    @Execution(ExecutionMode.CONCURRENT)
     void aBuildThatTearsBatchesIsCaught(InjectedFault lie, Habit habit, String rule) {
         String queue = "lies-" + lie.name().toLowerCase(Locale.ROOT) + ".fifo";
         caught(
@@ -72,6 +77,7 @@ final class FaultyNodeTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void aBuildThatAcknowledgesAPurgeAndKeepsMessagesIsCaught() {
         caught(
                 InjectedFault.ACKNOWLEDGE_UNPURGED,

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.cluster.harness.Commands.Result;
 import io.sluice.cluster.harness.Launcher;
+import io.sluice.cluster.harness.NodeStarts;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The release, unpacked in an empty folder by an ordinary user without the source tree, runs the demo. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("ci")
 final class InstallTest {
     @Test
     @Timeout(600)
@@ -37,11 +37,14 @@ final class InstallTest {
                 bin/sluice up --port "$2"
                 bin/sluice demo --secs 5 --rate 100
                 [[ -d $HOME/.local/share/sluice/n3/data ]]
+                grep -h "node started" "$HOME"/.local/share/sluice/n?/node.log
                 echo "installed and shown"
                 COMMANDS
                 "${user[@]}" env -i HOME="$home" PATH="$PATH" JAVA_HOME="$JAVA_HOME" \\
                     bash "$home/as-user" "$archive" %d
                 """.formatted(launcher.port()));
+
+        NodeStarts.addFrom(launcher.data(), result.output());
 
         assertThat(result.output()).contains("installed and shown");
         assertThat(result.exitCode()).isZero();

@@ -26,7 +26,7 @@ final class LabelsTest {
     private static final Map<String, String> LEFT = Map.of("team", "blue", "Team", "");
 
     @RegisterExtension
-    static final ClusterExtension CLUSTER = ClusterExtension.sharedByFaults();
+    static final ClusterExtension CLUSTER = ClusterExtension.shared();
 
     private final Cluster cluster = CLUSTER.get();
     private final EachInTurn nodes = new EachInTurn(cluster);

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.cluster.harness.Commands.Result;
 import io.sluice.cluster.harness.Launcher;
+import io.sluice.cluster.harness.PageCommands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The launcher does what its verbs say, to its own cluster, though the environment names another one. */
-@Tag("cluster")
+@Tag("ci")
 final class LauncherTest {
     private static final int NODES = 3;
     private static final Duration WITHIN = Duration.ofSeconds(20);
@@ -51,6 +52,12 @@ final class LauncherTest {
         await("every process is gone").atMost(WITHIN).until(() -> running().isEmpty());
         assertThat(LAUNCHER.run("status").exitCode()).isEqualTo(1);
         LAUNCHER.deleteData();
+    }
+
+    @Test
+    void everyCommandOfTheReadmeWorks() throws IOException {
+        Launcher plain = LAUNCHER.with(Map.of());
+        PageCommands.run("README.md", plain, plain);
     }
 
     @Test
@@ -111,7 +118,7 @@ final class LauncherTest {
         assertThat(LAUNCHER.run("status").output())
                 .contains("access: development mode, accepts any credentials or none, on loopback only");
         for (int number = 1; number <= NODES; number++) {
-            assertThat(Files.readString(LAUNCHER.data().resolve("n" + number + "/node.log")))
+            assertThat(Files.readString(LAUNCHER.log(number)))
                     .contains("development mode: accepts any credentials or none, on loopback only");
         }
     }

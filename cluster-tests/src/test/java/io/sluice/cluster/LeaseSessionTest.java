@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.api.v1.Message;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
+import io.sluice.cluster.harness.ClustersInTurn;
 import io.sluice.cluster.harness.Endpoint;
 import io.sluice.cluster.harness.HoldingConsumer;
 import io.sluice.cluster.harness.Requests;
@@ -13,12 +14,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Messages of a consumer that is a session go to others when its process dies, or stands still. */
-@Tag("cluster")
+@Tag("ci")
+@Order(ClustersInTurn.KILLS_NODES)
 final class LeaseSessionTest {
     private static final int MESSAGES = 20;
     private static final Duration HEARTBEAT = Duration.ofSeconds(5);
@@ -27,7 +30,7 @@ final class LeaseSessionTest {
     private static final Duration VISIBILITY = Duration.ofMinutes(10);
 
     @RegisterExtension
-    static final ClusterExtension CLUSTER = ClusterExtension.sharedByFaults();
+    static final ClusterExtension CLUSTER = ClusterExtension.shared();
 
     @Test
     void aConsumerThatIsKilledGivesItsMessagesBackAtOnce() {

@@ -8,12 +8,7 @@ import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.Endpoint;
 import io.sluice.cluster.harness.Metrics;
-import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.Requests;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -57,51 +52,10 @@ final class LongPollTest {
         }
     }
 
-    @Test
-    void aNodeThatStopsAnswersThePollsThatWait() throws Exception {
-        Cluster cluster = CLUSTER.get();
-        String url = cluster.createQueue("long-poll-stop", Map.of());
-        awaitWaitingPolls(cluster, 0);
-        NodeProcess node = cluster.otherThan(cluster.leaderOf(url));
-        Endpoint endpoint = cluster.endpoint(node);
-        CompletableFuture<ReceiveMessageResponse> grpc =
-                CompletableFuture.supplyAsync(() -> endpoint.queues(Duration.ofSeconds(35))
-                        .receiveMessage(Requests.receive(url, 20).build()));
-        CompletableFuture<HttpResponse<String>> http1 = poll(cluster, node, url, HttpClient.Version.HTTP_1_1);
-        CompletableFuture<HttpResponse<String>> http2 = poll(cluster, node, url, HttpClient.Version.HTTP_2);
-        awaitWaitingPolls(cluster, 3);
-
-        boolean orderly = node.stop();
-
-        try {
-            assertThat(orderly).isTrue();
-            assertThat(grpc.get(30, TimeUnit.SECONDS).getMessagesList()).isEmpty();
-            assertThat(http1.get(30, TimeUnit.SECONDS).statusCode()).isEqualTo(200);
-            assertThat(http2.get(30, TimeUnit.SECONDS).statusCode()).isEqualTo(200);
-        } finally {
-            node.start();
-            cluster.awaitLed();
-        }
-    }
-
-    private static void awaitWaitingPolls(Cluster cluster, int count) {
+    static void awaitWaitingPolls(Cluster cluster, int count) {
         Awaitility.await(count + " waiting polls")
                 .atMost(Cluster.HEALTHY_WITHIN)
                 .until(() -> Math.round(Metrics.of(cluster).sum("sluice_polls_waiting")) == count);
-    }
-
-    private static CompletableFuture<HttpResponse<String>> poll(
-            Cluster cluster, NodeProcess node, String url, HttpClient.Version version) {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(cluster.httpAddress(node)))
-                .header("content-type", "application/x-amz-json-1.0")
-                .header("x-amz-target", "AmazonSQS.ReceiveMessage")
-                .POST(HttpRequest.BodyPublishers.ofString(
-                        "{\"QueueUrl\":\"%s\",\"WaitTimeSeconds\":20}".formatted(url)))
-                .build();
-        return HttpClient.newBuilder()
-                .version(version)
-                .build()
-                .sendAsync(request, HttpResponse.BodyHandlers.ofString());
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.Endpoint;
 import io.sluice.cluster.harness.Metrics;
 import io.sluice.cluster.harness.Requests;
+import io.sluice.cluster.harness.StopSignal;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,6 +22,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -109,15 +111,7 @@ final class MetricsTest {
                         .setQueueUrl(cluster.createQueue("metrics-asked", Map.of()))
                         .setMessageBody("body")
                         .build());
-        try (SluiceClient client = cluster.client()) {
-            client.topics().publish(client.topics().createTopic("metrics-asked"), TopicMessage.of("body"));
-            client.streams().createStream("metrics-asked", 1);
-            client.consumerGroups()
-                    .createPipe(
-                            "metrics-asked",
-                            new ConsumerGroupClient.Pipe("p", "metrics-asked", ""),
-                            StartPosition.oldest());
-        }
+        useATopicAndAStream(cluster, "metrics-asked");
         Set<String> asked = new TreeSet<>(asked(DEPLOY.resolve("prometheus/alerts.yaml")));
         asked.addAll(asked(DEPLOY.resolve("grafana/sluice.json")));
 
@@ -139,6 +133,12 @@ final class MetricsTest {
                         .build());
 
         assertThat(Requests.receiveNow(any, url)).hasSize(1);
+        useATopicAndAStream(cluster, "metrics-released");
+
+        if (Boolean.getBoolean("dump")) {
+            new StopSignal().within(Duration.ofSeconds(12));
+            Files.write(Path.of("/tmp/r/metrics"), Metrics.of(cluster).names());
+        } // DUMP
         await().atMost(Cluster.HEALTHY_WITHIN)
                 .untilAsserted(() -> assertThat(Metrics.of(cluster).names()).containsAll(Files.readAllLines(RELEASED)));
         for (String route : List.of("/metrics", "/healthz", "/readyz")) {
@@ -148,6 +148,16 @@ final class MetricsTest {
                             .statusCode())
                     .as(route)
                     .isEqualTo(200);
+        }
+    }
+
+    /** The stream has a pipe to the queue of its name. */
+    private static void useATopicAndAStream(Cluster cluster, String name) {
+        try (SluiceClient client = cluster.client()) {
+            client.topics().publish(client.topics().createTopic(name), TopicMessage.of("body"));
+            client.streams().createStream(name, 1);
+            client.consumerGroups()
+                    .createPipe(name, new ConsumerGroupClient.Pipe("p", name, ""), StartPosition.oldest());
         }
     }
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Links between hosts break, in both directions or in one, or lose packets: nothing is lost and service goes on. */
-@Tag("cluster")
+@Tag("ci")
 @ExtendWith(NetworkExtension.class)
 final class PartitionTest {
     /** TCP repeats what was not confirmed after 12.6 s in all, and then not before 25.4 s. */

@@ -13,6 +13,7 @@ import io.sluice.client.StreamRecord;
 import io.sluice.client.TopicMessage;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
+import io.sluice.cluster.harness.ClustersInTurn;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.Topics;
 import java.nio.charset.StandardCharsets;
@@ -32,16 +33,18 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Writers with numbered keys and a reader go on while shards split and merge, and leaders die and freeze. */
-@Tag("cluster")
+@Tag("ci")
+@Order(ClustersInTurn.KILLS_NODES)
 final class ReshardTest {
     @RegisterExtension
-    static final ClusterExtension CLUSTER = ClusterExtension.sharedByFaults();
+    static final ClusterExtension CLUSTER = ClusterExtension.shared();
 
     private static final String STREAM = "resharded";
     private static final int KEYS = 12;

@@ -9,10 +9,10 @@ import io.sluice.client.SluiceClient;
 import io.sluice.client.StartPosition;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
-import io.sluice.cluster.harness.ClusterPlan;
 import io.sluice.cluster.harness.Metrics;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.RaftLogs;
+import io.sluice.cluster.harness.SharedCluster;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -32,14 +32,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The files of a stream on real nodes: a follower that was away, damage, and deletion. */
-@Tag("cluster")
+@Tag("ci")
 final class SegmentFilesTest {
     @RegisterExtension
-    static final ClusterExtension CLUSTER = ClusterExtension.of(() -> ClusterPlan.ofThree()
-            .with("SLUICE_RAFT_SNAPSHOT_INTERVAL", "2s")
-            .with("SLUICE_RAFT_LOG_ENTRIES_KEPT", "0")
-            .with("SLUICE_RAFT_LOG_BYTES_FOR_FOLLOWERS", "16MB")
-            .with("SLUICE_RAFT_LOG_BYTES_KEPT", "16MB"));
+    static final ClusterExtension CLUSTER = ClusterExtension.shared(SharedCluster.SHORT_LOGS);
 
     private static final String STREAM = "files";
     private static final String LOG_HEADER = "RaftLog1";
@@ -55,6 +51,7 @@ final class SegmentFilesTest {
     @Test
     @Timeout(600)
     void aFollowerFetchesWhatItMissedAndDamageIsRepaired() throws Exception {
+        cluster.awaitNoResources();
         client.streams().createStream(STREAM, 1);
         put(0, BEFORE);
         assertThat(cluster.awaitConverged()).isEmpty();
@@ -68,7 +65,7 @@ final class SegmentFilesTest {
                 .orElseThrow();
         follower.stop();
         put(BEFORE, BEFORE + MISSED);
-        eventually(() -> RaftLogs.purgedUpTo(cluster.leader()) > committed + 5);
+        eventually(() -> RaftLogs.purgedUpTo(cluster.leader(), cluster.busiest().getTabletId()) > committed + 5);
         follower.start();
         cluster.awaitLed();
         assertThat(cluster.awaitConverged()).isEmpty();

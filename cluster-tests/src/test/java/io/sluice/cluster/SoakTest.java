@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Faults of every kind in a random order for as long as one likes: {@code ./mvnw verify
- * -Dcluster.excluded=none -Dgroups=soak -Dsoak.rounds=200}. The seed is in the name of the test.
+ * Faults of every kind in a random order for as long as one likes: {@code ./mvnw verify -Dtest=SoakTest
+ * -Dsoak.rounds=200}. The seed is in the name of the test.
  */
 @Tag("soak")
 final class SoakTest {

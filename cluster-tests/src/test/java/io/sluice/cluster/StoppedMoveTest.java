@@ -29,7 +29,7 @@ final class StoppedMoveTest {
     private static final int MESSAGES = 100;
 
     @RegisterExtension
-    static final ClusterExtension CLUSTER = ClusterExtension.sharedByFaults();
+    static final ClusterExtension CLUSTER = ClusterExtension.shared();
 
     private final Cluster cluster = CLUSTER.get();
     private final EachInTurn nodes = new EachInTurn(cluster);

@@ -45,6 +45,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Streams through the Java client on three nodes. */
 @Tag("cluster")
@@ -60,6 +62,7 @@ final class StreamsTest {
     private final StreamClient streams = client.streams();
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void everyStartPositionIsExact() {
         streams.createStream("positions", 1);
         List<RecordId> ids = streams.putAll(
@@ -90,6 +93,7 @@ final class StreamsTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void theLargestCallIsStoredOnceAndInOrderThroughEveryNode() {
         streams.createStream("large", 4);
         PutRecordsRequest.Builder request =
@@ -118,6 +122,7 @@ final class StreamsTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void aProducerLearnsWhereEachRecordIsStored() {
         streams.createStream("produced", 3);
         Random random = new Random(2);
@@ -140,6 +145,7 @@ final class StreamsTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void hashKeysAtTheBoundsFindTheirShardAmongAThousand() {
         streams.createStream("wide", 1_000);
         List<ShardInfo> shards = streams.shards("wide");
@@ -165,6 +171,7 @@ final class StreamsTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void aStreamWithAReusedNameIsAnotherStream() {
         streams.createStream("reused", 1, Map.of("a", "1"));
         streams.setRetention("reused", Duration.ofDays(7));
@@ -187,6 +194,7 @@ final class StreamsTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void badInputChangesNothing() {
         streams.createStream("strict", 2);
         OutgoingRecord good = OutgoingRecord.of("k", new byte[1 << 20]);
@@ -221,6 +229,7 @@ final class StreamsTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void aRecordOfTenMebibytesIsStoredOnceAlthoughItsRetryFollowsASplit() {
         streams.createStream("huge", 1);
         streams.setRecordKibMax("huge", 10_240);
@@ -242,6 +251,7 @@ final class StreamsTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void theAdvisedSplitHalvesTheLoad() {
         streams.createStream("advised", 1);
         List<OutgoingRecord> records = IntStream.range(0, 400)

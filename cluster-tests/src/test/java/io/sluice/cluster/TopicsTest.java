@@ -43,6 +43,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -60,6 +62,7 @@ final class TopicsTest {
     private final TopicClient topics = client.topics();
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void aMessageMeetsTheFilterOfItsPublish() {
         String topic = topics.createTopic("colors");
         String subscription = subscribe(topic, "colors", RAW);
@@ -92,6 +95,7 @@ final class TopicsTest {
 
     @ParameterizedTest
     @CsvSource({"1,SHA1withRSA", "2,SHA256withRSA"})
+    @Execution(ExecutionMode.CONCURRENT)
     void anyNodesCertificateVerifiesAnEnvelope(String version, String algorithm) throws Exception {
         String name = "signed-" + version;
         subscribe(topics.createTopic(name, Map.of("SignatureVersion", version), Map.of()), name, Map.of());
@@ -122,6 +126,7 @@ final class TopicsTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void whatAQueueCannotTakeIsADeadLetter() {
         String topic = topics.createTopic("redriven");
         client.queues().createQueue("redriven-dead");
@@ -146,6 +151,7 @@ final class TopicsTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void aFifoTopicPassesItsGroupsOnlyToFifoQueues() {
         String topic = topics.createTopic("steps.fifo", Map.of("ContentBasedDeduplication", "true"), Map.of());
         subscribe(topic, "topic-steps.fifo", RAW);
@@ -167,6 +173,7 @@ final class TopicsTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void theLargestMessagesArriveEvenIfTheTopicIsDeletedAtOnce() throws IOException {
         String topic = topics.createTopic("l".repeat(256), Map.of("MaximumMessageSize", "1048576"), Map.of());
         subscribe(topic, "largest", Map.of());
@@ -191,6 +198,7 @@ final class TopicsTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void listingsAndDeliveriesSpanPages() {
         String wide = topics.createTopic("paged-5");
         Set<String> all = new TreeSet<>();
@@ -216,6 +224,7 @@ final class TopicsTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void badInputChangesNothing() {
         String topic = topics.createTopic("strict", Map.of(), Map.of("a", "1"));
         String subscription = subscribe(topic, "strict-topic", RAW);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("cluster")
 final class TracesTest {
     @RegisterExtension
-    static final ClusterExtension CLUSTER = ClusterExtension.sharedByFaults();
+    static final ClusterExtension CLUSTER = ClusterExtension.shared();
 
     private final Cluster cluster = CLUSTER.get();
     private final EachInTurn nodes = new EachInTurn(cluster);

@@ -12,16 +12,16 @@ import io.sluice.api.v1.NodeStatus;
 import io.sluice.api.v1.StreamServiceGrpc;
 import io.sluice.api.v1.TabletStatus;
 import io.sluice.api.v1.TopicServiceGrpc;
-import io.sluice.api.v1.TransferLeaderRequest;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.TopicMessage;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.ClusterPlan;
 import io.sluice.cluster.harness.FaultRun;
-import io.sluice.cluster.harness.FirstRelease;
+import io.sluice.cluster.harness.Leaders;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.Operator;
+import io.sluice.cluster.harness.Release;
 import io.sluice.cluster.harness.StoredThings;
 import io.sluice.cluster.harness.Topics;
 import io.sluice.cluster.harness.WorkloadPlan;
@@ -29,6 +29,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,13 +46,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A cluster of the first release is upgraded node by node under load. Each run ends with the comparison of all
  * replicas, whoever leads them and whatever its release.
  */
-@Tag("cluster")
+@Tag("ci")
 final class UpgradeTest {
     private static final int FIRST = 1;
 
     @RegisterExtension
     static final ClusterExtension CLUSTER =
-            ClusterExtension.of(() -> ClusterPlan.ofThree().running(FirstRelease.node()));
+            ClusterExtension.of(() -> ClusterPlan.ofThree().running(Release.FORMAT_1.node()));
 
     private final Cluster cluster = CLUSTER.get();
     private final Operator operator = new Operator(cluster);
@@ -61,13 +62,13 @@ final class UpgradeTest {
     @Test
     @Timeout(900)
     void aClusterOfTheFirstReleaseIsUpgradedAndKeepsAllThatItHas() throws Exception {
-        things.store();
+        things.store(Instant.now());
         cluster.createQueue("subscriber", Map.of());
         SortedMap<String, Object> stored = things.described();
         NodeProcess newer = cluster.node(1);
 
         run("newer-follower", () -> upgrade(newer));
-        run("newer-leader", () -> leadAll(newer));
+        run("newer-leader", () -> Leaders.gather(cluster, newer));
         assertThat(formats(newer)).containsOnly(FIRST);
         assertNoNewKinds(newer);
         assertThat(things.described()).isEqualTo(stored);
@@ -83,10 +84,10 @@ final class UpgradeTest {
             operator.run("backup create " + backups);
             // Killed, so that the first release also replays a log that this one wrote.
             newer.kill();
-            newer.install(Optional.of(FirstRelease.node()));
+            newer.install(Optional.of(Release.FORMAT_1.node()));
             newer.start();
             cluster.awaitLed();
-            leadAll(newer);
+            Leaders.gather(cluster, newer);
         });
         assertThat(formats(cluster.node(2))).containsOnly(FIRST);
         run("finalized", () -> {
@@ -147,21 +148,6 @@ final class UpgradeTest {
         cluster.awaitLed();
     }
 
-    /** Gives every lead to one node; the balancer takes some away again. */
-    private void leadAll(NodeProcess to) {
-        for (TabletStatus tablet : cluster.tablets()) {
-            TransferLeaderRequest request = TransferLeaderRequest.newBuilder()
-                    .setTabletId(tablet.getTabletId())
-                    .setNodeId(to.id())
-                    .build();
-            await("the lead of tablet " + tablet.getTabletId())
-                    .atMost(Cluster.HEALTHY_WITHIN)
-                    .pollInterval(Duration.ofMillis(100))
-                    .ignoreExceptions()
-                    .until(() -> cluster.endpoint(to).admin().transferLeader(request), moved -> true);
-        }
-    }
-
     private Set<Integer> formats(NodeProcess asked) {
         return cluster
                 .endpoint(asked)
@@ -185,7 +171,7 @@ final class UpgradeTest {
     private void assertTheFirstReleaseRefusesTheNewFormat(NodeProcess node) throws IOException {
         node.stop();
         long printed = Files.size(node.log());
-        node.install(Optional.of(FirstRelease.node()));
+        node.install(Optional.of(Release.FORMAT_1.node()));
         node.start();
         await("the end of the first release on rows of a later format")
                 .atMost(Cluster.HEALTHY_WITHIN)

@@ -1,6 +1,9 @@
 package io.sluice.foreign;
 
+import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,12 +36,20 @@ public final class Tally {
         this.endNanos = System.nanoTime() + options.limit().toNanos();
     }
 
-    /** Books a body whose send was acknowledged. */
-    public synchronized void sent(String body) {
-        sent.add(body);
-        if (sent.size() == options.messages() / 2) {
+    /** Books a body whose send was acknowledged. After half of them it waits for the end of the standard input. */
+    public void sent(String body) {
+        if (isHalfSentWith(body)) {
             event("half_sent");
+            try {
+                System.in.transferTo(OutputStream.nullOutputStream());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
+    }
+
+    private synchronized boolean isHalfSentWith(String body) {
+        return sent.add(body) && sent.size() == options.messages() / 2;
     }
 
     /** Books a body that came. */

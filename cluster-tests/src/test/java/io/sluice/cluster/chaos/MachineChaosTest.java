@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Faults of processes, disks and clocks. A backup follows the cluster through all of them, and is restored at the end.
  */
-@Tag("soak")
+@Tag("release")
 @Timeout(value = 13, unit = TimeUnit.HOURS)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.MethodName.class)

@@ -81,6 +81,14 @@ public final class History {
                 .count();
     }
 
+    /** Whether an operation of this kind has succeeded that was invoked after this time. */
+    public boolean hasSucceededSince(Class<? extends Operation> kind, long nanos) {
+        return operations.stream()
+                .filter(kind::isInstance)
+                .anyMatch(
+                        operation -> operation.call().isOk() && operation.call().invokeNanos() - nanos > 0);
+    }
+
     /** Writes the history as text, one operation a line, for the person who looks into a red test. */
     public void write(Path file) {
         try {

@@ -4,8 +4,6 @@ import io.sluice.client.AccessCredentials;
 import io.sluice.client.NewAccessKey;
 import io.sluice.client.SluiceClient;
 import io.sluice.cluster.harness.Cluster;
-import io.sluice.cluster.harness.ClusterExtension;
-import io.sluice.cluster.harness.ClusterPlan;
 import io.sluice.cluster.harness.Endpoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,11 +20,6 @@ public final class AccessKeys {
     private static final Path ROOT_KEY = Path.of("target", "access-keys-test.key");
 
     private AccessKeys() {}
-
-    /** Three nodes that ask for keys. */
-    public static ClusterExtension cluster() {
-        return ClusterExtension.of(() -> ClusterPlan.ofThree().withKeys(rootKey()));
-    }
 
     /** The file of the root key, which is written. */
     public static Path rootKey() {

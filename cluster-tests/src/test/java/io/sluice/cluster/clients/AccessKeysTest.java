@@ -23,12 +23,11 @@ import io.sluice.client.SluiceException;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.NodeProcess;
+import io.sluice.cluster.harness.SharedCluster;
 import java.net.URI;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -39,19 +38,18 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sqs.SqsClient;
-import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.SqsException;
 
 /** Three nodes that take calls with access keys only, and what callers with the right and the wrong ones meet. */
-@Tag("cluster")
+@Tag("ci")
 final class AccessKeysTest {
-    private static final int MESSAGES = 60;
+
     private static final Duration TIME_MAX = Duration.ofMinutes(1);
 
     @RegisterExtension
-    static final ClusterExtension CLUSTER = AccessKeys.cluster();
+    static final ClusterExtension CLUSTER = ClusterExtension.shared(SharedCluster.WITH_KEYS);
 
-    private static SqsClient aws(Cluster cluster, NodeProcess node, AccessCredentials credentials) {
+    static SqsClient aws(Cluster cluster, NodeProcess node, AccessCredentials credentials) {
         return SqsClient.builder()
                 .httpClientBuilder(UrlConnectionHttpClient.builder())
                 .endpointOverride(URI.create(cluster.httpAddress(node)))
@@ -69,42 +67,6 @@ final class AccessKeysTest {
             return refused.awsErrorDetails().errorCode();
         } catch (SluiceException.Rejected refused) {
             return refused.code();
-        }
-    }
-
-    @Test
-    void aRightKeyWorksThroughTheDeathOfTheLeader() throws Exception {
-        Cluster cluster = CLUSTER.get();
-        NewAccessKey key = AccessKeys.create(cluster, "111111111111", List.of("sqs:*"));
-        NodeProcess victim = cluster.leader();
-        NodeProcess living = cluster.nodes().stream()
-                .filter(node -> node != victim)
-                .findFirst()
-                .orElseThrow();
-        try (SqsClient sqs = aws(cluster, living, key.credentials())) {
-            String url = sqs.createQueue(q -> q.queueName("signed")).queueUrl();
-            assertThat(url).endsWith("/111111111111/signed");
-            Set<String> sent = new HashSet<>();
-            for (int i = 0; i < MESSAGES; i++) {
-                if (i == MESSAGES / 2) {
-                    victim.kill();
-                }
-                String body = "b" + i;
-                sqs.sendMessage(m -> m.queueUrl(url).messageBody(body));
-                sent.add(body);
-            }
-            victim.start();
-            Set<String> received = new HashSet<>();
-            await().atMost(TIME_MAX).until(() -> {
-                for (Message message : sqs.receiveMessage(
-                                r -> r.queueUrl(url).maxNumberOfMessages(10).waitTimeSeconds(1))
-                        .messages()) {
-                    received.add(message.body());
-                    sqs.deleteMessage(d -> d.queueUrl(url).receiptHandle(message.receiptHandle()));
-                }
-                return received.size() == MESSAGES;
-            });
-            assertThat(received).isEqualTo(sent);
         }
     }
 

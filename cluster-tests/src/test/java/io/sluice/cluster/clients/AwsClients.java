@@ -2,6 +2,7 @@ package io.sluice.cluster.clients;
 
 import io.sluice.client.AccessCredentials;
 import io.sluice.cluster.harness.Commands;
+import io.sluice.cluster.harness.Prerequisites;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ final class AwsClients {
     static ForeignClient boto() {
         String python = "/usr/bin/python3";
         if (Commands.attempt(python, "-c", "import boto3").exitCode() != 0) {
-            ForeignClient.missing("Python with boto3", REMEDY);
+            throw Prerequisites.missing("Python with boto3", REMEDY);
         }
         Path program = ForeignClient.root().resolve("src/test/python/aws_client.py");
         return new ForeignClient("boto3", List.of(python, program.toString()), CREDENTIALS);
@@ -40,7 +41,7 @@ final class AwsClients {
     static ForeignClient javaScript(String file) {
         Path directory = ForeignClient.root().resolve("src/test/node");
         if (!Files.isDirectory(directory.resolve("node_modules/@aws-sdk/client-sqs"))) {
-            ForeignClient.missing("@aws-sdk/client-sqs", "npm ci --prefix cluster-tests/src/test/node");
+            throw Prerequisites.missing("@aws-sdk/client-sqs", "npm ci --prefix cluster-tests/src/test/node");
         }
         Path program = directory.resolve(file);
         return new ForeignClient("AWS SDK for JavaScript", List.of("node", program.toString()), CREDENTIALS);
@@ -50,7 +51,7 @@ final class AwsClients {
     static ForeignClient sqsConsumer() {
         Path directory = ForeignClient.root().resolve("src/test/node");
         if (!Files.isDirectory(directory.resolve("node_modules/sqs-consumer"))) {
-            ForeignClient.missing("sqs-consumer", "npm ci --prefix cluster-tests/src/test/node");
+            throw Prerequisites.missing("sqs-consumer", "npm ci --prefix cluster-tests/src/test/node");
         }
         Path program = directory.resolve("sqs_consumer_client.js");
         return new ForeignClient("sqs-consumer", List.of("node", program.toString()), CREDENTIALS);
@@ -94,7 +95,7 @@ final class AwsClients {
     static String aws(AccessCredentials key, String endpoint, List<String> words) {
         String program = "/usr/bin/aws";
         if (!Files.isExecutable(Path.of(program))) {
-            ForeignClient.missing("the AWS command line", REMEDY);
+            throw Prerequisites.missing("the AWS command line", REMEDY);
         }
         List<String> command = new ArrayList<>(List.of("env"));
         CREDENTIALS.forEach((name, value) -> command.add(name + "=" + value));
@@ -114,7 +115,7 @@ final class AwsClients {
     static ForeignClient python(String file) {
         Path packages = ForeignClient.root().resolve("target/python");
         if (!Files.isDirectory(packages)) {
-            ForeignClient.missing(
+            throw Prerequisites.missing(
                     "Celery with boto3",
                     "pip install --target cluster-tests/target/python"
                             + " -r cluster-tests/src/test/python/requirements.txt");
@@ -129,7 +130,7 @@ final class AwsClients {
     static ForeignClient kcl(int version) {
         Path built = ForeignClient.root().resolve("target/kcl/" + version);
         if (!Files.isDirectory(built)) {
-            ForeignClient.missing("the KCL", "cluster-tests/src/test/kcl/build.sh");
+            throw Prerequisites.missing("the KCL", "cluster-tests/src/test/kcl/build.sh");
         }
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         return new ForeignClient(

@@ -29,6 +29,7 @@ import io.sluice.client.TopicMessage;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.Endpoint;
+import io.sluice.cluster.harness.SharedCluster;
 import io.sluice.cluster.harness.Topics;
 import java.util.Iterator;
 import java.util.List;
@@ -39,12 +40,14 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Topics and streams on a cluster that requires access keys. */
-@Tag("cluster")
+@Tag("ci")
 final class FanoutAccessTest {
     @RegisterExtension
-    static final ClusterExtension CLUSTER = AccessKeys.cluster();
+    static final ClusterExtension CLUSTER = ClusterExtension.shared(SharedCluster.WITH_KEYS);
 
     private static final String OWN = "111111111111";
     private static final String OTHER = "222222222222";
@@ -56,6 +59,7 @@ final class FanoutAccessTest {
     private final Endpoint anonymous = new Endpoint("n1", cluster.node(1).grpcPort());
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void celeryBroadcastsToEveryWorker() {
         assertThat(AwsClients.python("celery_fanout.py")
                         .with(key(OWN, "sqs:*", "sns:*"))
@@ -64,6 +68,7 @@ final class FanoutAccessTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void leaseTablesBelongToTheirAccount() {
         String address = cluster.httpAddress(cluster.node(1));
         ForeignClient program = AwsClients.python("lease_tables.py");
@@ -76,6 +81,7 @@ final class FanoutAccessTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void groupsAndPipesNeedTheRightToReadAndToSend() {
         try (SluiceClient own = client(OWN, "*");
                 SluiceClient reader = client(OWN, "kinesis:*");
@@ -98,6 +104,7 @@ final class FanoutAccessTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void theRootKeyIsToldWhichKeyToCreate() {
         try (SluiceClient root = AccessKeys.client(cluster, AccessKeys.ROOT)) {
             assertThatThrownBy(() -> root.queues().createQueue("first")).hasMessageEndingWith("sluice key create NAME");
@@ -107,13 +114,15 @@ final class FanoutAccessTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void signedCallsReachAllThreeServices() throws Exception {
         AwsClients.python("fanout_client.py")
                 .with(key(OWN, "sqs:*", "sns:*", "kinesis:*"))
-                .runOverHttp("signed", cluster, event -> {});
+                .runOverHttp("signed", cluster, ForeignClient.Events.NONE);
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void theQueuesPolicyDecidesAndRefusedMessagesAreDeadLetters() {
         try (SluiceClient own = client(OWN, "*");
                 SluiceClient other = client(OTHER, "*")) {
@@ -147,6 +156,7 @@ final class FanoutAccessTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void scopesAndTopicPoliciesLimitCallers() {
         try (SluiceClient own = client(OWN, "*");
                 SluiceClient other = client(OTHER, "*");
@@ -193,6 +203,7 @@ final class FanoutAccessTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void aLinkNeedsNoKeyButMustBeKnown() throws Exception {
         Cluster keyed = CLUSTER.get();
         try (SluiceClient owner = AccessKeys.client(
@@ -217,6 +228,7 @@ final class FanoutAccessTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void policiesShareAStreamAndAConsumerButNotTheirManagement() {
         var own = streams(key(OWN, "*"));
         var other = streams(key(OTHER, "*"));

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sluice.client.AccessCredentials;
+import io.sluice.cluster.fault.Outage;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.Commands;
 import io.sluice.cluster.harness.Endpoint;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,12 +24,10 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.assertj.core.api.Assertions;
-import org.junit.jupiter.api.Assumptions;
 
 /**
  * A client in another language. It sends, receives and deletes, says on its output how far it is, and
- * counts at the end what was lost.
+ * counts at the end what was lost. After half of its sends it waits for the end of its input.
  *
  * @param language for people
  * @param command the program and the arguments that all runs share
@@ -36,12 +36,34 @@ import org.junit.jupiter.api.Assumptions;
 record ForeignClient(String language, List<String> command, Map<String, String> environment) {
     private static final int MESSAGES = 300;
     private static final int LINES_MAX = 10_000;
-    private static final int SECONDS_MAX = 90;
+    private static final int SECONDS_MAX = 180;
 
     /** What to do when the client says how far it is. */
-    @FunctionalInterface
     interface Events {
-        void on(String event);
+        /** Nothing happens to the cluster. */
+        Events NONE = new Events() {};
+
+        /** The client waits until {@code release} has run. */
+        default void halfSent(Runnable release) {
+            release.run();
+        }
+
+        default void halfReceived() {}
+
+        /** In the midst of sending a node dies; in the midst of receiving it comes back. */
+        static Events of(Outage outage) {
+            return new Events() {
+                @Override
+                public void halfSent(Runnable release) {
+                    outage.begin(release);
+                }
+
+                @Override
+                public void halfReceived() {
+                    outage.victim().start();
+                }
+            };
+        }
     }
 
     /** The same with an access key, where the SDKs of AWS look for one and where our programs do. */
@@ -53,6 +75,21 @@ record ForeignClient(String language, List<String> command, Map<String, String> 
         return new ForeignClient(language, command, Map.copyOf(more));
     }
 
+    /** Through the death of the node that it calls first. */
+    void runOverGrpc(String queue, Outage outage) throws IOException, InterruptedException {
+        run(queue, outage.cluster().endpoints(), Events.of(outage));
+    }
+
+    /** Through the death of the node that it calls first. */
+    void runOverHttp(String queue, Outage outage) throws IOException, InterruptedException {
+        runOverHttp(queue, outage.cluster(), Events.of(outage));
+    }
+
+    /** For libraries that know one endpoint: they call a node that lives, and must get over its errors. */
+    void runAtLivingNodes(String queue, Outage outage) throws IOException, InterruptedException {
+        follow(queue, JavaSdk.living(outage), List.of(), Events.of(outage));
+    }
+
     /** Runs it on a new queue over gRPC to its end; nothing may be lost or invented. */
     void run(String queue, List<Endpoint> endpoints, Events events) throws IOException, InterruptedException {
         List<String> words = List.of("--service-config", serviceConfig().toString());
@@ -61,12 +98,7 @@ record ForeignClient(String language, List<String> command, Map<String, String> 
 
     /** The same over AWS's wire. */
     void runOverHttp(String queue, Cluster cluster, Events events) throws IOException, InterruptedException {
-        runOverHttp(queue, cluster.nodes().stream().map(cluster::httpAddress).toList(), events);
-    }
-
-    /** The same, knowing these addresses only. */
-    void runOverHttp(String queue, List<String> addresses, Events events) throws IOException, InterruptedException {
-        follow(queue, addresses, List.of(), events);
+        follow(queue, cluster.nodes().stream().map(cluster::httpAddress).toList(), List.of(), events);
     }
 
     private void follow(String queue, List<String> addresses, List<String> further, Events events)
@@ -103,11 +135,23 @@ record ForeignClient(String language, List<String> command, Map<String, String> 
             for (String line = reader.readLine(); line != null && lines.size() < LINES_MAX; line = reader.readLine()) {
                 lines.add(line);
                 if (line.contains("\"event\"")) {
-                    events.on(new ObjectMapper().readTree(line).path("event").asText());
+                    switch (new ObjectMapper().readTree(line).path("event").asText()) {
+                        case "half_sent" -> events.halfSent(() -> release(process));
+                        case "half_received" -> events.halfReceived();
+                        default -> {}
+                    }
                 }
             }
         }
         return lines;
+    }
+
+    private static void release(Process process) {
+        try {
+            process.getOutputStream().close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The directory of this module. */
@@ -124,15 +168,6 @@ record ForeignClient(String language, List<String> command, Map<String, String> 
     /** The directory of the contracts. */
     static Path protos() {
         return root().resolveSibling("proto").resolve("src/main/proto");
-    }
-
-    /** Skips the test for want of a tool; where CI is true it fails, for there everything is installed. */
-    static void missing(String what, String remedy) {
-        String text = what + " is missing. Install it with: " + remedy;
-        if (Boolean.parseBoolean(System.getenv("CI"))) {
-            Assertions.fail(text);
-        }
-        Assumptions.abort(text);
     }
 
     static Path emptyDirectory(String name) throws IOException {

@@ -17,8 +17,10 @@ final class ForeignClientTest {
 
     private static void runThroughADeath(ForeignClient client, String queue) throws Exception {
         try (FakeCluster cluster = FakeCluster.start(3)) {
-            client.run(queue, cluster.endpoints(), event -> {
-                if (event.equals("half_sent")) {
+            client.run(queue, cluster.endpoints(), new ForeignClient.Events() {
+                @Override
+                public void halfSent(Runnable release) {
+                    release.run();
                     cluster.kill(1);
                 }
             });

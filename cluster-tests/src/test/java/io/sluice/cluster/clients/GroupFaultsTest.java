@@ -10,6 +10,7 @@ import io.sluice.client.StreamConsumerOptions;
 import io.sluice.cluster.check.GroupHistory;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
+import io.sluice.cluster.harness.ClustersInTurn;
 import io.sluice.cluster.harness.Endpoint;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.NumberedRecords;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,10 +36,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Members in Java, Python and JavaScript share a stream while they and nodes fail, and shards split and merge. A pipe
  * runs beside them.
  */
-@Tag("cluster")
+@Tag("ci")
+@Order(ClustersInTurn.KILLS_NODES)
 final class GroupFaultsTest {
     @RegisterExtension
-    static final ClusterExtension CLUSTER = ClusterExtension.sharedByFaults();
+    static final ClusterExtension CLUSTER = ClusterExtension.shared();
 
     private static final String STREAM = "shared-out";
     private static final String GROUP = "workers";

@@ -1,7 +1,6 @@
 package io.sluice.cluster.clients;
 
-import io.sluice.cluster.harness.Cluster;
-import io.sluice.cluster.harness.NodeProcess;
+import io.sluice.cluster.fault.Outage;
 import java.net.URI;
 import java.util.List;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -22,10 +21,10 @@ final class JavaSdk {
     private JavaSdk() {}
 
     /** Endpoints of the nodes that are not the one to die. */
-    static List<String> living(Cluster cluster, NodeProcess victim) {
-        return cluster.nodes().stream()
-                .filter(node -> node != victim)
-                .map(cluster::httpAddress)
+    static List<String> living(Outage outage) {
+        return outage.cluster().nodes().stream()
+                .filter(node -> node != outage.victim())
+                .map(outage.cluster()::httpAddress)
                 .toList();
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.client.SluiceClient;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
+import io.sluice.cluster.harness.ClustersInTurn;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.NumberedRecords;
 import java.io.IOException;
@@ -17,13 +18,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Programs upon the Kinesis Client Library, with Sluice as their Kinesis and their DynamoDB. */
-@Tag("cluster")
+@Tag("release")
+@Order(ClustersInTurn.KILLS_NODES)
 final class KclTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.shared();
@@ -63,7 +66,6 @@ final class KclTest {
 
     /** All run side by side, because they mostly wait. */
     @Test
-    @Tag("slow")
     @Timeout(1_200)
     void workersFollowASplitAndTakeOverFromDeadOnes() throws IOException {
         try (SluiceClient client = cluster.client()) {
@@ -81,13 +83,6 @@ final class KclTest {
             startWorkers(cluster.node(2));
             awaitAll(3);
         }
-    }
-
-    @Test
-    void botoUsesLeaseTables() {
-        assertThat(AwsClients.python("lease_tables.py")
-                        .output(cluster.httpAddress(cluster.node(1)), cluster.httpAddress(cluster.node(2))))
-                .contains("all held");
     }
 
     private void startWorkers(NodeProcess node) throws IOException {

@@ -1,6 +1,7 @@
 package io.sluice.cluster.clients;
 
 import io.sluice.cluster.harness.Commands;
+import io.sluice.cluster.harness.Prerequisites;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,11 +17,11 @@ final class NodeJsClient {
 
     static ForeignClient ready(String file) {
         if (Commands.attempt("node", "--version").exitCode() != 0) {
-            ForeignClient.missing("Node.js", "apt-get install -y nodejs npm");
+            throw Prerequisites.missing("Node.js", "apt-get install -y nodejs npm");
         }
         Path directory = ForeignClient.root().resolve("src/test/node");
         if (!Files.isDirectory(directory.resolve("node_modules/@grpc/grpc-js"))) {
-            ForeignClient.missing("@grpc/grpc-js", "npm ci --prefix cluster-tests/src/test/node");
+            throw Prerequisites.missing("@grpc/grpc-js", "npm ci --prefix cluster-tests/src/test/node");
         }
         List<String> command = List.of(
                 "node",

@@ -33,10 +33,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.opentest4j.TestAbortedException;
 import software.amazon.awssdk.services.sns.SnsClient;
 
 /** Topics deliver to real servers of each protocol. Delivery is at least once, so what arrives is compared as a set. */
-@Tag("cluster")
+@Tag("ci")
 @Timeout(600)
 final class OutsideDeliveryTest {
     private static final Supplier<OutsideServers> OUTSIDE = Suppliers.memoize(OutsideDeliveryTest::startServers);
@@ -55,6 +56,8 @@ final class OutsideDeliveryTest {
     private static OutsideServers startServers() {
         try {
             return new OutsideServers(Path.of("target", "outside").toAbsolutePath());
+        } catch (TestAbortedException skipped) {
+            throw skipped;
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }

@@ -10,6 +10,7 @@ import com.linecorp.armeria.server.Server;
 import io.sluice.cluster.harness.ClusterPlan;
 import io.sluice.cluster.harness.Commands;
 import io.sluice.cluster.harness.Ports;
+import io.sluice.cluster.harness.Prerequisites;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -45,6 +46,7 @@ final class OutsideServers implements AutoCloseable {
     private final Server https;
 
     OutsideServers(Path directory) throws Exception {
+        Prerequisites.requireProgram("openssl", "apt-get install -y openssl");
         certificate = Files.createDirectories(directory).resolve("outside.pem");
         Path key = directory.resolve("outside.key");
         password =

@@ -1,6 +1,7 @@
 package io.sluice.cluster.clients;
 
 import io.sluice.cluster.harness.Commands;
+import io.sluice.cluster.harness.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ final class PythonClient {
         command.addAll(contracts());
         Commands.Result generated = Commands.attempt(command.toArray(String[]::new));
         if (generated.exitCode() != 0) {
-            ForeignClient.missing(
+            throw Prerequisites.missing(
                     "protoc with the Python plugin (" + generated.output().strip() + ")", REMEDY);
         }
         Path program = ForeignClient.root().resolve("src/test/python").resolve(file);
@@ -58,8 +59,7 @@ final class PythonClient {
                 return candidate;
             }
         }
-        ForeignClient.missing("Python with grpcio and protobuf", REMEDY);
-        throw new IllegalStateException("unreachable: the test has ended");
+        throw Prerequisites.missing("Python with grpcio and protobuf", REMEDY);
     }
 
     private static String plugin() {

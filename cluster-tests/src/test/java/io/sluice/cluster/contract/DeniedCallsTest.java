@@ -2,6 +2,7 @@ package io.sluice.cluster.contract;
 
 import io.sluice.cluster.clients.AccessKeys;
 import io.sluice.cluster.harness.ClusterExtension;
+import io.sluice.cluster.harness.SharedCluster;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -11,10 +12,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
 
 /** Every operation is refused, by each protocol, to one who has proved who he is and may do nothing with queues. */
-@Tag("cluster")
+@Tag("ci")
 final class DeniedCallsTest {
     @RegisterExtension
-    static final ClusterExtension CLUSTER = AccessKeys.cluster();
+    static final ClusterExtension CLUSTER = ClusterExtension.shared(SharedCluster.WITH_KEYS);
 
     /** The root key makes other keys, and has no queues. */
     @TestFactory

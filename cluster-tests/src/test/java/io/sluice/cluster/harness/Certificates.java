@@ -1,10 +1,11 @@
 package io.sluice.cluster.harness;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Objects;
 
 /** Certificates of a cluster, made by the command line as a user makes them. */
 public final class Certificates {
@@ -24,9 +25,8 @@ public final class Certificates {
 
     /** Makes them, or new ones by the same authority. */
     public void issue() {
-        Path jar = Path.of(Objects.requireNonNull(System.getProperty("sluice.cli.jar"), "sluice.cli.jar"));
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Commands.run(java, "-jar", jar.toString(), "certs", directory.toString());
+        Commands.Result result = Operator.runInThisJvm(Map.of(), "certs", directory.toString());
+        assertThat(result.exitCode()).as(result.output()).isZero();
     }
 
     /** Destroys a file, as an interrupted copy might. */

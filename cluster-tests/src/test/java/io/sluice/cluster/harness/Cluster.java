@@ -45,29 +45,28 @@ public final class Cluster implements AutoCloseable {
     private final List<Endpoint> formerEndpoints = new ArrayList<>();
 
     private final ClusterPlan plan;
-    private final List<String> jvmOptions;
+
     private String bearer;
     private final Thread killer = new Thread(this::kill, "cluster-killer");
 
-    private Cluster(ClusterPlan plan, Path directory, List<String> jvmOptions) throws IOException {
+    private Cluster(ClusterPlan plan, Path directory) throws IOException {
         this.plan = plan;
-        this.jvmOptions = jvmOptions;
+
         this.bearer = plan.bearer();
         this.directory = directory;
     }
 
     /** Starts new nodes, in a directory that is emptied before, and waits until every tablet has a leader. */
     public static Cluster start(ClusterPlan plan, Path directory) throws IOException {
-        return start(plan, directory, ClassArchive.options());
-    }
-
-    static Cluster start(ClusterPlan plan, Path directory, List<String> jvmOptions) throws IOException {
-        Cluster cluster = prepare(plan, directory, "n", jvmOptions);
+        Cluster cluster = prepare(plan, directory, "n");
         try {
+            if (ClassArchive.isWanted(plan)) {
+                ClassArchive.startAndWrite(cluster);
+            }
             cluster.nodes.forEach(NodeProcess::start);
             cluster.awaitLed();
             return cluster;
-        } catch (RuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             cluster.close();
             throw new IllegalStateException("the cluster did not start; see the logs in " + cluster.directory, e);
         }
@@ -75,13 +74,9 @@ public final class Cluster implements AutoCloseable {
 
     /** Writes the configurations of nodes whose ids begin with a prefix, and starts none. */
     public static Cluster prepare(ClusterPlan plan, Path directory, String prefix) throws IOException {
-        return prepare(plan, directory, prefix, ClassArchive.options());
-    }
 
-    private static Cluster prepare(ClusterPlan plan, Path directory, String prefix, List<String> jvmOptions)
-            throws IOException {
         Directories.delete(directory);
-        Cluster cluster = new Cluster(plan, Files.createDirectories(directory).toAbsolutePath(), jvmOptions);
+        Cluster cluster = new Cluster(plan, Files.createDirectories(directory).toAbsolutePath());
         if (plan.tls()) {
             Certificates.in(cluster.directory).issue();
         }
@@ -101,7 +96,7 @@ public final class Cluster implements AutoCloseable {
         List<Integer> ports = Ports.free(4);
         Member member = new Member(id, plan.host(host), ports.get(0), ports.get(1), ports.get(2), ports.get(3));
         Path data = plan.dataDirectories().getOrDefault(host, directory.resolve(id + "-data"));
-        NodeProcess node = new NodeProcess(member, host, directory, data.toAbsolutePath(), plan, jvmOptions);
+        NodeProcess node = new NodeProcess(member, host, directory, data.toAbsolutePath(), plan);
         endpoints.add(new Endpoint(
                 id,
                 member.host(),
@@ -245,6 +240,13 @@ public final class Cluster implements AutoCloseable {
                         found -> found.map(tablet -> !tablet.getLeaderNodeId().isEmpty())
                                 .orElse(false))
                 .orElseThrow();
+    }
+
+    /** Waits until deleted resources are gone, so that the next one makes its tablet the busiest. */
+    public void awaitNoResources() {
+        await("no resources, see " + directory)
+                .atMost(HEALTHY_WITHIN)
+                .until(() -> busiest().getResources() == 0);
     }
 
     private Optional<TabletStatus> findBusiest() {

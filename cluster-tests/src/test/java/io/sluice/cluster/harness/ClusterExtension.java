@@ -1,187 +1,141 @@
 package io.sluice.cluster.harness;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
-import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
-import org.junit.jupiter.api.extension.TestWatcher;
+import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
+import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.opentest4j.TestAbortedException;
 
 /**
- * One cluster for all tests of a class, or one after the other for classes of the same habits; whole again before
- * each test. Its files are deleted afterwards unless a test failed; then their path is printed.
+ * Gives a test class a cluster of its own or one that it shares, whole again before each test. After a failure the
+ * next test gets a new cluster, and the path of the old one's files is printed.
  */
 public final class ClusterExtension
-        implements BeforeAllCallback, BeforeEachCallback, AfterAllCallback, TestExecutionExceptionHandler, TestWatcher {
+        implements BeforeAllCallback,
+                TestInstancePreConstructCallback,
+                AfterAllCallback,
+                TestExecutionExceptionHandler,
+                InvocationInterceptor {
     private static final ExtensionContext.Namespace NAMESPACE =
             ExtensionContext.Namespace.create(ClusterExtension.class);
 
-    /** Who shares a cluster. The order is that in which their classes run. */
-    enum Sharing {
-        /** Classes whose tests harm no node. */
-        PEACEFUL,
-        /** Classes whose tests kill or stop nodes, and leave their files alone. */
-        HARMFUL,
-        /** Nobody: the class has a cluster of its own. */
-        NONE
-    }
-
     private final Supplier<ClusterPlan> plan;
-    private final Sharing sharing;
-    private @Nullable Running running;
+    private final Optional<SharedCluster> shared;
+    private @Nullable CurrentCluster current;
 
-    /** A running cluster and whether its files are still wanted. */
-    private static final class Running implements AutoCloseable {
-        private final Cluster cluster;
-        private volatile boolean failed;
-
-        private Running(ClusterPlan plan, String name) {
-            Path directory = Path.of("target", "clusters", name);
-            try {
-                cluster = Cluster.start(plan, directory);
-            } catch (IOException e) {
-                throw new UncheckedIOException("cannot prepare " + directory, e);
-            }
-        }
-
-        @Override
-        public void close() {
-            cluster.close();
-            if (!failed) {
-                Directories.delete(cluster.directory());
-            }
-        }
-    }
-
-    /** At most one cluster runs: the next one that somebody asks for ends the one before. */
-    private static final class Standing implements AutoCloseable {
-        private @Nullable Running running;
-        private String name = "";
-
-        private Running of(String wanted, Supplier<ClusterPlan> plan) {
-            if (running == null || !name.equals(wanted)) {
-                close();
-                running = new Running(plan.get(), wanted);
-                name = wanted;
-            }
-            return running;
-        }
-
-        @Override
-        public void close() {
-            if (running != null) {
-                running.close();
-                running = null;
-            }
-        }
-    }
-
-    private ClusterExtension(Supplier<ClusterPlan> plan, Sharing sharing) {
+    private ClusterExtension(Supplier<ClusterPlan> plan, Optional<SharedCluster> shared) {
         this.plan = plan;
-        this.sharing = sharing;
+        this.shared = shared;
     }
 
-    /** A cluster by this plan, which is asked for when the first test of the class begins. */
+    /** A cluster of the class's own. The plan is asked for when the first test begins. */
     public static ClusterExtension of(Supplier<ClusterPlan> plan) {
-        return new ClusterExtension(plan, Sharing.NONE);
+        return new ClusterExtension(plan, Optional.empty());
     }
 
-    /**
-     * Three nodes that all classes share whose tests harm none of them. They keep AWS's pauses, for some test these.
-     */
-    public static ClusterExtension shared() {
-        return new ClusterExtension(
-                () -> ClusterPlan.ofThree()
-                        .with("SLUICE_EDGE_PAUSE_AFTER_PURGE", "always")
-                        .with("SLUICE_EDGE_PAUSE_AFTER_DELETION", "always"),
-                Sharing.PEACEFUL);
-    }
-
-    /**
-     * Three nodes that all classes share whose tests kill or stop them, and leave their files alone. What queues a test
-     * made are gone before the next one.
-     */
-    public static ClusterExtension sharedByFaults() {
-        return new ClusterExtension(ClusterPlan::ofThree, Sharing.HARMFUL);
-    }
-
-    /** Three nodes as a user starts them. */
+    /** Three nodes of the class's own, as a user starts them. */
     public static ClusterExtension ofThree() {
         return of(ClusterPlan::ofThree);
     }
 
-    Sharing sharing() {
-        return sharing;
+    /** {@link SharedCluster#DEFAULT}. */
+    public static ClusterExtension shared() {
+        return shared(SharedCluster.DEFAULT);
+    }
+
+    /** Resources stay after a test, so each test needs names of its own. {@link ClustersInTurn} orders the classes. */
+    public static ClusterExtension shared(SharedCluster cluster) {
+        return new ClusterExtension(cluster::plan, Optional.of(cluster));
+    }
+
+    Optional<SharedCluster> sharedCluster() {
+        return shared;
     }
 
     /** The running cluster. */
     public Cluster get() {
-        return running().cluster;
+        return current().get();
     }
 
-    private Running running() {
-        return Objects.requireNonNull(running, "the cluster runs only while tests do");
+    private CurrentCluster current() {
+        return Objects.requireNonNull(current, "the cluster runs only while tests do");
+    }
+
+    /** The store closes what it holds at the end of the whole run. */
+    @Override
+    public void beforeAll(ExtensionContext context) throws IOException {
+        current = context.getRoot()
+                .getStore(NAMESPACE)
+                .computeIfAbsent("current", key -> new CurrentCluster(), CurrentCluster.class);
+        prepare(context);
     }
 
     @Override
-    public void beforeAll(ExtensionContext context) {
-        running = standing(context)
-                .of(sharing == Sharing.NONE ? name(context) : sharing.name().toLowerCase(Locale.ROOT), plan);
+    public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
+        return ExtensionContextScope.TEST_METHOD;
+    }
+
+    /** Before the instance, whose fields may hold the cluster. Concurrent tests harm no node, and keep theirs. */
+    @Override
+    public void preConstructTestInstance(TestInstanceFactoryContext test, ExtensionContext context) throws IOException {
+        if (context.getExecutionMode() == ExecutionMode.SAME_THREAD) {
+            prepare(context);
+        }
+    }
+
+    private void prepare(ExtensionContext context) throws IOException {
+        String name = shared.map(cluster -> cluster.name().toLowerCase(Locale.ROOT))
+                .orElse(context.getRequiredTestClass().getSimpleName());
+        current().prepare(name, plan);
     }
 
     /** Idle nodes would take CPU from following classes that start clusters by themselves. */
     @Override
     public void afterAll(ExtensionContext context) {
-        if (sharing == Sharing.NONE) {
-            standing(context).close();
+        if (shared.isEmpty()) {
+            current().close();
         }
     }
 
-    /** The store closes what it holds at the end of the whole run. */
-    private static Standing standing(ExtensionContext context) {
-        return context.getRoot().getStore(NAMESPACE).computeIfAbsent("standing", key -> new Standing(), Standing.class);
-    }
-
-    private static String name(ExtensionContext context) {
-        return context.getRequiredTestClass().getSimpleName();
-    }
-
     @Override
-    public void beforeEach(ExtensionContext context) {
-        get().nodes().forEach(NodeProcess::start);
-        get().awaitLed();
-        if (sharing == Sharing.HARMFUL) {
-            // The leader that a test means is that of its own queue.
-            QueueSweep.deleteAll(get().endpoints().get(0));
+    public void interceptDynamicTest(
+            Invocation<@Nullable Void> invocation, DynamicTestInvocationContext test, ExtensionContext context)
+            throws Throwable {
+        try {
+            invocation.proceed();
+        } catch (Throwable thrown) {
+            handleTestExecutionException(context, thrown);
         }
     }
 
     /** Adds why nodes ended to a failure, because a build server may keep nothing but its message. */
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable thrown) throws Throwable {
+        if (thrown instanceof TestAbortedException) {
+            throw thrown;
+        }
+        current().markDamaged();
+        System.out.println(context.getDisplayName() + " failed; configuration, logs and data of the nodes are in "
+                + get().directory());
         List<String> ends = new ArrayList<>();
         for (NodeProcess node : get().nodes()) {
             node.reasonsForEnding().forEach(reason -> ends.add(node + " " + reason));
         }
-        throw ends.isEmpty() || thrown instanceof TestAbortedException
+        throw ends.isEmpty()
                 ? thrown
                 : new AssertionError(thrown.getMessage() + "\nNodes that ended by themselves: " + ends, thrown);
-    }
-
-    @Override
-    public void testFailed(ExtensionContext context, @Nullable Throwable cause) {
-        running().failed = true;
-        System.out.println(name(context) + ", " + context.getDisplayName()
-                + " failed; configuration, logs and data of the nodes are in " + get().directory());
     }
 }

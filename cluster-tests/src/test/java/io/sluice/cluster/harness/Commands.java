@@ -3,12 +3,15 @@ package io.sluice.cluster.harness;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Short commands of the operating system. */
+/** Commands of the operating system, each with a deadline. */
 public final class Commands {
-    private static final long SECONDS_MAX = 60;
+    private static final Duration TIME_MAX = Duration.ofMinutes(3);
 
     private Commands() {}
 
@@ -31,20 +34,43 @@ public final class Commands {
 
     /** The same in an environment and a directory of its own. */
     static Result attempt(ProcessBuilder command) {
+        return attempt(command, TIME_MAX);
+    }
+
+    /** The output goes to a file, because reading a pipe has no deadline. */
+    static Result attempt(ProcessBuilder command, Duration timeMax) {
         try {
-            Process process = command.redirectErrorStream(true).start();
-            process.getOutputStream().close();
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (!process.waitFor(SECONDS_MAX, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                throw new IllegalStateException(command.command() + " took more than " + SECONDS_MAX + " s");
+            Path output = Files.createTempFile("sluice-command", ".txt");
+            try {
+                return attempt(command.redirectErrorStream(true).redirectOutput(output.toFile()), timeMax, output);
+            } finally {
+                Files.delete(output);
             }
-            return new Result(process.exitValue(), output);
         } catch (IOException e) {
             return new Result(127, String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new UncheckedIOException(new IOException("interrupted in " + command.command(), e));
+        }
+    }
+
+    private static Result attempt(ProcessBuilder command, Duration timeMax, Path output)
+            throws IOException, InterruptedException {
+        Process process = command.start();
+        try {
+            process.getOutputStream().close();
+            boolean ended = process.waitFor(timeMax.toMillis(), TimeUnit.MILLISECONDS);
+            String printed = new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
+            if (!ended) {
+                throw new IllegalStateException(command.command() + " took more than " + timeMax + ": " + printed);
+            }
+            return new Result(process.exitValue(), printed);
+        } finally {
+            if (process.isAlive()) {
+                List<ProcessHandle> children = process.descendants().toList();
+                process.destroyForcibly();
+                children.forEach(ProcessHandle::destroyForcibly);
+            }
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.sluice.cluster.harness;
 
+import static org.awaitility.Awaitility.await;
+
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
@@ -157,6 +159,15 @@ public final class EveryOperation implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Waits for two more successes of each operation: the first may have begun before this call. */
+    public void awaitEveryOperation() {
+        long fromNanos = System.nanoTime();
+        successes.forEach((kind, ends) -> await(kind)
+                .atMost(Cluster.HEALTHY_WITHIN)
+                .pollDelay(Duration.ZERO)
+                .until(() -> ends.stream().filter(end -> end - fromNanos > 0).count() >= 2));
     }
 
     /** Longest time in the span without the end of a successful call, by operation. */

@@ -22,9 +22,6 @@ public final class FaultRun {
     /** No public operation may fail for longer when one node of three dies. */
     public static final Duration STALL_MAX = Duration.ofSeconds(5);
 
-    /** How long the load runs after a death: longer than a stall may last, so that one which is too long is seen. */
-    public static final Duration OBSERVED = Duration.ofSeconds(6);
-
     /** What faults a test makes, while the load runs. */
     @FunctionalInterface
     public interface Faults {
@@ -74,6 +71,17 @@ public final class FaultRun {
 
     /** The same with other options. */
     public Report run(Faults faults, CheckOptions options) throws Exception {
+        Report report = runBesideOthers(faults, options);
+        assertThat(cluster.awaitConverged()).as("the replicas after %s", queue).isEmpty();
+        return report;
+    }
+
+    /** The same without the comparison of the replicas, which needs a cluster at rest. */
+    public Report runBesideOthers(Faults faults) throws Exception {
+        return runBesideOthers(faults, CheckOptions.faulty());
+    }
+
+    private Report runBesideOthers(Faults faults, CheckOptions options) throws Exception {
         String url = cluster.createQueue(queue, attributes());
         try (Workload load = new Workload(cluster.endpoints(), url, plan)) {
             load.start();
@@ -101,7 +109,7 @@ public final class FaultRun {
         List<Violation> violations = new ArrayList<>(new QueueChecker(options).check(load.history()));
         AvailabilityWatch watch = new AvailabilityWatch(load.history());
         violations.addAll(watch.check(to, KINDS));
-        violations.addAll(cluster.awaitConverged());
+
         Path file = cluster.directory().resolve(queue + "-history.txt");
         load.history().write(file);
         assertThat(violations).as("history in %s, drained: %s", file, drained).isEmpty();

@@ -1,5 +1,6 @@
 package io.sluice.cluster.harness;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,6 +74,7 @@ public final class Launcher {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(name -> name.startsWith("SLUICE_"));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("AWS_EC2_METADATA_DISABLED", "true");
         builder.environment().put("SLUICE_DATA", data.toString());
         // InstallTest runs the launcher without it.
         builder.environment().put("SLUICE_JVM_OPTS", String.join(" ", NodeProcess.C1_ONLY));
@@ -80,8 +82,20 @@ public final class Launcher {
         return builder;
     }
 
-    /** Deletes what the nodes have kept. */
-    public void deleteData() {
+    /** The launcher of the same cluster in another environment. */
+    public Launcher with(Map<String, String> otherEnvironment) {
+        return new Launcher(script, data, port, otherEnvironment);
+    }
+
+    /** Counts how often the nodes have started, and deletes what they have kept. */
+    public void deleteData() throws IOException {
+        for (int number = 1; Files.exists(log(number)); number++) {
+            NodeStarts.addFrom(log(number), Files.readString(log(number)));
+        }
         Directories.delete(data);
+    }
+
+    public Path log(int node) {
+        return data.resolve("n" + node + "/node.log");
     }
 }

@@ -9,10 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -30,8 +28,6 @@ public final class NetworkExtension
         implements BeforeAllCallback, AfterAllCallback, InvocationInterceptor, ParameterResolver {
     static final int NODES = 6;
 
-    private static final String MISSING =
-            "needs the right to make network namespaces, and the packages iproute2 and nftables: run as root";
     private static final long END_SECONDS = 20;
 
     private @Nullable TestNetwork network;
@@ -40,12 +36,10 @@ public final class NetworkExtension
 
     @Override
     public void beforeAll(ExtensionContext context) throws IOException {
-        Optional<TestNetwork> made = TestNetwork.make(NODES);
-        if (made.isEmpty() && Boolean.parseBoolean(System.getenv("CI"))) {
-            throw new AssertionError(MISSING);
-        }
-        Assumptions.assumeTrue(made.isPresent(), MISSING);
-        TestNetwork hosts = made.orElseThrow();
+        TestNetwork hosts = TestNetwork.make(NODES)
+                .orElseThrow(() -> Prerequisites.missing(
+                        "The right to make network namespaces",
+                        "run as root, with the packages iproute2 and nftables"));
         network = hosts;
         List<String> command = new ArrayList<>(hosts.enter(hosts.client()));
         command.add(ProcessHandle.current().info().command().orElse("java"));

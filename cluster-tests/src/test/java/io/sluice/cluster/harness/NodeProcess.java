@@ -43,15 +43,14 @@ public final class NodeProcess {
     private final Path log;
     private final int number;
     private final ClusterPlan plan;
-    private final List<String> jvmOptions;
+
     private final Map<String, String> settings;
     /** Empty for that of this build. */
     private Optional<Path> program;
 
     private @Nullable Process process;
 
-    NodeProcess(
-            Member member, int number, Path directory, Path dataDirectory, ClusterPlan plan, List<String> jvmOptions) {
+    NodeProcess(Member member, int number, Path directory, Path dataDirectory, ClusterPlan plan) {
         this.member = member;
         this.directory = directory;
         this.configuration = directory.resolve(member.id() + ".yaml");
@@ -64,11 +63,11 @@ public final class NodeProcess {
         this.settings = all;
         this.number = number;
         this.plan = plan;
-        this.jvmOptions = List.copyOf(jvmOptions);
+
         this.program = plan.program();
     }
 
-    private List<String> command() {
+    private List<String> command(List<String> archiveOptions) {
         Path jar = program.orElseGet(
                 () -> Path.of(Objects.requireNonNull(System.getProperty("sluice.node.jar"), "sluice.node.jar")));
         if (!Files.isRegularFile(jar)) {
@@ -81,7 +80,7 @@ public final class NodeProcess {
         words.addAll(JVM);
         words.addAll(C1_ONLY);
         if (program.isEmpty()) {
-            words.addAll(jvmOptions); // they name an archive of this build's classes
+            words.addAll(archiveOptions); // they name an archive of this build's classes
         }
         words.addAll(List.of("-jar", jar.toAbsolutePath().normalize().toString()));
         words.addAll(List.of("--config", configuration.toString()));
@@ -129,8 +128,8 @@ public final class NodeProcess {
 
     /** Runs the node's program with further arguments, and waits for its end. */
     public Commands.Result run(String... arguments) {
-        return Commands.attempt(
-                Stream.concat(command().stream(), Stream.of(arguments)).toArray(String[]::new));
+        return Commands.attempt(Stream.concat(command(ClassArchive.options()).stream(), Stream.of(arguments))
+                .toArray(String[]::new));
     }
 
     /** The arguments by which {@code sluice node} names this node and its address. */
@@ -178,11 +177,15 @@ public final class NodeProcess {
     }
 
     /** Starts the process unless it runs; does not wait until it is ready. */
-    public synchronized void start() {
+    public void start() {
+        start(ClassArchive.options());
+    }
+
+    synchronized void start(List<String> archiveOptions) {
         if (isAlive()) {
             return;
         }
-        ProcessBuilder builder = new ProcessBuilder(command())
+        ProcessBuilder builder = new ProcessBuilder(command(archiveOptions))
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
@@ -190,6 +193,7 @@ public final class NodeProcess {
         builder.environment().putAll(settings);
         try {
             process = builder.start();
+            NodeStarts.add(log, 1);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start " + id(), e);
         }

@@ -3,7 +3,11 @@ package io.sluice.cluster.harness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.api.v1.ListNodesRequest;
+import io.sluice.client.AccessCredentials;
+import io.sluice.client.cli.Main;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,8 +17,12 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 
-/** Runs the command line against a cluster, and restarts nodes that end, as a supervisor does. */
-public record Operator(Cluster cluster, Map<String, String> environment) {
+/**
+ * Runs the command line against a cluster, and restarts nodes that end, as a supervisor does.
+ *
+ * @param aws variables for AWS's SDK, which reads only those of its process. Without any, commands run in this JVM
+ */
+public record Operator(Cluster cluster, Map<String, String> aws) {
     private static final Duration CHANGED_WITHIN = Duration.ofMinutes(3);
 
     public Operator(Cluster cluster) {
@@ -29,7 +37,7 @@ public record Operator(Cluster cluster, Map<String, String> environment) {
     }
 
     public Commands.Result attempt(String words) {
-        return Commands.attempt(command(words));
+        return aws.isEmpty() ? runInThisJvm(environment(), words.split(" ")) : Commands.attempt(command(words));
     }
 
     /** Starts a command that the caller must end. */
@@ -78,28 +86,32 @@ public record Operator(Cluster cluster, Map<String, String> environment) {
         }
     }
 
-    private ProcessBuilder command(String words) {
-        return command(words, ClassArchive.commandLineOptions(writing -> Commands.attempt(command("status", writing))));
+    static Commands.Result runInThisJvm(Map<String, String> environment, String... words) {
+        StringWriter printed = new StringWriter();
+        PrintWriter out = new PrintWriter(printed, true);
+        return new Commands.Result(Main.run(environment, out, out, words), printed.toString());
     }
 
-    private ProcessBuilder command(String words, List<String> jvmOptions) {
+    private ProcessBuilder command(String words) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC"));
-        command.addAll(jvmOptions);
-        command.addAll(List.of("-jar", Objects.requireNonNull(System.getProperty("sluice.cli.jar"))));
+                "-XX:+UseSerialGC",
+                "-jar",
+                Objects.requireNonNull(System.getProperty("sluice.cli.jar"))));
         command.addAll(List.of(words.split(" ")));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(name -> name.startsWith("SLUICE_") || name.startsWith("AWS_"));
-        builder.environment().putAll(environment);
-        builder.environment()
-                .put(
-                        "SLUICE_ENDPOINTS",
-                        cluster.endpoints().stream().map(Endpoint::address).collect(Collectors.joining(",")));
-        if (!cluster.bearer().isEmpty()) {
-            builder.environment().put("SLUICE_CREDENTIALS", cluster.bearer());
-        }
+        builder.environment().putAll(aws);
+        builder.environment().putAll(environment());
         return builder;
+    }
+
+    private Map<String, String> environment() {
+        return Map.of(
+                "SLUICE_ENDPOINTS",
+                cluster.endpoints().stream().map(Endpoint::address).collect(Collectors.joining(",")),
+                AccessCredentials.VARIABLE,
+                cluster.bearer());
     }
 }

@@ -4,10 +4,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What the names of a node's log files tell. */
@@ -16,13 +14,16 @@ public final class RaftLogs {
 
     private RaftLogs() {}
 
-    /** First entry that the log which was purged furthest still has; 0 when none was purged. */
-    public static long purgedUpTo(NodeProcess node) {
+    /** First entry that the tablet's log still has; 0 when it was never purged. */
+    public static long purgedUpTo(NodeProcess node, int tablet) {
+        String groupSuffix = "%06x".formatted(tablet);
         try (Stream<Path> files = Files.walk(node.dataDirectory())) {
-            Map<Path, Long> firsts = files.filter(file ->
+            return files.filter(file ->
                             SEGMENT.matcher(file.getFileName().toString()).matches())
-                    .collect(Collectors.toMap(Path::getParent, RaftLogs::start, Math::min));
-            return firsts.values().stream().mapToLong(Long::longValue).max().orElse(0);
+                    .filter(file -> file.getParent().toString().endsWith(groupSuffix + "/current"))
+                    .mapToLong(RaftLogs::start)
+                    .min()
+                    .orElse(0);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot list the logs of " + node, e);
         } catch (UncheckedIOException e) {

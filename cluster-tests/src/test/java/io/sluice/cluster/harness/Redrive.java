@@ -27,12 +27,12 @@ import java.util.function.Function;
  * messages are under way.
  */
 public final class Redrive implements AutoCloseable {
-    private static final int MESSAGES = 1_000;
+    private static final int MESSAGES = 400;
     private static final int BATCH = 10;
     private static final int GROUPS = 20;
     private static final int RECEIVERS = 2;
-    private static final int MOVES_PER_SECOND = 100;
-    private static final Duration BETWEEN_RECEIVES = Duration.ofMillis(60);
+    private static final int MOVES_PER_SECOND = 50;
+    private static final Duration BETWEEN_RECEIVES = Duration.ofMillis(150);
     private static final Duration BUDGET = Duration.ofSeconds(30);
     private static final Duration SETTLED_WITHIN = Duration.ofSeconds(60);
     private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
@@ -103,11 +103,6 @@ public final class Redrive implements AutoCloseable {
             QueueCaller receiver = caller("receiver-" + i, source);
             threads.execute(() -> fail(receiver));
         }
-    }
-
-    /** Lets it run for this long. */
-    public void runFor(Duration time) {
-        new StopSignal().within(time);
     }
 
     private void fail(QueueCaller receiver) {

@@ -18,6 +18,8 @@ public final class S3Server implements AutoCloseable {
     private final String url;
 
     public S3Server(Path directory) throws IOException {
+        Prerequisites.requireProgram("weed", "install SeaweedFS");
+        Prerequisites.requireProgram("aws", "apt-get install -y awscli");
         Files.createDirectories(directory);
         Path identities = Files.writeString(directory.resolve("s3.json"), """
         {"identities": [{"name": "backup", "actions": ["Admin", "Read", "Write", "List"],
@@ -47,10 +49,6 @@ public final class S3Server implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("server.log").toFile())
                 .start();
-    }
-
-    public static boolean isInstalled() {
-        return Commands.attempt("weed", "version").exitCode() == 0;
     }
 
     /** Waits for the server, creates the bucket, and returns the environment of a client. */

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 
 /** A file system of its own in memory, so that one node's disk can be full and no other's. */
 public final class SmallDisk implements AutoCloseable {
@@ -14,8 +13,8 @@ public final class SmallDisk implements AutoCloseable {
         this.directory = directory;
     }
 
-    /** Mounts one of this size; empty when this user may not mount. */
-    public static Optional<SmallDisk> mount(Path directory, int megabytes) {
+    /** Mounts one of this size. */
+    public static SmallDisk mount(Path directory, int megabytes) {
         try {
             Files.createDirectories(directory);
         } catch (IOException e) {
@@ -23,7 +22,8 @@ public final class SmallDisk implements AutoCloseable {
         }
         Commands.Result result = Commands.attempt(
                 "mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m", "tmpfs", directory.toString());
-        return result.exitCode() == 0 ? Optional.of(new SmallDisk(directory)) : Optional.empty();
+        Prerequisites.require(result.exitCode() == 0, "The right to mount a tmpfs", "run as root");
+        return new SmallDisk(directory);
     }
 
     /** Where it is mounted. */

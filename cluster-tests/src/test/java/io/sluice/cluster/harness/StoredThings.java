@@ -26,6 +26,7 @@ import io.sluice.api.v1.SetDeliveryRequest;
 import io.sluice.api.v1.SetGroupPolicyRequest;
 import io.sluice.api.v1.TagQueueRequest;
 import io.sluice.api.v1.TraceMessageRequest;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** One of each thing that a cluster can store. None changes by itself for as long as a test takes. */
 public final class StoredThings {
@@ -46,8 +48,8 @@ public final class StoredThings {
     private final EachInTurn nodes;
     private final List<String> traced = new ArrayList<>();
     private String receipt = "";
-    private SendMessageResponse keyed = SendMessageResponse.getDefaultInstance();
-    private SendMessageResponse ordered = SendMessageResponse.getDefaultInstance();
+    private String keyedId = "";
+    private String orderedAnswer = "";
 
     /** Nothing yet. */
     public StoredThings(Cluster cluster) {
@@ -55,14 +57,29 @@ public final class StoredThings {
         this.nodes = new EachInTurn(cluster);
     }
 
-    /** Stores them. */
-    public void store() {
+    /** What was stored earlier, by the {@link #ids} that it got then. */
+    public StoredThings(Cluster cluster, List<String> ids) {
+        this(cluster);
+        this.receipt = ids.get(0);
+        this.keyedId = ids.get(1);
+        this.orderedAnswer = ids.get(2);
+        this.traced.addAll(ids.subList(3, ids.size()));
+    }
+
+    /** The receipt and the ids that the cluster gave out, which later calls need. */
+    public List<String> ids() {
+        return Stream.concat(Stream.of(receipt, keyedId, orderedAnswer), traced.stream())
+                .toList();
+    }
+
+    /** Stores them in a cluster whose clock shows this time. */
+    public void store(Instant now) {
         createQueues();
         storeDeadLetter();
         storeStandardMessages();
         storeGroups();
         storeTenants();
-        storeSchedules();
+        storeSchedules(now);
         var unused = nodes.askNode(endpoint -> endpoint.admin()
                 .createAccessKey(CreateAccessKeyRequest.newBuilder()
                         .setName("reader")
@@ -114,11 +131,11 @@ public final class StoredThings {
                                 .build()));
         send(message(STANDARD, "delayed").setDelaySeconds(900));
         send(message(STANDARD, "short-lived").setTimeToLiveSeconds(3_000));
-        keyed = sendWithKey();
+        keyedId = sendWithKey().getMessageId();
     }
 
     private void storeGroups() {
-        ordered = sendInOrder("first");
+        orderedAnswer = sendInOrder("first");
         var unused = sendInOrder("second");
         call(queues -> queues.setGroupPolicy(SetGroupPolicyRequest.newBuilder()
                 .setQueueUrl(FIFO)
@@ -145,8 +162,8 @@ public final class StoredThings {
                 .build()));
     }
 
-    private void storeSchedules() {
-        long tomorrowMillis = System.currentTimeMillis() + TimeUnit.DAYS.toMillis(1);
+    private void storeSchedules(Instant now) {
+        long tomorrowMillis = now.toEpochMilli() + TimeUnit.DAYS.toMillis(1);
         call(queues -> queues.scheduleMessage(ScheduleMessageRequest.newBuilder()
                 .setQueueUrl(STANDARD)
                 .setScheduleId("once")
@@ -172,6 +189,11 @@ public final class StoredThings {
         return SendMessageRequest.newBuilder().setQueueUrl(queue).setMessageBody(body);
     }
 
+    /** Adds a visible message to the standard queue. */
+    public void send(String body) {
+        send(message(STANDARD, body));
+    }
+
     private void send(SendMessageRequest.Builder message) {
         SendMessageResponse sent = nodes.ask(queues -> queues.sendMessage(message.build()));
         if (message.getQueueUrl().equals(STANDARD)) {
@@ -185,12 +207,13 @@ public final class StoredThings {
         return nodes.ask(queues -> queues.sendMessage(request));
     }
 
-    private SendMessageResponse sendInOrder(String body) {
+    /** Returns the whole answer in one line. */
+    private String sendInOrder(String body) {
         SendMessageRequest request = message(FIFO, body)
                 .setMessageGroupId("group-" + body)
                 .setMessageDeduplicationId("id-" + body)
                 .build();
-        return nodes.ask(queues -> queues.sendMessage(request));
+        return String.join("; ", Facts.of(Map.of("sent", nodes.ask(queues -> queues.sendMessage(request)))));
     }
 
     /** All that calls tell of them, by call; equal for as long as nothing is lost or altered. */
@@ -256,8 +279,8 @@ public final class StoredThings {
     public void assertRemembered() {
         SendMessageResponse again = sendWithKey();
         assertThat(again.getReplayed()).isTrue();
-        assertThat(again.getMessageId()).isEqualTo(keyed.getMessageId());
-        assertThat(sendInOrder("first")).isEqualTo(ordered);
+        assertThat(again.getMessageId()).isEqualTo(keyedId);
+        assertThat(sendInOrder("first")).isEqualTo(orderedAnswer);
         List<Long> before = nodes.counters(STANDARD);
         new Worker(nodes, STANDARD, "worker-2").delete(receipt);
         assertThat(nodes.counters(STANDARD)).containsExactly(before.get(0), before.get(1) - 1, before.get(2));

@@ -1,5 +1,7 @@
 package io.sluice.cluster.harness;
 
+import static org.awaitility.Awaitility.await;
+
 import io.sluice.cluster.check.Delivery;
 import io.sluice.cluster.check.History;
 import io.sluice.cluster.check.Operation;
@@ -15,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /** Senders and receivers on one queue; whatever they see goes into a history. */
 public final class Workload implements AutoCloseable {
@@ -87,6 +90,15 @@ public final class Workload implements AutoCloseable {
     /** How many sends were acknowledged. */
     public long acknowledged() {
         return history.count(Operation.Send.class, Outcome.OK);
+    }
+
+    /** Waits until a send, a receive and a delete have succeeded that began after this call. */
+    public void awaitEveryOperation() {
+        long fromNanos = System.nanoTime();
+        await("every operation on " + queueUrl)
+                .atMost(Cluster.HEALTHY_WITHIN)
+                .until(() -> Stream.of(Operation.Send.class, Operation.Receive.class, Operation.Delete.class)
+                        .allMatch(kind -> history.hasSucceededSince(kind, fromNanos)));
     }
 
     /** Lets it run for this long; other threads do the work. */

@@ -127,4 +127,21 @@ public record WorkloadPlan(
     public static WorkloadPlan orderly(long seed) {
         return new WorkloadPlan(2, 2, 40, 20_000, 1_000, 30, 0, 0, seed);
     }
+
+    public WorkloadPlan withSendsPerSecond(int rate) {
+        return new WorkloadPlan(
+                senders,
+                receivers,
+                rate,
+                messagesMax,
+                bodyBytesMax,
+                visibilitySeconds,
+                troublePercent,
+                delayPercent,
+                unseenMax,
+                groups,
+                fair,
+                habit,
+                seed);
+    }
 }

@@ -55,7 +55,7 @@ public final class JmsProgram {
         });
         connection.start();
         tally.await();
-        connection.close();
+        connection.stop(); // waits for the listeners; closing would also wait out each long poll
         System.exit(tally.close() ? 0 : 1);
     }
 

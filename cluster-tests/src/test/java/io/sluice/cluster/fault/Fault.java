@@ -1,0 +1,85 @@
+package io.sluice.cluster.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.cluster.harness.Cluster;
+import io.sluice.cluster.harness.FaultRun;
+import io.sluice.cluster.harness.NodeProcess;
+import java.time.Duration;
+import java.util.Optional;
+
+/** What happens to a cluster of three nodes in each round of a {@link Scenario}. */
+public enum Fault {
+    /** SIGKILL of the node that leads every tablet. */
+    KILL_LEADER,
+    /**
+     * SIGKILL of another node in each round, while each node leads one data tablet. So every tablet loses a follower,
+     * and work between two tablets loses one side only.
+     */
+    KILL_IN_TURN,
+    /** SIGKILL of the node that leads every tablet, and of a second node. */
+    KILL_MAJORITY,
+    KILL_ALL,
+    /** SIGTERM of all nodes, each of which must end by itself. */
+    STOP_ALL,
+    /** SIGSTOP of the node that leads every tablet. */
+    PAUSE_LEADER,
+    /** Like {@link #KILL_IN_TURN}, with SIGSTOP. */
+    PAUSE_IN_TURN;
+
+    /** Whether the victim leads every tablet when the fault is made. */
+    boolean hitsEveryLeader() {
+        return this == KILL_LEADER || this == KILL_MAJORITY || this == PAUSE_LEADER;
+    }
+
+    /** Whether the cluster must serve during the fault. */
+    boolean leavesMajority() {
+        return this != KILL_MAJORITY && this != KILL_ALL && this != STOP_ALL;
+    }
+
+    /** How long the fault lasts even if no check needs it any more. */
+    Duration lastsAtLeast() {
+        return switch (this) {
+            case KILL_LEADER, KILL_MAJORITY, KILL_ALL, STOP_ALL -> Duration.ZERO;
+            // No election marks the end of a follower's death, and a stall may begin late.
+            case KILL_IN_TURN -> FaultRun.STALL_MAX.plusSeconds(1);
+            case PAUSE_LEADER -> Duration.ofSeconds(10);
+            case PAUSE_IN_TURN -> Duration.ofSeconds(3);
+        };
+    }
+
+    /** For how long an operation may fail; empty where no limit is promised. */
+    Optional<Duration> stallMax() {
+        return switch (this) {
+            case KILL_LEADER, KILL_IN_TURN -> Optional.of(FaultRun.STALL_MAX);
+            case PAUSE_LEADER -> Optional.of(lastsAtLeast()); // another node has served meanwhile
+            case KILL_MAJORITY, KILL_ALL, STOP_ALL, PAUSE_IN_TURN -> Optional.empty();
+        };
+    }
+
+    void make(Cluster cluster, NodeProcess victim, NodeProcess survivor) {
+        switch (this) {
+            case KILL_LEADER, KILL_IN_TURN -> victim.kill();
+            case KILL_MAJORITY ->
+                cluster.nodes().stream().filter(node -> node != survivor).forEach(NodeProcess::kill);
+            case KILL_ALL -> cluster.nodes().forEach(NodeProcess::kill);
+            case STOP_ALL ->
+                assertThat(cluster.nodes().parallelStream()
+                                .map(NodeProcess::stop)
+                                .toList())
+                        .as("each node ended by itself")
+                        .containsOnly(true);
+            case PAUSE_LEADER, PAUSE_IN_TURN -> victim.pause();
+        }
+    }
+
+    /** Returns when the cluster is whole again. */
+    void repair(Cluster cluster, NodeProcess victim) {
+        if (this == PAUSE_LEADER || this == PAUSE_IN_TURN) {
+            victim.resume();
+        } else {
+            cluster.nodes().forEach(NodeProcess::start);
+        }
+        cluster.awaitLed();
+    }
+}

@@ -1,0 +1,39 @@
+package io.sluice.cluster.harness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** A released version of the node. Its data must open, and its clusters must upgrade, for ever. */
+public enum Release {
+    FORMAT_1("ed3c5bc148adf16981cd12b5decab22e96e84226"),
+    FORMAT_4("e34965bc24846bb0a41778e5ae4b746f9c86b84e");
+
+    private static final Duration BUILD_MAX = Duration.ofMinutes(10);
+    private static final int NO_SUCH_COMMIT = 3;
+
+    private final String commit;
+
+    Release(String commit) {
+        this.commit = commit;
+    }
+
+    /** Whether it has topics and streams. */
+    public boolean hasFanout() {
+        return this != FORMAT_1;
+    }
+
+    /** Its jar, which is built from the repository's history unless the user's cache has it. */
+    public Path node() {
+        ProcessBuilder build = new ProcessBuilder("src/test/releases/build.sh", commit);
+        build.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        Commands.Result built = Commands.attempt(build, BUILD_MAX);
+        Prerequisites.require(
+                built.exitCode() != NO_SUCH_COMMIT, "Commit " + commit, "use a git clone with the whole history");
+        assertThat(built.exitCode()).as(built.output()).isZero();
+        List<String> lines = built.output().lines().toList();
+        return Path.of(lines.get(lines.size() - 1));
+    }
+}
