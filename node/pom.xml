@@ -209,8 +209,8 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- The simulations take most of the time, and each has one thread. -->
-          <forkCount>2</forkCount>
+          <!-- A simulation has one thread, and the tests of Raft mostly wait. -->
+          <forkCount>3</forkCount>
           <systemPropertyVariables>
             <!-- A thousand ports for each fork. -->
             <sluice.ports.lowest>1${surefire.forkNumber}000</sluice.ports.lowest>

@@ -4,6 +4,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Takes the defaults of options from environment variables. Picocli by itself reads only those of the process. */
@@ -14,6 +15,10 @@ record EnvironmentDefaults(Map<String, String> environment) implements IDefaultV
             "--tls-cert", "SLUICE_TLS_CERT",
             "--tls-key", "SLUICE_TLS_KEY",
             "--s3-endpoint", "AWS_ENDPOINT_URL_S3");
+
+    static EnvironmentDefaults of(CommandSpec command) {
+        return (EnvironmentDefaults) command.root().defaultValueProvider();
+    }
 
     @Override
     public @Nullable String defaultValue(ArgSpec argument) {

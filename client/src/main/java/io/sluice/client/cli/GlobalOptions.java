@@ -102,7 +102,8 @@ final class GlobalOptions {
 
     /** Returns the client settings from the global options; other settings have their defaults. */
     ClientConfig connection() {
-        return ClientConfig.of(endpoints(), Main.environmentOf(spec)).with(tls());
+        return ClientConfig.of(endpoints(), EnvironmentDefaults.of(spec).environment())
+                .with(tls());
     }
 
     private Optional<ClientTls> tls() {

@@ -63,11 +63,7 @@ public final class Main implements Runnable {
     @Mixin(name = GlobalOptions.MIXIN)
     GlobalOptions options;
 
-    private final Map<String, String> environment;
-
-    private Main(Map<String, String> environment) {
-        this.environment = environment;
-    }
+    Main() {}
 
     /** Runs a command and exits with its exit code. */
     public static void main(String[] args) {
@@ -112,13 +108,9 @@ public final class Main implements Runnable {
                         && command.getAnnotation(Command.class).name().equals(args[0]))
                 .filter(command -> command != CompletionCommand.class) // it needs all
                 .toList();
-        CommandLine commandLine = new CommandLine(new Main(environment));
+        CommandLine commandLine = new CommandLine(new Main());
         (named.isEmpty() ? COMMANDS : named).forEach(commandLine::addSubcommand);
         return commandLine.setDefaultValueProvider(new EnvironmentDefaults(environment));
-    }
-
-    static Map<String, String> environmentOf(CommandSpec command) {
-        return ((Main) command.root().userObject()).environment;
     }
 
     @Override

@@ -73,7 +73,7 @@ public final class Outage {
     }
 
     boolean hasBegun() {
-        return phase >= Step.OUTAGE.ordinal();
+        return phase >= Step.values().length - 1;
     }
 
     private void advanceTo(Step step) {

@@ -6,6 +6,7 @@ import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.StopSignal;
 import java.util.Optional;
 import java.util.concurrent.Phaser;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +33,7 @@ final class Rounds extends Phaser {
     private final Fault fault;
     private final int count;
     private final long beganNanos = System.nanoTime();
-    private volatile int round;
+    private final AtomicInteger round = new AtomicInteger();
     private volatile long brokenNanos;
     private volatile @Nullable Throwable failure;
 
@@ -56,11 +57,11 @@ final class Rounds extends Phaser {
     }
 
     NodeProcess victim() {
-        return node(fault.hitsEveryLeader() ? 0 : round);
+        return node(fault.hitsEveryLeader() ? 0 : round.get());
     }
 
     NodeProcess survivor() {
-        return node(fault.hitsEveryLeader() ? 2 : round + 2);
+        return node(fault.hitsEveryLeader() ? 2 : round.get() + 2);
     }
 
     private NodeProcess node(int index) {
@@ -102,7 +103,7 @@ final class Rounds extends Phaser {
                 repair();
             } else if (checksLeft > 0) {
                 approachFault(Step.of(phase));
-            } else if (round < count) {
+            } else if (round.get() < count) {
                 drainOthers(false);
             }
             return checksLeft == 0;
@@ -127,7 +128,7 @@ final class Rounds extends Phaser {
     private void repair() {
         new StopSignal().within(fault.lastsAtLeast().minusNanos(System.nanoTime() - brokenNanos));
         fault.repair(cluster, victim());
-        round++;
+        round.incrementAndGet();
         log("the cluster is whole");
     }
 }

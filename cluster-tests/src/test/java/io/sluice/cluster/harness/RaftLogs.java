@@ -20,7 +20,7 @@ public final class RaftLogs {
         try (Stream<Path> files = Files.walk(node.dataDirectory())) {
             return files.filter(file ->
                             SEGMENT.matcher(file.getFileName().toString()).matches())
-                    .filter(file -> file.getParent().toString().endsWith(groupSuffix + "/current"))
+                    .filter(file -> String.valueOf(file.getParent()).endsWith(groupSuffix + "/current"))
                     .mapToLong(RaftLogs::start)
                     .min()
                     .orElse(0);
