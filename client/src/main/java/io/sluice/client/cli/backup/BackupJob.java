@@ -54,13 +54,13 @@ public final class BackupJob {
         this.results = results;
     }
 
-    /** A job that follows waits for the cluster for ever, once it has taken a backup. */
+    /** A job that follows waits for the cluster and the store for ever, once it has taken a backup. */
     public void run(SluiceClient client) throws IOException, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             try {
                 attempt(client);
                 return;
-            } catch (SluiceException.Unavailable | SluiceException.TimedOut e) {
+            } catch (SluiceException.Unavailable | SluiceException.TimedOut | ObjectStore.Unavailable e) {
                 if (current.isEmpty() && attempt >= ATTEMPTS_MAX) {
                     throw e;
                 }

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -80,12 +81,20 @@ final class BackupWriter {
                 .addAllTablets(snapshot.getTabletsList());
         ByteProgress progress =
                 new ByteProgress(out, "of " + (BackupReader.bytes(manifest.build()) >> 20) + " MiB copied");
+        Set<String> existing = repository.existing(known.getTabletsList().stream()
+                .flatMap(tablet -> tablet.getFilesList().stream())
+                .flatMap(file -> file.getChunksList().stream())
+                .toList());
         for (TabletSnapshot.Builder tablet : manifest.getTabletsBuilderList()) {
             Map<String, List<String>> chunks = new HashMap<>();
             known.getTabletsList().stream()
                     .filter(old -> old.getTabletId() == tablet.getTabletId())
                     .flatMap(old -> old.getFilesList().stream())
-                    .forEach(file -> chunks.put(file.getName(), file.getChunksList()));
+                    .forEach(file -> chunks.put(
+                            file.getName(),
+                            file.getChunksList().stream()
+                                    .map(digest -> existing.contains(digest) ? digest : "")
+                                    .toList()));
             for (SnapshotFile.Builder file : tablet.getFilesBuilderList()) {
                 copy(tablet.getTabletId(), file, chunks.getOrDefault(file.getName(), List.of()), backup, progress);
             }

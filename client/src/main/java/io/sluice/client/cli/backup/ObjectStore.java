@@ -8,6 +8,15 @@ interface ObjectStore extends AutoCloseable {
     /** The largest object that is read; a manifest of this size describes several terabytes. */
     int BYTES_MAX = 128 << 20;
 
+    /** A failure that may pass. */
+    final class Unavailable extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        Unavailable(String message, Throwable cause) {
+            super(message, cause);
+        }
+    }
+
     /** Stores an object durably, whole or not at all. */
     void put(String key, byte[] content) throws IOException;
 

@@ -14,6 +14,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -88,6 +89,20 @@ public final class Repository implements AutoCloseable {
         String digest = digest(content);
         store.put(chunkKey(digest), content);
         return digest;
+    }
+
+    /** Those of the chunks that are still there: a bucket's lifecycle rule may have deleted old ones. */
+    Set<String> existing(Collection<String> digests) throws IOException {
+        Set<String> found = new HashSet<>();
+        for (String folder : digests.stream()
+                .filter(DIGEST.asMatchPredicate())
+                .map(Repository::chunkFolder)
+                .distinct()
+                .toList()) {
+            found.addAll(store.list(folder));
+        }
+        found.retainAll(new HashSet<>(digests));
+        return found;
     }
 
     byte[] chunk(String digest) throws IOException {
@@ -179,7 +194,11 @@ public final class Repository implements AutoCloseable {
         if (!DIGEST.matcher(digest).matches()) {
             throw new IOException("a backup names an invalid chunk");
         }
-        return "chunks/" + digest.substring(0, 2) + "/" + digest;
+        return chunkFolder(digest) + "/" + digest;
+    }
+
+    private static String chunkFolder(String digest) {
+        return "chunks/" + digest.substring(0, 2);
     }
 
     @Override

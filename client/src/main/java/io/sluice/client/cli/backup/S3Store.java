@@ -1,6 +1,9 @@
 package io.sluice.client.cli.backup;
 
+import com.google.common.base.Throwables;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -12,11 +15,14 @@ import software.amazon.awssdk.auth.credentials.EnvironmentVariableCredentialsPro
 import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.exception.SdkServiceException;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.HttpStatusCode;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 
 /**
  * Objects in a bucket of S3 or a compatible server. Credentials come from the environment or from AWS's profile files.
@@ -60,9 +66,7 @@ final class S3Store implements ObjectStore {
         return call(
                 "read",
                 key,
-                () -> s3.getObject(
-                        request -> request.bucket(bucket).key(prefix + key),
-                        (response, in) -> in.readNBytes(BYTES_MAX)));
+                () -> s3.getObject(request -> request.bucket(bucket).key(prefix + key), S3Store::readWhole));
     }
 
     @Override
@@ -98,7 +102,24 @@ final class S3Store implements ObjectStore {
         try {
             return call.get();
         } catch (SdkException e) {
-            throw new IOException("cannot " + verb + " s3://" + bucket + "/" + prefix + key + ": " + e.getMessage(), e);
+            String text = "cannot " + verb + " s3://" + bucket + "/" + prefix + key + ": " + e.getMessage();
+            throw mayPass(e) ? new Unavailable(text, e) : new IOException(text, e);
         }
+    }
+
+    /** The SDK asks again after an IOException. */
+    private static byte[] readWhole(GetObjectResponse response, InputStream in) throws IOException {
+        byte[] content = in.readNBytes(BYTES_MAX);
+        Long announced = response.contentLength();
+        if (announced != null && content.length < Math.min(announced, BYTES_MAX)) {
+            throw new EOFException("the download ended after " + content.length + " of " + announced + " bytes");
+        }
+        return content;
+    }
+
+    private static boolean mayPass(SdkException failure) {
+        return failure instanceof SdkServiceException answer
+                ? answer.statusCode() >= HttpStatusCode.INTERNAL_SERVER_ERROR || answer.isThrottlingException()
+                : Throwables.getCausalChain(failure).stream().anyMatch(IOException.class::isInstance);
     }
 }

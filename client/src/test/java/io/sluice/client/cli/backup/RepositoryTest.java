@@ -61,6 +61,15 @@ final class RepositoryTest {
     }
 
     @Test
+    void aChunkThatIsGoneIsNotTakenForStored() throws IOException {
+        String gone = repository().putChunk("gone".getBytes(UTF_8));
+        Files.delete(files().get(0));
+        String kept = repository().putChunk("kept".getBytes(UTF_8));
+
+        assertThat(repository().existing(List.of(gone, kept))).containsExactly(kept);
+    }
+
+    @Test
     void aTimeBetweenBackupsIsRefused() throws IOException {
         Repository repository = repository();
         String first = backup(repository, "c", 1_000, "a");
