@@ -4,6 +4,7 @@ import io.grpc.StatusRuntimeException;
 import io.sluice.node.cluster.Identity.Phase;
 import io.sluice.node.command.MemberState;
 import io.sluice.node.command.Membership;
+import io.sluice.node.command.NodeAddress;
 import io.sluice.node.command.codec.MembershipCodec;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
@@ -25,6 +26,8 @@ import org.slf4j.LoggerFactory;
  * Founds the cluster once. The member with the smallest id founds it when every member answers and none belongs to a
  * cluster; the others wait for it. A node with an empty directory whose peers already run a cluster is new or has lost
  * its disk. It must not create empty replicas and vote with them, so it waits until an operator adds or replaces it.
+ * A node whose configuration names no other may be the first of a cluster that has grown, so it listens for calls of
+ * such a cluster before it founds one.
  */
 public final class Formation {
     private static final Logger LOG = LoggerFactory.getLogger(Formation.class);
@@ -33,11 +36,15 @@ public final class Formation {
     private static final long PAUSE_MILLIS = 200;
     private static final int PAUSES_PER_LINE = 25;
 
+    /** Two seconds. A running cluster reconnects every 250 ms, and asks for the status every 500 ms. */
+    private static final int LISTENING_PAUSES = 10;
+
     private final Members members;
     private final PeerLinks links;
     private final Path directory;
     private volatile Optional<Identity> identity;
     private volatile Optional<String> obstacle = Optional.empty();
+    private volatile Optional<NodeAddress> caller = Optional.empty();
 
     /**
      * @param directory the node's data directory, which records the cluster it belongs to
@@ -92,6 +99,11 @@ public final class Formation {
         notifyAll();
     }
 
+    /** Notes a node that counts this one among the members of its running cluster. */
+    void calledBy(NodeAddress member) {
+        caller = Optional.of(member);
+    }
+
     /** Why this node does not belong to a cluster yet; empty if nothing is in the way. */
     public Optional<String> obstacle() {
         return obstacle;
@@ -108,7 +120,8 @@ public final class Formation {
                 obstacle = Optional.empty();
                 return known.get().clusterId();
             }
-            String found = known.isPresent() ? tellAll(known.get()) : ask();
+            String found =
+                    known.isPresent() ? tellAll(known.get()) : members.others().isEmpty() ? listen(pauses) : ask();
             if (found.isEmpty()) {
                 continue;
             }
@@ -122,13 +135,36 @@ public final class Formation {
         }
     }
 
+    /** Like {@link #ask}, for a node whose configuration names no other. */
+    private String listen(int pauses) {
+        Optional<NodeAddress> member = caller;
+        if (member.isPresent()) {
+            try (PeerLink link = links.open(member.get())) {
+                return status(link)
+                        .map(status -> isAdmitted(status) ? "" : runsElsewhere(status))
+                        .orElse("a cluster counts this node as its member, but "
+                                + member.get().node() + " does not answer");
+            }
+        }
+        if (!members.peer().incarnation().isEmpty()) {
+            return "waiting for the cluster that has called this node before; to create a new one, empty " + directory;
+        }
+        return pauses < LISTENING_PAUSES ? "listening for a cluster that this node may belong to" : ask();
+    }
+
+    private String runsElsewhere(StatusResponse running) {
+        return "the cluster " + running.getClusterId() + " runs on " + running.getNodeId() + ", but this node's data"
+                + " directory " + directory + " is empty. If the node is new, run 'sluice node add'; "
+                + LostData.REMEDY;
+    }
+
     /** Founds the cluster if this node may; returns what prevents it, or an empty string. */
     private String ask() {
         boolean founder = members.all().get(0).equals(members.self());
         String running = "";
         List<String> silent = new ArrayList<>();
         for (NodeId node : members.others()) {
-            Optional<StatusResponse> status = status(node);
+            Optional<StatusResponse> status = status(links.to(node));
             if (status.isEmpty()) {
                 silent.add(node.value());
             } else if (status.get().getReplicasCount() > 0 || (status.get().getFormed() && founder)) {
@@ -136,9 +172,7 @@ public final class Formation {
                 if (isAdmitted(status.get())) {
                     return "";
                 }
-                running = "the cluster " + status.get().getClusterId() + " runs on " + node + ", but this node's data"
-                        + " directory " + directory + " is empty. If the node is new, run 'sluice node add'; "
-                        + LostData.REMEDY;
+                running = runsElsewhere(status.get());
             }
         }
         if (!running.isEmpty()) {
@@ -228,9 +262,9 @@ public final class Formation {
         return "";
     }
 
-    private Optional<StatusResponse> status(NodeId node) {
+    private static Optional<StatusResponse> status(PeerLink link) {
         try {
-            return Optional.of(links.to(node).blockingStub(ASK_MILLIS).status(StatusRequest.getDefaultInstance()));
+            return Optional.of(link.blockingStub(ASK_MILLIS).status(StatusRequest.getDefaultInstance()));
         } catch (StatusRuntimeException e) {
             return Optional.empty();
         }

@@ -126,8 +126,12 @@ final class PeerLink implements AutoCloseable {
     }
 
     CompletableFuture<StatusResponse> status(long timeoutMillis) {
+        return status(StatusRequest.getDefaultInstance(), timeoutMillis);
+    }
+
+    CompletableFuture<StatusResponse> status(StatusRequest request, long timeoutMillis) {
         CompletableFuture<StatusResponse> answer = new CompletableFuture<>();
-        stub(timeoutMillis).status(StatusRequest.getDefaultInstance(), UnaryReplies.into(answer));
+        stub(timeoutMillis).status(request, UnaryReplies.into(answer));
         return answer;
     }
 

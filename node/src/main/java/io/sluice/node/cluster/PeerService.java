@@ -5,6 +5,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.codec.MembershipCodec;
 import io.sluice.node.command.codec.QueryCodec;
 import io.sluice.node.command.codec.ReplyCodec;
 import io.sluice.node.model.NodeId;
@@ -96,6 +97,9 @@ final class PeerService extends PeerServiceGrpc.PeerServiceImplBase {
 
     @Override
     public void status(StatusRequest request, StreamObserver<StatusResponse> responses) {
+        if (request.hasMember()) {
+            formation.calledBy(MembershipCodec.fromRecord(request.getMember()));
+        }
         responses.onNext(status.get());
         responses.onCompleted();
     }

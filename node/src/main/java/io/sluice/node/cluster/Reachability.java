@@ -2,7 +2,9 @@ package io.sluice.node.cluster;
 
 import io.netty.util.Timeout;
 import io.netty.util.Timer;
+import io.sluice.node.command.codec.MembershipCodec;
 import io.sluice.node.model.NodeId;
+import io.sluice.peer.v1.StatusRequest;
 import io.sluice.peer.v1.StatusResponse;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +50,10 @@ public final class Reachability implements AutoCloseable {
     }
 
     private void ask(NodeId node, PeerLinks links, BiPredicate<NodeId, StatusResponse> listener) {
-        var unused = links.to(node).status(SILENT_MILLIS).whenComplete((status, failure) -> {
+        StatusRequest request = StatusRequest.newBuilder()
+                .setMember(MembershipCodec.toRecord(members.address(members.self())))
+                .build();
+        var unused = links.to(node).status(request, SILENT_MILLIS).whenComplete((status, failure) -> {
             asking.remove(node);
             if (failure == null && listener.test(node, status)) {
                 answered(node);

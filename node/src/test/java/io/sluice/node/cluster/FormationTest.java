@@ -21,6 +21,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +65,36 @@ final class FormationTest {
             starting.interrupt();
             starting.join();
         } finally {
+            running.shutdownNow();
+        }
+    }
+
+    @Test
+    void theFirstNodeOfAGrownClusterFoundsNoSecondOne() throws Exception {
+        Server running = serve(StatusResponse.newBuilder()
+                .setNodeId("n2")
+                .setClusterId("c1")
+                .setFormed(true)
+                .build());
+        NodeId self = new NodeId("n1");
+        Members alone = new Members(self, List.of(new NodeAddress(self, "127.0.0.1", 1, 1, 1, 1)));
+        ExecutorService starting = Executors.newSingleThreadExecutor();
+        try (PeerLinks links = new PeerLinks(alone, Optional.empty())) {
+            Formation formation = new Formation(alone, links, directory);
+            formation.calledBy(new NodeAddress(new NodeId("n2"), "127.0.0.1", 1, 1, running.getPort(), 1));
+
+            Future<String> formed = starting.submit(formation::await);
+
+            await().until(() -> formation.obstacle().orElse("").contains("the cluster c1 runs on n2"));
+            formed.cancel(true);
+
+            Formation restarted = new Formation(alone, links, directory);
+            Future<String> formedLater = starting.submit(restarted::await);
+
+            await().until(() -> restarted.obstacle().orElse("").contains("has called this node before"));
+            assertThat(formedLater).isNotDone();
+        } finally {
+            starting.shutdownNow();
             running.shutdownNow();
         }
     }
