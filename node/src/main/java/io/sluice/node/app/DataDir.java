@@ -10,6 +10,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +37,7 @@ final class DataDir implements AutoCloseable {
     static DataDir open(Path path, NodeId owner) throws StartException {
         try {
             Files.createDirectories(path);
+            closeToOthers(path);
             FileChannel lockFile = lock(path.resolve("node.lock"));
             try {
                 claim(path, owner);
@@ -55,6 +60,19 @@ final class DataDir implements AutoCloseable {
     @Override
     public void close() throws IOException {
         lockFile.close();
+    }
+
+    /** The directory holds messages and secrets. One that is already closed to all but a group stays so. */
+    private static void closeToOthers(Path path) {
+        try {
+            Set<PosixFilePermission> permissions = new HashSet<>(Files.getPosixFilePermissions(path));
+            boolean openToAll = permissions.contains(PosixFilePermission.OTHERS_EXECUTE);
+            if (openToAll && permissions.retainAll(PosixFilePermissions.fromString("rwx------"))) {
+                Files.setPosixFilePermissions(path, permissions);
+            }
+        } catch (IOException | UnsupportedOperationException refused) {
+            LOG.warn("cannot close the data directory to other users path={} reason={}", path, refused.toString());
+        }
     }
 
     private static FileChannel lock(Path file) throws IOException, StartException {

@@ -15,6 +15,7 @@ import java.util.Optional;
 /** Creates the clients through which topics reach the outside. */
 final class ProviderSetup {
     private static final int PASSWORD_BYTES_MAX = 8192;
+    private static final int SMPP_PASSWORD_CHARS_MAX = 8;
     private static final long MEMBERS_MILLIS = 5_000;
 
     private ProviderSetup() {}
@@ -34,7 +35,7 @@ final class ProviderSetup {
                                     : Optional.of(TrustedAuthorities.systemAnd(Path.of(settings.caFile()))),
                             login(settings.smtpUrl(), settings.smtpPasswordFile()),
                             settings.mailFrom(),
-                            login(settings.smsUrl(), settings.smsPasswordFile()),
+                            smsLogin(settings),
                             settings.smsSender(),
                             new ProviderConfig.PushUrls(
                                     settings.fcmUrl(),
@@ -45,6 +46,17 @@ final class ProviderSetup {
         } catch (IOException e) {
             throw new StartException(ExitCode.CONFIG, "topics: " + e.getMessage(), e);
         }
+    }
+
+    private static Optional<ProviderConfig.Login> smsLogin(ProviderSettings settings) throws IOException {
+        Optional<ProviderConfig.Login> login = login(settings.smsUrl(), settings.smsPasswordFile());
+        if (login.filter(sms ->
+                        sms.url().getScheme().equals("smpp") && sms.password().length() > SMPP_PASSWORD_CHARS_MAX)
+                .isPresent()) {
+            throw new IOException("the password in smsPasswordFile is too long: SMPP allows " + SMPP_PASSWORD_CHARS_MAX
+                    + " characters");
+        }
+        return login;
     }
 
     private static Optional<ProviderConfig.Login> login(String url, String passwordFile) throws IOException {

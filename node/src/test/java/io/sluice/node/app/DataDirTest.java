@@ -7,8 +7,11 @@ import io.sluice.node.model.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DataDirTest {
     @TempDir
@@ -26,6 +29,17 @@ class DataDirTest {
 
         first.close();
         DataDir.open(path, new NodeId("n1")).close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rwxr-xr-x, rwx------", "rwxr-x---, rwxr-x---"})
+    void isClosedToOtherUsers(String before, String after) throws StartException, IOException {
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString(before));
+
+        DataDir.open(directory, new NodeId("n1")).close();
+
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory)))
+                .isEqualTo(after);
     }
 
     @Test

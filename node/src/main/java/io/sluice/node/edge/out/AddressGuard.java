@@ -39,6 +39,10 @@ public final class AddressGuard {
             "2001::/23",
             "2002::/16");
 
+    /** Where clouds serve a machine's credentials. Only a range that begins in one of these opens it. */
+    private static final List<String> PLATFORM =
+            List.of("169.254.0.0/16", "168.63.129.16/32", "100.100.100.200/32", "fd00:ec2::/32", "fe80::/10");
+
     private static final String GLOBAL_IPV6 = "2000::/3";
 
     private final List<String> opened;
@@ -88,6 +92,13 @@ public final class AddressGuard {
                         .anyMatch(own -> own.equals(target)
                                 || (address.isLoopbackAddress() && own.getPort() == target.getPort()))) {
             return false;
+        }
+        if (within(address, PLATFORM)) {
+            return within(
+                    address,
+                    opened.stream()
+                            .filter(range -> within(InetAddresses.forString(range.replaceFirst("/.*", "")), PLATFORM))
+                            .toList());
         }
         boolean internal = within(address, SPECIAL)
                 || (address instanceof Inet6Address && !within(address, List.of(GLOBAL_IPV6)))

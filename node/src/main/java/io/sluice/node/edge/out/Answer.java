@@ -1,6 +1,7 @@
 package io.sluice.node.edge.out;
 
 import com.google.common.base.Throwables;
+import org.slf4j.LoggerFactory;
 
 /**
  * How an attempt ended.
@@ -41,6 +42,16 @@ public record Answer(Verdict verdict, int status, String text, long pauseMillis)
                         Verdict.TEMPORARY,
                         0,
                         root.getClass().getSimpleName() + (root.getMessage() == null ? "" : ": " + root.getMessage()));
+    }
+
+    /** Tenants read this. A library's text may quote the operator's login, so only the log gets it. */
+    static Answer providerFailed(Throwable thrown) {
+        LoggerFactory.getLogger(Answer.class).debug("a provider failed", thrown);
+        return of(
+                Verdict.TEMPORARY,
+                0,
+                "the provider failed: "
+                        + Throwables.getRootCause(thrown).getClass().getSimpleName());
     }
 
     Answer as(Verdict other) {

@@ -104,7 +104,7 @@ public final class Mailer {
                         String.valueOf(cause.getMessage()));
             }
         }
-        return Answer.failed(thrown);
+        return Answer.providerFailed(thrown);
     }
 
     private static SSLContext trusting(TrustManager trust) {

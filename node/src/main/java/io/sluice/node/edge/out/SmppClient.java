@@ -85,7 +85,7 @@ final class SmppClient implements AutoCloseable {
                     String.valueOf(e.getMessage()));
         } catch (PDUException | ResponseTimeoutException | InvalidResponseException | IOException e) {
             close();
-            return Answer.failed(e);
+            return Answer.providerFailed(e);
         }
     }
 

@@ -6,4 +6,9 @@ public record Sms(String id, String to, String from, String text) {
     public static final String SENDER = "\\+?[0-9]{1,15}|[A-Za-z0-9-]{1,11}";
 
     public static final int CHARS_MAX = 1600;
+
+    /** Whether a tenant may send under this name. It needs a letter, because numbers belong to the operator. */
+    public static boolean isSenderId(String text) {
+        return text.matches(SENDER) && text.matches(".*[A-Za-z].*");
+    }
 }

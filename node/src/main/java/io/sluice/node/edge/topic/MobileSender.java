@@ -36,10 +36,11 @@ record MobileSender(SendingTopic topic, Subscriber subscriber) {
                                         : "an SMS has at most " + Sms.CHARS_MAX + " characters");
                     }
                     String from = message.attribute("AWS.SNS.SMS.SenderID")
-                            .filter(given -> given.matches(Sms.SENDER))
-                            .orElse(entries.get(1)
-                                    .attributes()
-                                    .getOrDefault(PhoneNumbers.SENDER_ID, providers.smsSender()));
+                            .filter(Sms::isSenderId)
+                            .or(() -> Optional.ofNullable(
+                                            entries.get(1).attributes().get(PhoneNumbers.SENDER_ID))
+                                    .filter(Sms::isSenderId))
+                            .orElse(providers.smsSender());
                     return providers
                             .send(new Sms(message.id(), phone, from, text))
                             .thenCompose(answer -> ifGone(answer, entries.get(0), Map.of("OptedOut", "true")));

@@ -20,6 +20,7 @@ final class AddressGuardTest {
         "172.31.0.1, false",
         "100.64.0.1, false",
         "169.254.1.1, false",
+        "168.63.129.16, false",
         "0.0.0.0, false",
         "239.0.0.1, false",
         "::1, false",
@@ -30,6 +31,19 @@ final class AddressGuardTest {
     })
     void onlyPublicAddressesAreOpen(String address, boolean open) {
         assertThat(guard.allows(new InetSocketAddress(InetAddresses.forString(address), 80)))
+                .isEqualTo(open);
+    }
+
+    /** Only asks the guard; nothing connects. */
+    @ParameterizedTest
+    @CsvSource({
+        "0.0.0.0/0, 10.1.2.3, true",
+        "0.0.0.0/0, 169.254.1.1, false",
+        "::/0, fe80::1, false",
+        "169.254.1.0/24, 169.254.1.1, true"
+    })
+    void aWideRangeDoesNotOpenLinkLocalAddresses(String range, String address, boolean open) {
+        assertThat(new AddressGuard(List.of(range)).allows(new InetSocketAddress(InetAddresses.forString(address), 80)))
                 .isEqualTo(open);
     }
 }
