@@ -12,7 +12,7 @@ VOLUME /var/lib/sluice
 ENV SLUICE_BIND_ADDRESS=0.0.0.0 \
     SLUICE_DATA_DIR=/var/lib/sluice \
     MALLOC_ARENA_MAX=2 \
-    JAVA_TOOL_OPTIONS="-Xms640m -Xmx640m -XX:NewRatio=1 -XX:MaxDirectMemorySize=256m -Xss512k -XX:+UseParallelGC -XX:+ExitOnOutOfMemoryError \
+    JAVA_TOOL_OPTIONS="-Xms640m -Xmx640m -XX:NewRatio=1 -Xss512k -XX:+UseParallelGC -XX:+ExitOnOutOfMemoryError \
 -XX:+AlwaysPreTouch -XX:MaxInlineLevel=5 -XX:FreqInlineSize=70 -XX:InlineSmallCode=600 -XX:Tier4InvocationThreshold=1000 \
 -XX:Tier4MinInvocationThreshold=200 -XX:Tier4CompileThreshold=3000 -XX:Tier4LoadFeedback=30"
 EXPOSE 4565 4566 4567 4568

@@ -207,7 +207,7 @@ topics:
   # smpp://SYSTEM_ID@HOST:PORT, or the http or https URL of a gateway.
   smsUrl: ""
 
-  # Holds the SMPP password, or the gateway's bearer token.
+  # Holds the SMPP password, of up to 8 characters, or the gateway's bearer token.
   smsPasswordFile: ""
 
   # The sender of SMS where the account names none: a number, or up to 11 letters and digits.
@@ -245,8 +245,8 @@ access:
   clockSkewMax: 15m
 
 http:
-  # Maximum time to receive a request, and to scrape all metrics, 100ms to 5m. After that an AWS call has its own
-  # deadline; see edge.
+  # Maximum pause within the upload of a request, and time to scrape all metrics, 100ms to 5m. After its upload an AWS
+  # call has its own deadline; see edge.
   requestTimeout: 10s
 
   # Maximum number of open HTTP connections, 1 to 100000. The node closes further connections immediately. Each long

@@ -38,16 +38,31 @@ if grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then
 fi
 readonly huge_pages
 
+readonly heap_megabytes_min=640
+readonly heap_megabytes_max=2048 # a full collection of more can outlast an election timeout
+
+# The heap of a node that has its machine or container to itself: a quarter of the memory, within the bounds above.
+heap_megabytes() {
+    local heap=$heap_megabytes_min group bytes
+    if [[ -r /proc/meminfo && ${SLUICE_JVM_OPTS:-} != *-Xm[sx]* ]]; then
+        heap=$(($(sed -n 's/^MemTotal: *\([0-9]*\).*/\1/p' /proc/meminfo) / 4096))
+        group=$(sed -n 's/^0:://p' /proc/self/cgroup)
+        while read -r bytes; do
+            if [[ $bytes != max ]] && ((bytes >> 22 < heap)); then heap=$((bytes >> 22)); fi
+        done < <(cat /sys/fs/cgroup/{"$group/memory.max",memory.max,memory/memory.limit_in_bytes} 2>/dev/null)
+    fi
+    echo $((heap < heap_megabytes_min ? heap_megabytes_min : heap > heap_megabytes_max ? heap_megabytes_max : heap))
+}
+
 # Sets the array `jvm` for a node. With an archive of its classes a node starts with a third of the work; the
 # archive is written when a node 1 that was started without one stops in order.
 node_jvm() {
-    local java=$1 number=$2 release archive
+    local java=$1 number=$2 heap=${3:-$heap_megabytes_min} release archive
     release=$(java_release "$java")
     archive=$archives/classes-java$release.jsa
     jvm=(
-        -Xms640m -Xmx640m
+        "-Xms${heap}m" "-Xmx${heap}m"
         -XX:+AlwaysPreTouch          # or collections pause for the page faults of the heap's first use
-        -XX:MaxDirectMemorySize=256m # the log's write buffers and netty
         -XX:MetaspaceSize=128m       # or the start pays for two full collections
         -Xss512k                     # hundreds of threads, none deep
         -XX:+ExitOnOutOfMemoryError  # a half-dead node helps nobody: the others take over

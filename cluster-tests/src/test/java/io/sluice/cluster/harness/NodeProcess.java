@@ -28,7 +28,6 @@ public final class NodeProcess {
 
     /** As the launcher starts a node. */
     private static final List<String> JVM = List.of(
-            "-XX:MaxDirectMemorySize=256m",
             "-XX:MetaspaceSize=128m",
             "-Xss512k",
             "-XX:+UseParallelGC",

@@ -76,7 +76,7 @@ final class ApiServers {
             ShutdownSequence shutdown,
             HttpApiServer http)
             throws StartException {
-        EdgeConfig edge = NodeSettings.edge(config);
+        EdgeConfig edge = NodeSettings.edge(config, ConnectionBudget.ofProcess());
         ScheduledThreadPoolExecutor timer = timer(shutdown);
         SecureRandom random = new SecureRandom();
         CallIds ids = new CallIds(random);
@@ -92,7 +92,9 @@ final class ApiServers {
                 edge.times(),
                 node -> running.members().address(node).grpc(),
                 timer,
-                running.clock()::millis);
+                running.clock()::millis,
+                running.memory());
+        MemoryMeters.register(running.memory(), meters);
         QueueEndpoint queues = queues(parts, edge, running, NodeSettings.pauses(config.edge(), access.mode()));
         ProviderClients providers = ProviderSetup.open(config.topics(), running.members(), tasks);
         shutdown.add("providers", providers::close);
@@ -106,7 +108,8 @@ final class ApiServers {
                 tls,
                 List.of(queues, topics, streams, groups, items),
                 administration(parts, running, access, shutdown),
-                metrics);
+                metrics,
+                running.memory());
         listen(server, edge, shutdown);
         groups.start();
         http.serve(new WireEndpoint(new WireEndpoint.Parts(
@@ -121,7 +124,8 @@ final class ApiServers {
                 access.verifier(),
                 access.developmentCaller(),
                 new Proxies(config.http().trustedProxies()),
-                edge.messageBytesMax())));
+                edge.messageBytesMax(),
+                running.memory())));
         shutdown.add("aws", http::stopServingAws);
         LOG.atInfo()
                 .addKeyValue("access", access.mode())
@@ -153,7 +157,8 @@ final class ApiServers {
                 parts.grpcAddresses(),
                 pauses,
                 parts.timer(),
-                parts.clockMillis()));
+                parts.clockMillis(),
+                parts.memory()));
     }
 
     /** Also lets the deliveries of topics begin. */
@@ -246,7 +251,8 @@ final class ApiServers {
                     throw ProposeFailure.overloaded(ADMIN_CALLS_MAX + " administrative calls are running");
                 });
         shutdown.add("admin", executor::shutdownNow);
-        AdminBinder binder = new AdminBinder(parts.callers(), parts.times());
+        AdminBinder binder = new AdminBinder(
+                parts.callers(), parts.times(), access.developmentCaller().account());
         AccessKeyOperations keys =
                 new AccessKeyOperations(running.router(), parts.ids(), access.seal(), new SecureRandom());
         return List.of(

@@ -84,7 +84,7 @@ final class HttpApiServer implements AutoCloseable {
                 // The AWS protocols reject oversized requests with their own errors; no other endpoint takes a body.
                 .maxRequestLength(0)
                 .requestTimeout(settings.requestTimeout())
-                .maxNumConnections(settings.connectionsMax())
+                .maxNumConnections(ConnectionBudget.ofProcess().http(settings.connectionsMax()))
                 .idleTimeout(IDLE_MAX)
                 .http2MaxStreamsPerConnection(STREAMS_PER_CONNECTION_MAX)
                 .http2MaxHeaderListSize(FIRST_LINE_BYTES_MAX + HEADER_BYTES_MAX)

@@ -89,7 +89,7 @@ final class NodeSettings {
         };
     }
 
-    static EdgeConfig edge(NodeConfig config) {
+    static EdgeConfig edge(NodeConfig config, ConnectionBudget connections) {
         EdgeSettings settings = config.edge();
         MemberSettings self = config.self();
         String own = scheme(config) + "://" + self.host() + ":" + self.httpPort();
@@ -103,7 +103,7 @@ final class NodeSettings {
                 settings.pollGrace(),
                 settings.deadlineMax(),
                 settings.messageBytesMax().bytesAsInt(),
-                settings.connectionsMax(),
+                connections.grpc(settings.connectionsMax()),
                 settings.callsPerConnectionMax(),
                 settings.stopTime());
     }

@@ -29,6 +29,7 @@ import io.sluice.node.cluster.ReplicaKeeper;
 import io.sluice.node.cluster.Router;
 import io.sluice.node.cluster.StatusPoll;
 import io.sluice.node.cluster.TabletRouter;
+import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.KnownTablet;
@@ -111,6 +112,7 @@ final class ReplicationServices {
     private final Fatal fatal;
     private final ShutdownSequence shutdown;
     private final ShardWatch shardWatch = new ShardWatch();
+    private final MemoryBudget memory = MemoryBudget.ofHeap();
     private final long beganNanos = System.nanoTime();
     private volatile Optional<Formation> formation = Optional.empty();
     private final CompletableFuture<Tablets> tabletsLater = new CompletableFuture<>();
@@ -150,6 +152,7 @@ final class ReplicationServices {
             DiskWatch disks,
             ClusterClock clock,
             ShardWatch shardWatch,
+            MemoryBudget memory,
             CompletableFuture<Fanout.Factory> fanouts) {
         /** Why this node is not ready for requests yet; empty if it is. */
         Optional<String> obstacle() {
@@ -334,6 +337,7 @@ final class ReplicationServices {
                 disks,
                 clock,
                 shardWatch,
+                memory,
                 fanoutsLater);
     }
 
@@ -349,7 +353,7 @@ final class ReplicationServices {
                 .register(meters);
         List<KindDuties> kinds = List.of(
                 queues,
-                new TopicDuties(fanoutsLater, delivering, DeliveryMeters.of(meters)),
+                new TopicDuties(fanoutsLater, delivering, DeliveryMeters.of(meters), memory),
                 new StreamDuties(shardWatch));
         return new Leadership(tabletsLater::join, catalogLater::join, routerLater::join, timer, leading, kinds);
     }

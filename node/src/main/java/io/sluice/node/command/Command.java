@@ -62,6 +62,11 @@ public sealed interface Command
         return false;
     }
 
+    /** The most heap that the rows take which the command reads and writes, where its own size does not tell that. */
+    default long rowBytesMax() {
+        return 0;
+    }
+
     /** Visitor with one method per family of commands. */
     interface Cases<R> {
         R catalog(CatalogCommand command);

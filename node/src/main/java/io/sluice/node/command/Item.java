@@ -1,5 +1,6 @@
 package io.sluice.node.command;
 
+import io.sluice.node.model.Limits;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.TreeMap;
  */
 public record Item(SortedMap<String, String> attributes) {
     public Item {
-        attributes = new TreeMap<>(attributes);
+        attributes = PackedAttributes.of(attributes);
     }
 
     /** Stands for an item that does not exist: every other has its key. */
@@ -21,6 +22,9 @@ public record Item(SortedMap<String, String> attributes) {
 
     public static final String STRING = "S";
     public static final String NUMBER = "N";
+
+    /** Two bytes for each character, and eight for each attribute, of which the smallest have three characters. */
+    public static final int HEAP_BYTES_MAX = 5 * Limits.ITEM_BYTES_MAX;
 
     private static final int DIGITS_MAX = 38;
     private static final int EXPONENT_MIN = -130;
@@ -48,6 +52,11 @@ public record Item(SortedMap<String, String> attributes) {
         return attributes.entrySet().stream()
                 .mapToInt(one -> (one.getKey() + one.getValue()).getBytes(StandardCharsets.UTF_8).length)
                 .sum();
+    }
+
+    /** At most {@link #HEAP_BYTES_MAX} for an item that may be stored. */
+    public int heapBytes() {
+        return 128 + PackedAttributes.of(attributes).heapBytes();
     }
 
     public Item only(List<String> names) {

@@ -83,6 +83,11 @@ public sealed interface ItemCommand extends Command {
         }
 
         @Override
+        public long rowBytesMax() {
+            return (long) writes.size() * Item.HEAP_BYTES_MAX;
+        }
+
+        @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.write(this, context);
         }

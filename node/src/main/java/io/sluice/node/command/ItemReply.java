@@ -64,6 +64,10 @@ public sealed interface ItemReply extends Reply {
 
     /** An item before and after a write. */
     record Written(Item before, Item after) implements ItemReply {
+        @Override
+        public int carriedBytes() {
+            return before.heapBytes() + after.heapBytes();
+        }
 
         @Override
         public <R> R accept(Visitor<R> visitor) {

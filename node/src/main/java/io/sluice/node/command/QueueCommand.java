@@ -190,9 +190,7 @@ public sealed interface QueueCommand extends Command {
          */
         @Override
         public Optional<Command> undo(Reply reply) {
-            if (!attemptId.isEmpty()
-                    || !(reply instanceof QueueReply.Received received)
-                    || received.messages().isEmpty()) {
+            if (!attemptId.isEmpty() || !(reply instanceof QueueReply.Received received) || received.count() == 0) {
                 return Optional.empty();
             }
             List<VisibilityChange> changes = VisibilityChange.releasing(received.receipts());

@@ -135,11 +135,12 @@ public sealed interface QueueReply extends Reply {
      * The received messages, if any, and why there are not more.
      *
      * @param omitted further leased messages, whose payloads did not fit; {@link QueueQuery.ReadLeased} reads them
+     * @param nextReadBytes the payloads that such a read of all omitted messages returns; 0 from earlier releases
      */
-    record Received(List<ReceivedOne> messages, ThrottleReason reason, List<ReceivedOne> omitted)
+    record Received(List<ReceivedOne> messages, ThrottleReason reason, List<ReceivedOne> omitted, long nextReadBytes)
             implements QueueReply {
         public Received(List<ReceivedOne> messages, ThrottleReason reason) {
-            this(messages, reason, List.of());
+            this(messages, reason, List.of(), 0);
         }
 
         public Received(List<ReceivedOne> messages) {
@@ -164,6 +165,11 @@ public sealed interface QueueReply extends Reply {
         public Received {
             messages = List.copyOf(messages);
             omitted = List.copyOf(omitted);
+        }
+
+        /** How many messages were leased, including the omitted ones. */
+        public int count() {
+            return messages.size() + omitted.size();
         }
 
         /** The receipts of all leased messages, including the omitted ones. */

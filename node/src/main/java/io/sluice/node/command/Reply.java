@@ -27,6 +27,11 @@ public sealed interface Reply
         return false;
     }
 
+    /** The heap that rows take which a kept reply carries. */
+    default int carriedBytes() {
+        return 0;
+    }
+
     /** Visitor with one method per general reply and per family. */
     interface Cases<R> {
         R done(Done reply);

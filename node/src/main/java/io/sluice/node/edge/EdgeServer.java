@@ -14,13 +14,17 @@ import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.WriteBufferWaterMark;
+import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.edge.call.ApiMetrics;
+import io.sluice.node.edge.call.GrpcAdmission;
+import io.sluice.node.edge.call.ValueLimit;
 import io.sluice.node.edge.resource.ServiceEndpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * The public gRPC server: one service per kind, administration, health and reflection. Calls run on the transport's own
@@ -43,6 +47,7 @@ public final class EdgeServer implements AutoCloseable {
     private final List<ServiceEndpoint> endpoints;
     private final List<BindableService> administration;
     private final ApiMetrics metrics;
+    private final MemoryBudget memory;
     private final HealthStatusManager health = new HealthStatusManager();
     private final Server server;
 
@@ -52,12 +57,14 @@ public final class EdgeServer implements AutoCloseable {
             Optional<EdgeTls> tls,
             List<ServiceEndpoint> endpoints,
             List<BindableService> administration,
-            ApiMetrics metrics) {
+            ApiMetrics metrics,
+            MemoryBudget memory) {
         this.config = config;
         this.tls = tls;
         this.endpoints = List.copyOf(endpoints);
         this.administration = administration;
         this.metrics = metrics;
+        this.memory = memory;
         this.server = build();
         tell(ServingStatus.NOT_SERVING);
     }
@@ -67,12 +74,13 @@ public final class EdgeServer implements AutoCloseable {
                 .map(NettySslContextServerCredentials::create)
                 .orElseGet(InsecureServerCredentials::create);
         NettyServerBuilder builder = NettyServerBuilder.forAddress(
-                        new InetSocketAddress(config.host(), config.port()), LargeFrames.with(credentials))
+                        new InetSocketAddress(config.host(), config.port()),
+                        ConnectionLimit.on(LargeFrames.with(credentials), config.connectionsMax()))
                 .directExecutor()
                 .maxInboundMessageSize(config.messageBytesMax())
                 .maxInboundMetadataSize(METADATA_BYTES_MAX)
                 .maxConcurrentCallsPerConnection(config.callsPerConnectionMax())
-                .addTransportFilter(new ConnectionLimit(config.connectionsMax()))
+                .addStreamTracerFactory(GrpcAdmission.factory(memory))
                 .flowControlWindow(WINDOW_BYTES)
                 .withChildOption(
                         ChannelOption.RECVBUF_ALLOCATOR, new AdaptiveRecvByteBufAllocator(64, 2048, SOCKET_BYTES))
@@ -81,11 +89,10 @@ public final class EdgeServer implements AutoCloseable {
                 .permitKeepAliveTime(CLIENT_PING_SECONDS_MIN, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
                 .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
-                .keepAliveTimeout(PING_ANSWER_SECONDS, TimeUnit.SECONDS)
-                .addService(health.getHealthService())
-                .addService(ProtoReflectionServiceV1.newInstance());
-        administration.forEach(builder::addService);
-        endpoints.forEach(builder::addService);
+                .keepAliveTimeout(PING_ANSWER_SECONDS, TimeUnit.SECONDS);
+        Stream.of(List.of(health.getHealthService(), ProtoReflectionServiceV1.newInstance()), administration, endpoints)
+                .<BindableService>flatMap(List::stream)
+                .forEach(service -> builder.addService(ValueLimit.on(service.bindService())));
         // gRPC calls interceptors in reverse order of their registration.
         for (ServerInterceptor interceptor : interceptors()) {
             builder.intercept(interceptor);

@@ -30,7 +30,7 @@ public interface KindRules {
     default void sweep(ResourceId resource, ApplyContext context) {}
 
     /** Adds to a reply what the rows hold and the log does not carry. */
-    default Reply fill(View view, Command command, Reply reply) {
+    default Reply fill(View view, Command command, Reply reply, int format) {
         return reply;
     }
 

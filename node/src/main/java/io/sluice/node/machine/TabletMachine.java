@@ -85,7 +85,7 @@ public final class TabletMachine implements Machine {
     public Reply fill(View view, Command command, Reply reply) {
         Reply filled = reply;
         for (KindRules kind : kinds) {
-            filled = kind.fill(view, command, filled);
+            filled = kind.fill(view, command, filled, format);
         }
         return filled;
     }

@@ -17,8 +17,11 @@ public final class Format {
     /** Adds consumer groups, pipes, item tables, packed puts, and receives of more than 100 messages. */
     public static final int FOURTH = 4;
 
+    /** The reply to any receive may omit payloads. The log and the rows are those of the fourth. */
+    public static final int FIFTH = 5;
+
     /** The newest version that this release supports. */
-    public static final int NEWEST = FOURTH;
+    public static final int NEWEST = FIFTH;
 
     private Format() {}
 

@@ -36,6 +36,9 @@ final class Proposer {
      */
     static final int ENTRY_BYTES_MAX = (2 << 20) + 65_536;
 
+    /** An entry takes no further command once the rows of its commands may take this much heap. */
+    static final long ROW_BYTES_MAX = 16 << 20;
+
     /** Commands that add no data may exceed the limit on waiting bytes by the limit divided by this. */
     private static final int RESERVE_DIVISOR = 4;
 
@@ -201,12 +204,14 @@ final class Proposer {
         int size = EntryBytes.EMPTY + EntryBytes.sizeOf(first.encodedItem());
         proposals.add(first);
         items.add(first.item());
-        while (proposals.size() < COMMANDS_MAX) {
+        long rowBytes = first.item().command().rowBytesMax();
+        while (proposals.size() < COMMANDS_MAX && rowBytes < ROW_BYTES_MAX) {
             Proposal next = takeUpTo(ENTRY_BYTES_MAX - size);
             if (next == null) {
                 break;
             }
             size += EntryBytes.sizeOf(next.encodedItem());
+            rowBytes += next.item().command().rowBytesMax();
             proposals.add(next);
             items.add(next.item());
         }

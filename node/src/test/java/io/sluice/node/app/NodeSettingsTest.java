@@ -27,7 +27,7 @@ class NodeSettingsTest {
     void theDefaultsOfTheFileAreThoseOfTheFloors() {
         assertThat(NodeSettings.store(defaults.storage())).isEqualTo(StoreConfig.defaults());
         assertThat(raft().limits()).isEqualTo(RaftLimits.defaults());
-        assertThat(NodeSettings.edge(defaults))
+        assertThat(NodeSettings.edge(defaults, new ConnectionBudget(65_536)))
                 .isEqualTo(EdgeConfig.listening("127.0.0.1", 4565, "http://127.0.0.1:4566"));
     }
 
@@ -66,5 +66,15 @@ class NodeSettingsTest {
     private static NodeAddress address(MemberSettings member) {
         return new NodeAddress(
                 member.id(), member.host(), member.grpcPort(), member.httpPort(), member.peerPort(), member.raftPort());
+    }
+
+    @Test
+    void connectionsLeaveFilesToTheStorage() {
+        ConnectionBudget few = new ConnectionBudget(4_096);
+        ConnectionBudget many = new ConnectionBudget(20_000);
+
+        assertThat(few.grpc(10_000) + few.http(16_384)).isEqualTo(2_048);
+        assertThat(many.grpc(10_000) + many.http(16_384)).isEqualTo(15_000);
+        assertThat(many.grpc(100)).isEqualTo(100);
     }
 }

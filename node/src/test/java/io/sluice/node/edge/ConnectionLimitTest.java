@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.grpc.InsecureServerCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.Status;
@@ -16,6 +17,7 @@ import io.grpc.protobuf.services.HealthStatusManager;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -28,8 +30,8 @@ import org.junit.jupiter.api.Timeout;
 final class ConnectionLimitTest {
     private final List<ManagedChannel> channels = new ArrayList<>();
     private final Server server = NettyServerBuilder.forAddress(
-                    new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-            .addTransportFilter(new ConnectionLimit(2))
+                    new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                    ConnectionLimit.on(InsecureServerCredentials.create(), 2))
             .addService(new HealthStatusManager().getHealthService())
             .build();
 
@@ -63,6 +65,18 @@ final class ConnectionLimitTest {
         assertThatThrownBy(() -> check(connect()))
                 .satisfies(thrown ->
                         assertThat(Status.fromThrowable(thrown).getCode()).isEqualTo(Status.Code.UNAVAILABLE));
+    }
+
+    @Test
+    void connectionsThatNeverSpeakCount() throws IOException {
+        try (Socket first = new Socket(InetAddress.getLoopbackAddress(), server.getPort());
+                Socket second = new Socket(InetAddress.getLoopbackAddress(), server.getPort())) {
+            // The server greets a connection that it has accepted.
+            assertThat(first.getInputStream().read()).isNotNegative();
+            assertThat(second.getInputStream().read()).isNotNegative();
+
+            assertThatThrownBy(() -> check(connect())).hasMessageContaining("UNAVAILABLE");
+        }
     }
 
     private ManagedChannel connect() {

@@ -29,6 +29,7 @@ import io.sluice.api.v1.TransferLeaderRequest;
 import io.sluice.node.cluster.Administration;
 import io.sluice.node.cluster.Comparison;
 import io.sluice.node.cluster.ReplicaDigest;
+import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.command.MemberState;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.admin.AdminBinder;
@@ -84,12 +85,23 @@ final class EdgeServerTest {
                 NodeId::value,
                 Pauses.KEPT,
                 timer,
-                () -> 0));
+                () -> 0,
+                MemoryBudget.ofHeap()));
         AccessKeyOperations keys =
                 new AccessKeyOperations(TestRouters.empty(), ids, SecretSeal.none(), new SecureRandom());
         AdminEndpoint admin = new AdminEndpoint(
-                new OneNode(), ids, new AdminBinder(callers, config.times()), AccessMode.DEVELOPMENT, keys);
-        return new EdgeServer(config, Optional.empty(), List.of(queues), List.of(admin), new ApiMetrics(meters));
+                new OneNode(),
+                ids,
+                new AdminBinder(callers, config.times(), "000000000000"),
+                AccessMode.DEVELOPMENT,
+                keys);
+        return new EdgeServer(
+                config,
+                Optional.empty(),
+                List.of(queues),
+                List.of(admin),
+                new ApiMetrics(meters),
+                MemoryBudget.ofHeap());
     }
 
     @BeforeEach

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.command.AttemptOutcome;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
@@ -225,7 +226,9 @@ final class EndpointSimulation {
                 query -> replica.query(query, router.tasks.nowMillis()),
                 router,
                 endpoints.fanouts(),
-                DeliveryMeters.of(new SimpleMeterRegistry()));
+                DeliveryMeters.of(new SimpleMeterRegistry()),
+                MemoryBudget.ofHeap(),
+                Runnable::run);
         delivery = new TopicDelivery(parts, topic.resource());
         sending = new SendingDuty(CompletableFuture.completedFuture(parts), router.tasks::nowMillis, Runnable::run);
     }

@@ -14,6 +14,7 @@ import io.sluice.api.v1.ShardRecord;
 import io.sluice.api.v1.StartingPosition;
 import io.sluice.api.v1.StreamServiceGrpc;
 import io.sluice.api.v1.SubscribeToShardRequest;
+import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Publication;
@@ -202,7 +203,9 @@ final class ReshardSimulation {
                         replica,
                         router,
                         new SimulatedEndpoints(router).fanouts(),
-                        DeliveryMeters.of(new SimpleMeterRegistry())),
+                        DeliveryMeters.of(new SimpleMeterRegistry()),
+                        MemoryBudget.ofHeap(),
+                        Runnable::run),
                 topic.resource());
     }
 

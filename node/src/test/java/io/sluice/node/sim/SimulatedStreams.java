@@ -12,6 +12,7 @@ import io.sluice.api.v1.ListShardsResponse;
 import io.sluice.api.v1.Shard;
 import io.sluice.api.v1.ShardFilter;
 import io.sluice.api.v1.StreamServiceGrpc;
+import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.edge.EdgeConfig;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.CallIds;
@@ -55,7 +56,8 @@ final class SimulatedStreams {
                 EdgeConfig.listening("", 0, "").times(),
                 NodeId::value,
                 new ScheduledThreadPoolExecutor(0),
-                router.tasks::nowMillis);
+                router.tasks::nowMillis,
+                MemoryBudget.ofHeap());
         api = new StreamEndpoint(parts, local, new SimpleMeterRegistry()).bindService();
     }
 
@@ -107,7 +109,11 @@ final class SimulatedStreams {
     }
 
     private static <Q, R> CompletableFuture<R> begin(UnaryCalls<Q, R> calls, Q request) {
-        return calls.begin(request, Caller.development(SimulatedRouter.ACCOUNT), Optional.empty())
+        return calls.begin(
+                        request,
+                        Caller.development(SimulatedRouter.ACCOUNT),
+                        Optional.empty(),
+                        MemoryBudget.ofHeap().open(""))
                 .reply();
     }
 }

@@ -1,6 +1,7 @@
 package io.sluice.node.sim;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
@@ -150,7 +151,9 @@ final class TopicSimulation {
                         query -> replica.query(query, 0),
                         router,
                         fanouts,
-                        DeliveryMeters.of(new SimpleMeterRegistry())),
+                        DeliveryMeters.of(new SimpleMeterRegistry()),
+                        MemoryBudget.ofHeap(),
+                        Runnable::run),
                 topic.resource());
     }
 

@@ -85,7 +85,8 @@ final class QueueReplyCodec {
         return new QueueReply.Received(
                 fromRecords(record.getMessagesList()),
                 ThrottleReason.of(record.getWithheld()),
-                fromRecords(record.getOmittedList()));
+                fromRecords(record.getOmittedList()),
+                record.getNextReadBytes());
     }
 
     static List<QueueReply.ReceivedOne> fromRecords(List<ReceivedOneRecord> records) {
@@ -163,6 +164,7 @@ final class QueueReplyCodec {
             ReceivedRecord.Builder record = ReceivedRecord.newBuilder()
                     .addAllMessages(toRecords(reply.messages()))
                     .addAllOmitted(toRecords(reply.omitted()))
+                    .setNextReadBytes(reply.nextReadBytes())
                     .setWithheld(reply.reason().number());
             return ReplyRecord.newBuilder().setReceived(record).build();
         }

@@ -3,6 +3,7 @@ package io.sluice.node.edge.access;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -12,8 +13,20 @@ import java.util.Optional;
  * @param owner account that owns the resource
  * @param now time of the decision
  * @param sourceArn the resource for which a service calls; empty if a user calls
+ * @param operationKeys the condition keys that the operation adds, in lower case
  */
-public record RequestContext(Caller caller, Action action, String arn, String owner, Instant now, String sourceArn) {
+public record RequestContext(
+        Caller caller,
+        Action action,
+        String arn,
+        String owner,
+        Instant now,
+        String sourceArn,
+        Map<String, String> operationKeys) {
+    public RequestContext(Caller caller, Action action, String arn, String owner, Instant now, String sourceArn) {
+        this(caller, action, arn, owner, now, sourceArn, Map.of());
+    }
+
     public RequestContext(Caller caller, Action action, String arn, String owner, Instant now) {
         this(caller, action, arn, owner, now, "");
     }
@@ -39,9 +52,7 @@ public record RequestContext(Caller caller, Action action, String arn, String ow
             case "aws:securetransport" -> Optional.of(Boolean.toString(caller.secure()));
             case "aws:currenttime" -> Optional.of(now.toString());
             case "aws:epochtime" -> Optional.of(Long.toString(now.getEpochSecond()));
-            // aws:SourceArn and aws:SourceAccount exist only in requests that a service makes for a user; there are
-            // none here.
-            default -> Optional.empty();
+            default -> Optional.ofNullable(operationKeys.get(key.toLowerCase(Locale.ROOT)));
         };
     }
 }

@@ -32,6 +32,12 @@ public record Scope(List<String> actions, List<String> resources) {
         return !actions.isEmpty() && actions.stream().allMatch(action -> action.startsWith("sluice:"));
     }
 
+    /** Only those patterns that name administration, unlike {@code *}. */
+    public Scope namedAdministration() {
+        return new Scope(
+                actions.stream().filter(action -> action.startsWith("sluice:")).toList(), resources);
+    }
+
     public boolean allows(Action action, String arn) {
         return matches(actions, action.comparable()) && matches(resources, arn);
     }

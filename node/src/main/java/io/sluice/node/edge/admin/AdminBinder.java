@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /** Binds administrative operations, each of which needs the permission {@code sluice:NAME}. */
-public record AdminBinder(Authenticator callers, CallDeadlines times) {
+public record AdminBinder(Authenticator callers, CallDeadlines times, String clusterAccount) {
     /** An operation that blocks. */
     interface Blocking<Q, R> {
         R run(ApiCall call, Q request) throws IOException;
@@ -34,8 +34,8 @@ public record AdminBinder(Authenticator callers, CallDeadlines times) {
     <Q, R> void unary(
             ServerServiceDefinition.Builder service, MethodDescriptor<Q, R> method, Operation<Q, R> operation) {
         Action action = Action.ofAdministration(String.valueOf(method.getBareMethodName()));
-        Operation<Q, R> refusing =
-                (call, request) -> Access.ofCluster(call).compose(allowed -> told(operation.run(call, request)));
+        Operation<Q, R> refusing = (call, request) ->
+                Access.ofCluster(call, clusterAccount).compose(allowed -> told(operation.run(call, request)));
         service.addMethod(
                 method,
                 new UnaryCalls<>(

@@ -2,6 +2,7 @@ package io.sluice.node.edge.call;
 
 import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.access.Caller;
+import io.sluice.node.edge.access.Identity;
 import io.sluice.node.edge.access.Policy;
 import io.sluice.node.edge.access.PolicyEvaluator;
 import io.sluice.node.edge.access.PolicyEvaluator.Verdict;
@@ -24,11 +25,18 @@ public final class Access {
 
     private Access() {}
 
-    /** Authorizes a cluster operation; only the scope of the caller's own key can allow it. */
-    public static Validated<Action> ofCluster(ApiCall call) {
-        return decided(
-                new RequestContext(call.caller(), call.action(), CLUSTER_ARN, call.account(), Instant.EPOCH),
-                Optional.empty());
+    /**
+     * Authorizes a cluster operation; only the scope of the caller's own key can allow it. Outside the cluster's own
+     * account the scope must name it: a tenant's {@code *} ends at the tenant's account.
+     */
+    public static Validated<Action> ofCluster(ApiCall call, String clusterAccount) {
+        RequestContext asked =
+                new RequestContext(call.caller(), call.action(), CLUSTER_ARN, call.account(), Instant.EPOCH);
+        Identity identity = call.caller().identity();
+        boolean mayAdminister = identity.trusted()
+                || identity.account().equals(clusterAccount)
+                || identity.scope().namedAdministration().allows(call.action(), CLUSTER_ARN);
+        return mayAdminister ? decided(asked, Optional.empty()) : Validated.bad(denied(asked, Verdict.NOT_ALLOWED));
     }
 
     /** Authorizes an operation on a resource that has this policy. */

@@ -1,8 +1,10 @@
 package io.sluice.node.edge.call;
 
+import io.sluice.node.cluster.memory.MemoryBudget.Reservation;
 import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.model.TabletId;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -18,6 +20,8 @@ public final class ApiCall {
     private final Action action;
     private final Optional<String> origin;
     private final boolean grpc;
+    private final Reservation memory;
+    private volatile Map<String, String> conditionKeys = Map.of();
     private volatile boolean cancelled;
     private volatile @Nullable CompletableFuture<?> awaited;
     private volatile @Nullable TabletId tablet;
@@ -30,8 +34,16 @@ public final class ApiCall {
      * @param deadlineNanos when the call times out, on {@link System#nanoTime()}
      * @param action the operation, as policies name it
      * @param origin see {@link #origin}
+     * @param memory closed when the call ends
      */
-    public ApiCall(long deadlineNanos, Caller caller, Action action, Optional<String> origin, boolean grpc) {
+    public ApiCall(
+            long deadlineNanos,
+            Caller caller,
+            Action action,
+            Optional<String> origin,
+            boolean grpc,
+            Reservation memory) {
+        this.memory = memory;
         this.deadlineNanos = deadlineNanos;
         this.caller = caller;
         this.action = action;
@@ -59,6 +71,21 @@ public final class ApiCall {
      */
     public Optional<String> origin() {
         return origin;
+    }
+
+    /** What the operation tells the conditions of policies, by keys in lower case. */
+    public Map<String, String> conditionKeys() {
+        return conditionKeys;
+    }
+
+    /** Must precede the authorization. */
+    public void setConditionKeys(Map<String, String> keys) {
+        conditionKeys = keys;
+    }
+
+    /** What the call holds of the memory budget. Grow it before reading something large. */
+    public Reservation memory() {
+        return memory;
     }
 
     /** When the call times out, on {@link System#nanoTime()}. */
@@ -118,6 +145,7 @@ public final class ApiCall {
 
     /** Tells that this node no longer buffers the response. Can be repeated. */
     public void end() {
+        memory.close();
         ended.complete(null);
     }
 
@@ -135,6 +163,6 @@ public final class ApiCall {
 
     /** This call as a request for another permission. */
     public ApiCall as(Action other) {
-        return new ApiCall(deadlineNanos, caller, other, origin, grpc);
+        return new ApiCall(deadlineNanos, caller, other, origin, grpc, memory);
     }
 }

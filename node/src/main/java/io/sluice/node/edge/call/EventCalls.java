@@ -5,6 +5,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
+import io.sluice.node.cluster.memory.MemoryBudget.Reservation;
 import io.sluice.node.edge.access.Caller;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,8 +39,9 @@ public record EventCalls<Q, R>(Authenticator callers, UnaryCalls<Q, EventSource<
         };
         responses.setOnReadyHandler(check);
         responses.setOnCancelHandler(check);
-        var unused = caller.thenCompose(
-                        known -> opening.begin(request, known, Optional.empty()).reply())
+        Reservation memory = GrpcAdmission.current().memory();
+        var unused = caller.thenCompose(known ->
+                        opening.begin(request, known, Optional.empty(), memory).reply())
                 .thenCompose(events -> events.run(event -> {
                     responses.onNext(event);
                     CompletableFuture<Void> next = new CompletableFuture<>();

@@ -1,9 +1,12 @@
 package io.sluice.node.edge.call;
 
+import com.google.protobuf.MessageLite;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
+import io.sluice.node.cluster.memory.MemoryBudget;
+import io.sluice.node.cluster.memory.MemoryBudget.Reservation;
 import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.access.Caller;
 import java.util.Optional;
@@ -63,8 +66,8 @@ public final class UnaryCalls<Q, R> implements ServerCallHandler<Q, R> {
      *
      * @param origin see {@link ApiCall#origin}
      */
-    public Begun<R> begin(Q request, Caller caller, Optional<String> origin) {
-        return begin(request, new ApiCall(deadlineNanos.applyAsLong(request), caller, action, origin, false));
+    public Begun<R> begin(Q request, Caller caller, Optional<String> origin, Reservation memory) {
+        return begin(request, new ApiCall(deadlineNanos.applyAsLong(request), caller, action, origin, false, memory));
     }
 
     private Begun<R> begin(Q request, ApiCall begun) {
@@ -78,26 +81,41 @@ public final class UnaryCalls<Q, R> implements ServerCallHandler<Q, R> {
 
     @Override
     public ServerCall.Listener<Q> startCall(ServerCall<Q, R> call, Metadata headers) {
+        GrpcAdmission admission = GrpcAdmission.current();
+        Reservation memory = admission.memory();
+        CompletableFuture<Caller> caller = callers.of(headers, call.getAttributes());
+        var unused = caller.thenAccept(known -> memory.assignTo(known.account()));
+        Listener listener = new Listener(call, caller, memory);
+        admission.onRefusal(listener::refuseRequest);
         // Request two messages, so that a second one is noticed and rejected.
         call.request(2);
-        return new Listener(call, callers.of(headers, call.getAttributes()));
+        return listener;
     }
 
     private final class Listener extends ServerCall.Listener<Q> {
         private final ServerCall<Q, R> call;
         private final CompletableFuture<Caller> caller;
+        private final Reservation memory;
         private volatile @Nullable ApiCall work;
         private @Nullable Q request;
         private boolean refused;
 
-        Listener(ServerCall<Q, R> call, CompletableFuture<Caller> caller) {
+        Listener(ServerCall<Q, R> call, CompletableFuture<Caller> caller, Reservation memory) {
             this.call = call;
             this.caller = caller;
+            this.memory = memory;
+        }
+
+        void refuseRequest(ApiError error) {
+            if (!refused) {
+                refused = true;
+                refuse(new ApiFailure(error), new Metadata());
+            }
         }
 
         @Override
         public void onMessage(Q message) {
-            if (request != null) {
+            if (request != null && !refused) {
                 refused = true;
                 call.close(Status.INTERNAL.withDescription("more than one request"), new Metadata());
             }
@@ -127,7 +145,7 @@ public final class UnaryCalls<Q, R> implements ServerCallHandler<Q, R> {
                 refuse(thrown == null ? new IllegalStateException("no caller") : thrown, new Metadata());
                 return;
             }
-            Begun<R> begun = begin(message, new ApiCall(deadline, known, action, Optional.empty(), true));
+            Begun<R> begun = begin(message, new ApiCall(deadline, known, action, Optional.empty(), true, memory));
             work = begun.call();
             if (call.isCancelled()) {
                 begun.call().cancel();
@@ -159,6 +177,10 @@ public final class UnaryCalls<Q, R> implements ServerCallHandler<Q, R> {
                 Metadata trailers = new Metadata();
                 tell(begun, trailers);
                 refuse(thrown == null ? new IllegalStateException("no reply") : thrown, trailers);
+                return;
+            }
+            if (!CallMemory.admitResponse(begun, ((MessageLite) response).getSerializedSize(), 1)) {
+                refuse(MemoryBudget.exhausted(), new Metadata());
                 return;
             }
             Metadata headers = new Metadata();

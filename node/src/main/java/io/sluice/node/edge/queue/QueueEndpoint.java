@@ -7,6 +7,7 @@ import io.sluice.api.v1.ConsumeRequest;
 import io.sluice.api.v1.ConsumeResponse;
 import io.sluice.api.v1.QueueServiceGrpc;
 import io.sluice.node.cluster.Router;
+import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallDeadlines;
@@ -87,7 +88,8 @@ public final class QueueEndpoint implements ServiceEndpoint {
             Function<NodeId, String> grpcAddresses,
             Pauses pauses,
             ScheduledExecutorService timer,
-            LongSupplier clockMillis) {}
+            LongSupplier clockMillis,
+            MemoryBudget memory) {}
 
     public QueueEndpoint(Parts parts) {
         ResourceAuthorizer authorizer = new ResourceAuthorizer(
@@ -119,7 +121,7 @@ public final class QueueEndpoint implements ServiceEndpoint {
         this.groups = new MessageGroupOperations(routing, ids, parts.receipts());
         this.delivery = new DeliveryOperations(routing, ids);
         this.sessions = new ConsumerStreams(
-                new ConsumeServices(parts.router(), routing, ids, views, parts.node(), parts.timer()));
+                new ConsumeServices(parts.router(), routing, ids, views, parts.node(), parts.timer(), parts.memory()));
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.sluice.node.cluster.Router;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.access.Action;
-import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.access.Policy;
 import io.sluice.node.edge.access.PolicyEvaluator;
 import io.sluice.node.edge.access.PolicyEvaluator.Verdict;
@@ -71,7 +70,7 @@ public final class ResourceAuthorizer {
 
     /** Refuses callers whose own scope does not allow the operation. The resource does not have to exist. */
     CompletableFuture<Action> checkScope(ApiCall call, ResourceName name) {
-        return Access.ofResource(requestContext(call.caller(), call.action(), name), Optional.empty())
+        return Access.ofResource(requestContext(call, call.action(), name), Optional.empty())
                 .compose(CompletableFuture::completedFuture);
     }
 
@@ -85,7 +84,7 @@ public final class ResourceAuthorizer {
             return find.get();
         }
         long beganNanos = System.nanoTime();
-        RequestContext asked = requestContext(call.caller(), action, name);
+        RequestContext asked = requestContext(call, action, name);
         return call.account().equals(name.account())
                 ? find.get().thenCompose(found -> admitOwn(asked, found))
                 : admitOther(call, asked, name).exceptionallyCompose(thrown -> late(thrown, beganNanos));
@@ -133,9 +132,15 @@ public final class ResourceAuthorizer {
         return policiesOfOthers.of(resource).thenApply(policy -> Access.ofResource(asked, policy));
     }
 
-    private RequestContext requestContext(Caller caller, Action action, ResourceName name) {
+    private RequestContext requestContext(ApiCall call, Action action, ResourceName name) {
         return new RequestContext(
-                caller, action, Arn.of(region, name), name.account(), Instant.ofEpochMilli(clockMillis.getAsLong()));
+                call.caller(),
+                action,
+                Arn.of(region, name),
+                name.account(),
+                Instant.ofEpochMilli(clockMillis.getAsLong()),
+                "",
+                call.conditionKeys());
     }
 
     private <T> CompletableFuture<T> late(Throwable thrown, long beganNanos) {

@@ -2,6 +2,7 @@ package io.sluice.node.edge.resource;
 
 import io.grpc.ServiceDescriptor;
 import io.sluice.node.cluster.Router;
+import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.CallIds;
@@ -20,7 +21,8 @@ public record ServiceParts(
         CallDeadlines times,
         Function<NodeId, String> grpcAddresses,
         ScheduledExecutorService timer,
-        LongSupplier clockMillis) {
+        LongSupplier clockMillis,
+        MemoryBudget memory) {
     public ServiceBinder binder(ServiceDescriptor service, ResourceKind kind) {
         return new ServiceBinder(
                 service, kind, callers, times, tablet -> router.leaderOf(tablet).map(grpcAddresses));

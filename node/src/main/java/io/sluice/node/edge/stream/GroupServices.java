@@ -62,7 +62,12 @@ record GroupServices(
     /** One step of a member, with a deadline of its own. */
     ApiCall step(Caller caller) {
         return new ApiCall(
-                System.nanoTime() + parts.times().defaultTime().toNanos(), caller, CONSUME, Optional.empty(), true);
+                System.nanoTime() + parts.times().defaultTime().toNanos(),
+                caller,
+                CONSUME,
+                Optional.empty(),
+                true,
+                parts.memory().open(caller.account()));
     }
 
     /** A step that needs no permission, or has it already. */

@@ -101,8 +101,8 @@ final class PageFiller {
     private boolean add(RecordPage page, StreamReply.Batches batches) {
         int countOfOthers = count - page.count();
         long bytesOfOthers = bytes - page.bytes();
-        boolean more = page.add(batches, buffers.responseBytesMax() - bytesOfOthers);
-        buffers.hold(call, bytesOfOthers + page.bytes() - bytes);
+        boolean more = page.add(batches, buffers.responseBytesMax(call) - bytesOfOthers);
+        buffers.hold(call, bytes, bytesOfOthers + page.bytes());
         count = countOfOthers + page.count();
         bytes = bytesOfOthers + page.bytes();
         return more;

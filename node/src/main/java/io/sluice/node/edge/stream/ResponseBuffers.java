@@ -1,11 +1,12 @@
 package io.sluice.node.edge.stream;
 
+import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.edge.call.ApiCall;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counts the records that this node has read and their readers have not yet taken. Above a limit responses get small.
- * No read is refused or delayed, so readers that hang cannot stop the others. Thread-safe.
+ * Counts the records that this node has read and their readers have not yet taken. Responses get small above a limit,
+ * or when the memory budget is short, so readers that hang cannot stop the others. Thread-safe.
  */
 final class ResponseBuffers {
     private static final long BUFFERED_BYTES_MAX = 64 << 20;
@@ -22,13 +23,23 @@ final class ResponseBuffers {
     }
 
     /** A response that has so many bytes takes no further record. */
-    int responseBytesMax() {
-        return buffered.get() < BUFFERED_BYTES_MAX ? RESPONSE_BYTES : SMALL_RESPONSE_BYTES;
+    int responseBytesMax(ApiCall call) {
+        return buffered.get() < BUFFERED_BYTES_MAX && call.memory().hasRoomFor(inMemory(call, 2L * RESPONSE_BYTES))
+                ? RESPONSE_BYTES
+                : SMALL_RESPONSE_BYTES;
     }
 
-    /** Counts bytes until the call ends. */
-    void hold(ApiCall call, long bytes) {
-        buffered.addAndGet(bytes);
-        call.whenEnded(() -> buffered.addAndGet(-bytes));
+    /** Counts that a response has grown, until the call ends. Throws if the memory budget has no room for it. */
+    void hold(ApiCall call, long bytesBefore, long bytesNow) {
+        if (!call.memory().tryGrowTo(inMemory(call, bytesNow))) {
+            throw MemoryBudget.exhausted();
+        }
+        buffered.addAndGet(bytesNow - bytesBefore);
+        call.whenEnded(() -> buffered.addAndGet(bytesBefore - bytesNow));
+    }
+
+    /** AWS's protocols keep the records beside their base64. */
+    private static long inMemory(ApiCall call, long bytes) {
+        return call.isGrpc() ? bytes : 3 * bytes;
     }
 }

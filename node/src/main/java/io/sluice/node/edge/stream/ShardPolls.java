@@ -3,6 +3,7 @@ package io.sluice.node.edge.stream;
 import io.sluice.api.v1.ConsumeStreamResponse;
 import io.sluice.api.v1.GetRecordsResponse;
 import io.sluice.api.v1.ShardRecords;
+import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.resource.LocatedResource;
 import java.util.ArrayList;
@@ -73,7 +74,7 @@ final class ShardPolls {
         CompletableFuture<Void> change = services.local()
                 .watch()
                 .nextChange(stream.id(), List.of(shard.position().shard()), IDLE_MILLIS);
-        ApiCall call = services.step();
+        ApiCall call = services.step(Caller.development(stream.name().account()));
         var unused = services.read(call, stream, shard.position(), peer.recordsMax())
                 .whenCompleteAsync(
                         (read, thrown) -> {

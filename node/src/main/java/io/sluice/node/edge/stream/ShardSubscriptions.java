@@ -14,10 +14,12 @@ import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.EventSource;
+import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.ServiceParts;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.ProposeFailure;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +29,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** SubscribeToShard. Each subscription reads for itself and holds one response, so a slow one delays no other. */
 final class ShardSubscriptions {
@@ -85,6 +88,12 @@ final class ShardSubscriptions {
         stopping = true;
     }
 
+    private static boolean isThrottled(@Nullable Throwable thrown) {
+        return thrown != null
+                && Failures.cause(thrown) instanceof ProposeFailure failure
+                && failure.kind() == ProposeFailure.Kind.OVERLOADED;
+    }
+
     /** Takes one step at a time. */
     private final class Subscription implements EventSource<SubscribeToShardResponse> {
         private final ApiCall opening;
@@ -123,7 +132,8 @@ final class ShardSubscriptions {
                     opening.caller(),
                     opening.action(),
                     opening.origin(),
-                    opening.isGrpc());
+                    opening.isGrpc(),
+                    parts.memory().open(opening.account()));
             RecordPage page = new RecordPage(position, ReadOperations.RECORDS_MAX, map.encryption());
             var unused = CompletableFuture.completedFuture(call)
                     .thenCompose(this::check)
@@ -132,7 +142,11 @@ final class ShardSubscriptions {
                     .whenCompleteAsync(
                             (sent, thrown) -> {
                                 call.end();
-                                if (thrown != null) {
+                                if (isThrottled(thrown) && !stopping) {
+                                    CompletableFuture.delayedExecutor(
+                                                    CHECK_MILLIS, TimeUnit.MILLISECONDS, local.readers())
+                                            .execute(() -> step(send, waitMillis));
+                                } else if (thrown != null) {
                                     ended.completeExceptionally(
                                             thrown.getCause() instanceof TimeoutException
                                                     ? new CancellationException()

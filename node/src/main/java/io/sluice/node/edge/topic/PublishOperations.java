@@ -42,6 +42,7 @@ final class PublishOperations {
         String arn = target(request);
         PublishBatchRequestEntry entry = asEntry(request);
         TopicErrors.require(Publications.hasValidSubject(entry), "Subject");
+        requireSize(List.of(entry), () -> TopicErrors.invalid("Message too long"));
         if (DirectMessages.isDirect(request)) {
             return direct.publish(call, request, publications.of(entry, false, call.account(), ""));
         }
@@ -69,6 +70,10 @@ final class PublishOperations {
 
     private CompletableFuture<PublishBatchResponse> publishAll(
             ApiCall call, LocatedResource topic, String requestId, List<PublishBatchRequestEntry> entries) {
+        Supplier<ApiFailure> tooLong = () -> new ApiFailure(
+                ErrorShape.BATCH_REQUEST_TOO_LONG,
+                "The length of all the messages put together is more than the limit.");
+        requireSize(entries, tooLong);
         PublishBatchResponse.Builder response = PublishBatchResponse.newBuilder();
         List<Publication> messages = new ArrayList<>(entries.size());
         for (int i = 0; i < entries.size(); i++) {
@@ -84,9 +89,6 @@ final class PublishOperations {
             }
         }
         CallId id = routing.id(requestId, ApiOperation.PUBLISH_BATCH, topic.name());
-        Supplier<ApiFailure> tooLong = () -> new ApiFailure(
-                ErrorShape.BATCH_REQUEST_TOO_LONG,
-                "The length of all the messages put together is more than the limit.");
         return append(call, topic, id, messages, tooLong).thenApply(numbers -> {
             for (int i = 0; i < numbers.size(); i++) {
                 response.getSuccessfulBuilder(i)
@@ -113,6 +115,13 @@ final class PublishOperations {
                             numbers.size() == messages.size(), "RequestId Reason: another call has used it");
                     return numbers;
                 });
+    }
+
+    /** Refuses what is far too long before any of it is parsed. The exact limit is the topic's. */
+    private static void requireSize(List<PublishBatchRequestEntry> entries, Supplier<ApiFailure> tooLong) {
+        if (entries.stream().mapToLong(entry -> entry.getMessage().length()).sum() > ENCODED_BYTES_MAX) {
+            throw tooLong.get();
+        }
     }
 
     private static String target(PublishRequest request) {

@@ -32,6 +32,7 @@ import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -46,6 +47,7 @@ record SubscriptionOperations(TopicRouting routing, SubscriptionEndpoints endpoi
                 protocol,
                 endpoints.check(call, protocol, request.getEndpoint()),
                 SubscriptionSecrets.newSecret());
+        call.setConditionKeys(Map.of("sns:protocol", protocol, "sns:endpoint", subscriber.endpoint()));
         return routing.locate(call, request.getTopicArn())
                 .thenCompose(topic -> {
                     TopicErrors.require(

@@ -3,7 +3,12 @@ package io.sluice.node.edge.wire;
 import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpObject;
 import com.linecorp.armeria.common.HttpRequest;
-import java.io.ByteArrayOutputStream;
+import com.linecorp.armeria.common.util.TimeoutMode;
+import com.linecorp.armeria.server.ServiceRequestContext;
+import io.sluice.node.cluster.memory.MemoryBudget;
+import io.sluice.node.cluster.memory.MemoryBudget.Reservation;
+import io.sluice.node.edge.call.CallMemory;
+import java.util.Arrays;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -11,9 +16,10 @@ import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
 
 /**
- * Reads the body of a request, with or without a content length. A body that is too large is read to its end and
- * discarded, up to {@link #READ_BYTES_MAX}: a client that is still writing does not read the response, and would report
- * a closed connection as a network error. Reactive Streams signals arrive one at a time.
+ * Reads the body of a request, with or without a content length, into reserved memory. A body that is refused is read
+ * to its end and discarded, up to {@link #READ_BYTES_MAX}: a client that is still writing does not read the response,
+ * and would report a closed connection as a network error. The server's request timeout begins anew with each part, so
+ * a slow upload goes on and a stalled one ends. Reactive Streams signals arrive one at a time.
  */
 final class BodyReader implements Subscriber<HttpObject> {
     /** Size beyond which a body is not read to its end; above every configurable limit. */
@@ -22,33 +28,49 @@ final class BodyReader implements Subscriber<HttpObject> {
     /** Maximum initial buffer. It avoids copying for common batches, and a false content length costs little. */
     private static final int FIRST_BYTES_MAX = 16 << 10;
 
-    private final int keptBytesMax;
+    private final ServiceRequestContext context;
+    private final Reservation memory;
+    private final int bytesMax;
     private final CompletableFuture<HttpData> body = new CompletableFuture<>();
-    /** The bytes so far; null as soon as the body is known to be too large. */
-    private @Nullable ByteArrayOutputStream kept;
 
+    private byte[] kept;
+    private @Nullable Throwable refusal;
     private @Nullable Subscription subscription;
     private long bytes;
 
-    private BodyReader(int keptBytesMax, int firstBytes) {
-        this.keptBytesMax = keptBytesMax;
-        this.kept = keptBytesMax > 0 ? new ByteArrayOutputStream(firstBytes) : null;
+    private BodyReader(ServiceRequestContext context, Reservation memory, int bytesMax, long announced) {
+        this.context = context;
+        this.memory = memory;
+        this.bytesMax = bytesMax;
+        this.kept = new byte[(int) Math.min(announced, FIRST_BYTES_MAX)];
     }
 
     /**
      * Reads the whole body.
      *
-     * @return fails with {@link ContentEncodings.TooLarge}, or with a {@link CancellationException} if the request does
-     *     not arrive, because the client is slow or gone; that is not a server error
+     * @param admitted completes when {@code memory} belongs to the right account; if it fails, so does the reading
+     * @return fails with {@link ContentEncodings.TooLarge}, with {@link MemoryBudget#exhausted}, or with a {@link
+     *     CancellationException} if the request does not arrive, because the client has stalled or is gone
      */
-    static CompletableFuture<HttpData> of(HttpRequest request, int bytesMax) {
-        long announced = request.headers().contentLength();
+    static CompletableFuture<HttpData> of(
+            ServiceRequestContext context,
+            HttpRequest request,
+            int bytesMax,
+            Reservation memory,
+            CompletableFuture<?> admitted) {
+        long announced = Math.max(0, request.headers().contentLength());
         if (announced > READ_BYTES_MAX) {
             return CompletableFuture.failedFuture(new ContentEncodings.TooLarge(false));
         }
-        int firstBytes = (int) Math.min(Math.max(announced, 0), FIRST_BYTES_MAX);
-        BodyReader reader = new BodyReader(announced > bytesMax ? 0 : bytesMax, firstBytes);
-        request.subscribe(reader);
+        BodyReader reader = new BodyReader(context, memory, bytesMax, announced);
+        CompletableFuture<Void> reserved = announced > bytesMax
+                ? CompletableFuture.failedFuture(new ContentEncodings.TooLarge(true))
+                : admitted.thenCompose(
+                        known -> memory.growTo(CallMemory.ofHttpRequest(announced), CallMemory.WAIT_MAX));
+        var unused = reserved.whenComplete((done, thrown) -> {
+            reader.refusal = thrown;
+            request.subscribe(reader, context.eventLoop());
+        });
         return reader.body;
     }
 
@@ -64,16 +86,41 @@ final class BodyReader implements Subscriber<HttpObject> {
             return; // trailers, which AWS's protocols do not use
         }
         bytes += data.length();
-        if (bytes > keptBytesMax) {
-            kept = null;
+        if (!data.isEndOfStream() && !data.isEmpty() && context.config().requestTimeoutMillis() > 0) {
+            context.setRequestTimeoutMillis(
+                    TimeoutMode.SET_FROM_NOW, context.config().requestTimeoutMillis());
         }
-        if (kept != null) {
-            kept.writeBytes(data.array());
+        if (refusal == null) {
+            keep(data);
         }
         if (bytes > READ_BYTES_MAX && subscription != null) {
             subscription.cancel();
             body.completeExceptionally(new ContentEncodings.TooLarge(false));
         }
+    }
+
+    private void keep(HttpData data) {
+        if (bytes > bytesMax) {
+            discard(new ContentEncodings.TooLarge(true));
+        } else if (bytes > kept.length && !memory.tryGrowTo(CallMemory.ofHttpRequest(bytes))) {
+            discard(MemoryBudget.exhausted());
+        } else {
+            if (bytes > kept.length) {
+                kept = Arrays.copyOf(kept, (int) Math.min(2 * bytes, Math.max(bytes, expectedBytes())));
+            }
+            System.arraycopy(data.array(), 0, kept, (int) bytes - data.length(), data.length());
+        }
+    }
+
+    private long expectedBytes() {
+        long announced = context.request().headers().contentLength();
+        return announced > 0 ? announced : bytesMax;
+    }
+
+    private void discard(Throwable why) {
+        refusal = why;
+        kept = new byte[0];
+        memory.close();
     }
 
     @Override
@@ -83,10 +130,10 @@ final class BodyReader implements Subscriber<HttpObject> {
 
     @Override
     public void onComplete() {
-        if (kept == null) {
-            body.completeExceptionally(new ContentEncodings.TooLarge(true));
+        if (refusal != null) {
+            body.completeExceptionally(refusal);
         } else {
-            body.complete(HttpData.wrap(kept.toByteArray()));
+            body.complete(HttpData.wrap(bytes == kept.length ? kept : Arrays.copyOf(kept, (int) bytes)));
         }
     }
 }

@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerMethodDefinition;
+import io.sluice.node.cluster.memory.MemoryBudget.Reservation;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.EventCalls;
@@ -90,14 +91,19 @@ final class BoundOperation {
      * @param origin see {@code ApiCall}
      */
     UnaryCalls.Begun<?> begin(
-            Structure input, String invocation, String traceHeader, Caller caller, Optional<String> origin) {
+            Structure input,
+            String invocation,
+            String traceHeader,
+            Caller caller,
+            Optional<String> origin,
+            Reservation memory) {
         Message.Builder message = prototype.newBuilderForType();
         request.fill(input, message);
         trace.carry(traceHeader, message);
         if (requestId != null && invocation.length() <= CallIds.CHARS_MAX) {
             message.setField(requestId, invocation);
         }
-        return calls.begin(message.build(), caller, origin);
+        return calls.begin(message.build(), caller, origin, memory);
     }
 
     /** Converts a reply to the operation's output; empty if the operation has none. */

@@ -1,6 +1,9 @@
 package io.sluice.node.edge.wire;
 
 import com.linecorp.armeria.common.HttpData;
+import io.sluice.node.cluster.memory.MemoryBudget;
+import io.sluice.node.cluster.memory.MemoryBudget.Reservation;
+import io.sluice.node.edge.call.CallMemory;
 import io.sluice.node.edge.wire.codec.MalformedInputException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -26,8 +29,8 @@ record ContentEncodings(int bytesMax) {
         }
     }
 
-    /** The same request with its body decoded. */
-    WireRequest decoded(WireRequest request) throws MalformedInputException, TooLarge {
+    /** The same request with its body decoded. Throws {@link MemoryBudget#exhausted} if that gets no memory. */
+    WireRequest decoded(WireRequest request, Reservation memory) throws MalformedInputException, TooLarge {
         String encoding = request.header("content-encoding").orElse("identity");
         if (encoding.equalsIgnoreCase("identity")) {
             return request;
@@ -40,6 +43,9 @@ record ContentEncodings(int bytesMax) {
             byte[] body = plain.readNBytes(bytesMax);
             if (plain.read() >= 0) {
                 throw new TooLarge(true);
+            }
+            if (!memory.tryGrowTo(CallMemory.ofHttpRequest(body.length))) {
+                throw MemoryBudget.exhausted();
             }
             return request.withBody(HttpData.wrap(body));
         } catch (IOException broken) {

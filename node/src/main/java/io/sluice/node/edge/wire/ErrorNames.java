@@ -100,10 +100,14 @@ final class ErrorNames {
                 "UnknownOperationException", "InvalidAction", BAD_REQUEST, "Sluice does not support " + action + ".");
     }
 
-    /** SNS and Kinesis end every name with "Exception", and SNS has its own name for denied access. */
+    /** SNS and Kinesis end every name with "Exception". SNS has its own name for a denial, Kinesis for throttling. */
     private @Nullable Fault modelled(ErrorShape shape) {
         Fault known = model.errors().get(shape.shapeName());
-        String other = shape == ErrorShape.ACCESS_DENIED ? "AuthorizationError" : shape.shapeName();
+        String other = switch (shape) {
+            case ACCESS_DENIED -> "AuthorizationError";
+            case REQUEST_THROTTLED -> "ProvisionedThroughputExceeded";
+            default -> shape.shapeName();
+        };
         return known != null ? known : model.errors().get(other + "Exception");
     }
 

@@ -2,10 +2,14 @@ package io.sluice.node.edge.wire;
 
 import com.google.protobuf.Message;
 import io.grpc.Status;
+import io.sluice.node.cluster.memory.MemoryBudget;
+import io.sluice.node.cluster.memory.MemoryBudget.Reservation;
 import io.sluice.node.edge.access.Caller;
+import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiMetrics;
+import io.sluice.node.edge.call.CallMemory;
 import io.sluice.node.edge.call.EventSource;
 import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.call.StatusMapping;
@@ -20,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A single call, from decoding the request to its response. */
 record WireCall(RoutedRequest.Call choice, String requestId, ApiMetrics metrics) {
+    /** The reply on the heap, and its encoding in the buffers of the socket. */
+    private static final int RESPONSE_COPIES = 2;
+
     /**
      * A response in progress.
      *
@@ -35,7 +42,7 @@ record WireCall(RoutedRequest.Call choice, String requestId, ApiMetrics metrics)
      * @param traceHeader see {@link BoundOperation#begin}
      * @param origin see {@code ApiCall}
      */
-    Running begin(String invocation, String traceHeader, Caller caller, Optional<String> origin) {
+    Running begin(String invocation, String traceHeader, Caller caller, Optional<String> origin, Reservation memory) {
         ApiMetrics.Measure measure = metrics.begin(choice.operation().method());
         ErrorNames errors = choice.service().errors();
         Structure input;
@@ -52,12 +59,12 @@ record WireCall(RoutedRequest.Call choice, String requestId, ApiMetrics metrics)
         }
         Begun<?> begun;
         try {
-            begun = choice.operation().begin(input, invocation, traceHeader, caller, origin);
+            begun = choice.operation().begin(input, invocation, traceHeader, caller, origin, memory);
         } catch (ApiFailure unsupported) {
             return refused(measure, errors.of(unsupported.error()));
         }
         CompletableFuture<WireResponse> response =
-                begun.reply().handle((reply, thrown) -> answer(measure, reply, thrown));
+                begun.reply().handle((reply, thrown) -> answer(begun.call(), measure, reply, thrown));
         return new Running(
                 response,
                 () -> {
@@ -73,7 +80,8 @@ record WireCall(RoutedRequest.Call choice, String requestId, ApiMetrics metrics)
         return new Running(CompletableFuture.completedFuture(response), () -> {}, () -> {});
     }
 
-    private WireResponse answer(ApiMetrics.Measure measure, @Nullable Object reply, @Nullable Throwable thrown) {
+    private WireResponse answer(
+            ApiCall call, ApiMetrics.Measure measure, @Nullable Object reply, @Nullable Throwable thrown) {
         if (reply == null) {
             ApiError error = Failures.error(thrown == null ? new IllegalStateException("no reply") : thrown);
             measure.end(StatusMapping.status(error).getCode());
@@ -82,8 +90,13 @@ record WireCall(RoutedRequest.Call choice, String requestId, ApiMetrics metrics)
         if (reply instanceof EventSource<?> events) {
             return new EventStream(choice.operation(), choice.service().errors(), measure).response(events);
         }
-        measure.end(Status.Code.OK);
         BoundOperation operation = choice.operation();
-        return choice.protocol().success(operation.operation(), operation.output((Message) reply), requestId);
+        WireResponse response =
+                choice.protocol().success(operation.operation(), operation.output((Message) reply), requestId);
+        if (!CallMemory.admitResponse(call, response.body().length(), RESPONSE_COPIES)) {
+            return answer(call, measure, null, MemoryBudget.exhausted());
+        }
+        measure.end(Status.Code.OK);
+        return response;
     }
 }

@@ -12,9 +12,12 @@ import com.linecorp.armeria.common.ResponseHeadersBuilder;
 import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.grpc.ServerServiceDefinition;
+import io.sluice.node.cluster.memory.MemoryBudget;
+import io.sluice.node.cluster.memory.MemoryBudget.Reservation;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.access.Identity;
 import io.sluice.node.edge.call.ApiMetrics;
+import io.sluice.node.edge.call.CallMemory;
 import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.wire.codec.MalformedInputException;
 import io.sluice.node.edge.wire.shape.ServiceModel;
@@ -74,7 +77,8 @@ public final class WireEndpoint implements HttpService {
             Optional<Verifier> verifier,
             Caller anybody,
             Proxies proxies,
-            int bodyBytesMax) {
+            int bodyBytesMax,
+            MemoryBudget memory) {
         public Parts {
             services = List.copyOf(services);
         }
@@ -103,7 +107,11 @@ public final class WireEndpoint implements HttpService {
         if (request.method() == HttpMethod.OPTIONS) {
             return preflight(request, id);
         }
-        CompletableFuture<HttpResponse> response = BodyReader.of(request, encodings.bytesMax())
+        Reservation memory =
+                parts.memory().open(parts.verifier().isEmpty() ? parts.anybody().account() : "");
+        var unused = context.log().whenComplete().thenRun(memory::close);
+        CompletableFuture<HttpResponse> response = BodyReader.of(
+                        context, request, encodings.bytesMax(), memory, assignUpload(context, request, memory))
                 .thenCompose(body -> {
                     // The request has arrived; from here the call's own deadline applies.
                     context.clearRequestTimeout();
@@ -113,7 +121,7 @@ public final class WireEndpoint implements HttpService {
                     Proxies.Forwarded forwarded = parts.proxies().of(sender, came.headers());
                     // Authenticate before decompressing or decoding anything.
                     return caller(context, came, sender, forwarded)
-                            .thenCompose(caller -> answer(context, caller, came, origin(came, forwarded), id));
+                            .thenCompose(caller -> answer(context, caller, came, origin(came, forwarded), id, memory));
                 })
                 .handle((wireResponse, thrown) -> {
                     ResponseHeadersBuilder headers = ResponseHeaders.builder();
@@ -127,6 +135,23 @@ public final class WireEndpoint implements HttpService {
                     return response(headers, failed(request, thrown, id), id);
                 });
         return HttpResponse.of(response);
+    }
+
+    /**
+     * A signature can be verified only after the body has come. Until then a large body counts against the account of
+     * the key that the request names, and without a known key it gets no memory at all.
+     */
+    private CompletableFuture<?> assignUpload(ServiceRequestContext context, HttpRequest request, Reservation memory) {
+        long announced = request.headers().contentLength();
+        boolean large = announced < 0
+                ? request.method() == HttpMethod.POST
+                : CallMemory.ofHttpRequest(announced) > MemoryBudget.SMALL_BYTES_MAX;
+        return parts.verifier()
+                .filter(verifier -> large)
+                .map(verifier -> verifier.claimedAccount(
+                                UnverifiedRequest.of(request.headers(), context.rawPath(), HttpData.empty()))
+                        .thenAccept(memory::assignTo))
+                .orElseGet(CompletableFuture::allOf);
     }
 
     private static boolean isUnread(Throwable thrown) {
@@ -163,10 +188,16 @@ public final class WireEndpoint implements HttpService {
     }
 
     private CompletableFuture<WireResponse> answer(
-            ServiceRequestContext context, Caller caller, WireRequest came, Optional<String> origin, String id) {
+            ServiceRequestContext context,
+            Caller caller,
+            WireRequest came,
+            Optional<String> origin,
+            String id,
+            Reservation memory) {
+        memory.assignTo(caller.account());
         WireRequest meant;
         try {
-            meant = encodings.decoded(came);
+            meant = encodings.decoded(came, memory);
         } catch (MalformedInputException broken) {
             return CompletableFuture.completedFuture(refusal(came, errors -> errors.unreadable(broken.text()), id));
         } catch (ContentEncodings.TooLarge tooLarge) {
@@ -177,7 +208,7 @@ public final class WireEndpoint implements HttpService {
         if (routed instanceof RoutedRequest.Call call) {
             String invocation = came.header(INVOCATION).orElse("");
             WireCall.Running running = new WireCall(call, id, parts.metrics())
-                    .begin(invocation, came.header(TRACE).orElse(""), caller, origin);
+                    .begin(invocation, came.header(TRACE).orElse(""), caller, origin, memory);
             var unused = context.log().whenComplete().thenRun(running.end());
             if (!running.response().isDone()) {
                 CallerWatch.begin(context, running.cancel());

@@ -250,8 +250,7 @@ final class LongPolls {
         boolean again;
         synchronized (this) {
             claimed -= poll.wanted;
-            boolean vain = reply instanceof QueueReply.Received received
-                    && received.messages().isEmpty();
+            boolean vain = reply instanceof QueueReply.Received received && received.count() == 0;
             if (failure == null && poll.piggybacked == vain) {
                 piggybackingPays = !vain;
             }

@@ -157,8 +157,7 @@ public final class PollDuty implements Duty {
      * have arrived, so that a subsequent receive from that queue finds them.
      */
     private CompletableFuture<Reply> afterDeadLetters(Command command, Reply reply) {
-        boolean full = !(reply instanceof QueueReply.Received received)
-                || received.messages().size() >= command.messagesWanted();
+        boolean full = !(reply instanceof QueueReply.Received received) || received.count() >= command.messagesWanted();
         CompletableFuture<Void> taken = full ? NOTHING_LEFT : dispatcher.taken();
         if (taken.isDone()
                 || !command.polledResource().map(this::sendsDeadLetters).orElse(false)) {

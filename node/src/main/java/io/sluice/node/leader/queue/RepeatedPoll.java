@@ -50,7 +50,6 @@ final class RepeatedPoll {
     }
 
     private static boolean isEmpty(Reply reply) {
-        return reply instanceof QueueReply.Received received
-                && received.messages().isEmpty();
+        return reply instanceof QueueReply.Received received && received.count() == 0;
     }
 }

@@ -21,6 +21,9 @@ final class DeliveryRound {
     /** Bounds messages times subscriptions. */
     private static final int PAIRS_MAX = 50_000;
 
+    /** A message as it is stored, parsed, delivered and encoded. */
+    private static final int COPIES = 4;
+
     private final Destinations destinations;
     private final long next;
     private final List<Transfer> direct = new ArrayList<>();
@@ -65,6 +68,13 @@ final class DeliveryRound {
                 .filter(change -> change > first)
                 .reduce(first + Math.min(messages.size(), PAIRS_MAX / (routes.size() + 1)), Math::min);
         return new DeliveryRound(destinations, routes, messages.subList(0, (int) (end - first)));
+    }
+
+    /** About what a round of these messages holds at most. */
+    static long heapBytes(List<Fanout.Route> routes, List<JournalBatch> messages) {
+        long bytes = messages.stream().mapToLong(JournalBatch::size).sum();
+        long streams = routes.stream().filter(Destinations::isToStream).count();
+        return COPIES * (bytes + Math.min(streams * bytes, Destinations.COPIED_BYTES_MAX));
     }
 
     /** The number after the last message of this round. */

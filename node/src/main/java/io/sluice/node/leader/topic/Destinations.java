@@ -1,6 +1,5 @@
 package io.sluice.node.leader.topic;
 
-import com.google.common.collect.Lists;
 import io.sluice.node.cluster.Futures;
 import io.sluice.node.cluster.Router;
 import io.sluice.node.command.CatalogQuery;
@@ -45,6 +44,9 @@ record Destinations(Router router, TabletId home, ResourceId topic, Fanout fanou
     /** Resources that are looked up at once. */
     private static final int LOOKUPS_MAX = 500;
 
+    /** Queues share the bytes of a message, but each stream gets a copy. So many are made at once. */
+    static final long COPIED_BYTES_MAX = 4 << 20;
+
     /** A transfer and its resource, which is absent if it is refused. Only a stream has a plan. */
     private record Resolved(
             Transfer transfer, Optional<CatalogReply.Placed> placed, Optional<StreamDelivery> plan, boolean allowed) {
@@ -68,7 +70,7 @@ record Destinations(Router router, TabletId home, ResourceId topic, Fanout fanou
                 .toList();
         List<Transfer.Refusal> refused = new ArrayList<>();
         return Futures.inOrder(
-                        Lists.partition(inside, LOOKUPS_MAX),
+                        chunks(inside),
                         chunk -> attempt(chunk, name -> CompletableFuture.completedFuture(router.known(name)))
                                 .thenCompose(left -> attempt(
                                         left.stream()
@@ -82,6 +84,32 @@ record Destinations(Router router, TabletId home, ResourceId topic, Fanout fanou
                                 .toList()),
                         (done, full) ->
                                 Stream.concat(refused.stream(), full.stream()).toList());
+    }
+
+    static boolean isToStream(Fanout.Route route) {
+        return route.resource()
+                .filter(name -> name.kind() == ResourceKind.STREAM)
+                .isPresent();
+    }
+
+    private static List<List<Transfer>> chunks(List<Transfer> transfers) {
+        List<List<Transfer>> chunks = new ArrayList<>();
+        int first = 0;
+        long copiedBytes = 0;
+        for (int i = 0; i < transfers.size(); i++) {
+            Transfer transfer = transfers.get(i);
+            if (isToStream(transfer.route())) {
+                copiedBytes += transfer.items().stream()
+                        .mapToLong(item -> item.payload().size())
+                        .sum();
+            }
+            if (i + 1 - first == LOOKUPS_MAX || copiedBytes >= COPIED_BYTES_MAX || i + 1 == transfers.size()) {
+                chunks.add(transfers.subList(first, i + 1));
+                first = i + 1;
+                copiedBytes = 0;
+            }
+        }
+        return chunks;
     }
 
     private CompletableFuture<List<Transfer.Refusal>> enqueue(List<Transfer> transfers) {

@@ -2,6 +2,8 @@ package io.sluice.node.leader.topic;
 
 import io.sluice.node.cluster.Futures;
 import io.sluice.node.cluster.Router;
+import io.sluice.node.cluster.memory.MemoryBudget;
+import io.sluice.node.cluster.memory.MemoryBudget.Reservation;
 import io.sluice.node.command.AttemptReport;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.DeliveryAttempt;
@@ -15,6 +17,7 @@ import io.sluice.node.command.TopicReply;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -24,8 +27,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +46,11 @@ public final class TopicDelivery {
     private static final int REPORTS_MAX = 1_000;
     private static final int ADVANCING_MAX = 8;
 
+    /** Deliveries have a share of the memory budget like an account, so that publishers cannot starve them. */
+    private static final String ACCOUNT = "deliveries";
+
+    private static final Duration MEMORY_WAIT = Duration.ofSeconds(30);
+
     private final Parts parts;
     private final ResourceId topic;
     private final Map<Long, DeliveryAttempt> reported = new HashMap<>();
@@ -55,13 +65,16 @@ public final class TopicDelivery {
      * What the deliveries of one tablet share.
      *
      * @param replica reads this node's replica of the tablet
+     * @param executor runs a round that had to wait for memory
      */
     public record Parts(
             TabletId tablet,
             Function<Query, Reply> replica,
             Router router,
             Fanout.Factory fanouts,
-            DeliveryMeters meters) {}
+            DeliveryMeters meters,
+            MemoryBudget memory,
+            Executor executor) {}
 
     public TopicDelivery(Parts parts, ResourceId topic) {
         this.parts = parts;
@@ -70,6 +83,21 @@ public final class TopicDelivery {
 
     /** Runs one round; completes with false if there was nothing to deliver. Reads rows and evaluates filters. */
     public CompletableFuture<Boolean> step() {
+        Reservation memory = parts.memory().open(ACCOUNT);
+        return CompletableFuture.completedFuture(memory)
+                .thenCompose(this::step)
+                .whenComplete((more, thrown) -> memory.close());
+    }
+
+    /** Does not keep the messages while it waits for memory, but reads them again. */
+    private CompletableFuture<Boolean> withMemory(
+            Reservation memory, long bytes, Supplier<CompletableFuture<Boolean>> round) {
+        return memory.tryGrowTo(bytes)
+                ? round.get()
+                : memory.growTo(bytes, MEMORY_WAIT).thenComposeAsync(reserved -> step(memory), parts.executor());
+    }
+
+    private CompletableFuture<Boolean> step(Reservation memory) {
         Reply read = parts.replica().apply(new TopicQuery.Undelivered(topic, next));
         if (!(read instanceof TopicReply.Undelivered work)
                 || (work.messages().isEmpty() && work.replays().isEmpty())) {
@@ -82,8 +110,11 @@ public final class TopicDelivery {
             return CompletableFuture.completedFuture(true);
         }
         return replayInTurn(work)
-                .map(replay -> replay(compiled, replay))
-                .orElseGet(() -> deliver(compiled, work.messages()));
+                .map(replay -> replay(compiled, replay, memory))
+                .orElseGet(() -> withMemory(
+                        memory,
+                        DeliveryRound.heapBytes(compiled.routes(), work.messages()),
+                        () -> deliver(compiled, work.messages())));
     }
 
     /** Replays take every other round. One whose subscription is live again must end before live messages go on. */
@@ -112,7 +143,7 @@ public final class TopicDelivery {
         });
     }
 
-    private CompletableFuture<Boolean> replay(Fanout compiled, Replay replay) {
+    private CompletableFuture<Boolean> replay(Fanout compiled, Replay replay, Reservation memory) {
         List<JournalBatch> messages = parts.replica().apply(new TopicQuery.Archived(topic, replay.next()))
                         instanceof TopicReply.Undelivered archived
                 ? archived.messages().stream()
@@ -123,6 +154,12 @@ public final class TopicDelivery {
                 .filter(one -> one.subscription().id() == replay.subscription()
                         && one.subscription().until() == Long.MAX_VALUE)
                 .toList();
+        return withMemory(
+                memory, DeliveryRound.heapBytes(route, messages), () -> replay(compiled, replay, route, messages));
+    }
+
+    private CompletableFuture<Boolean> replay(
+            Fanout compiled, Replay replay, List<Fanout.Route> route, List<JournalBatch> messages) {
         DeliveryRound round = new DeliveryRound(
                 new Destinations(parts.router(), parts.tablet(), topic, compiled, replay.id()), route, messages);
         return round.run(parts.meters())

@@ -1,5 +1,6 @@
 package io.sluice.node.leader.topic;
 
+import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.leader.Duty;
@@ -18,14 +19,15 @@ import java.util.function.Function;
  * @param fanouts completes when the node's API has started
  * @param executor evaluates filters and signs messages
  */
-public record TopicDuties(CompletableFuture<Fanout.Factory> fanouts, Executor executor, DeliveryMeters meters)
+public record TopicDuties(
+        CompletableFuture<Fanout.Factory> fanouts, Executor executor, DeliveryMeters meters, MemoryBudget memory)
         implements KindDuties {
     @Override
     public List<Duty> create(LeaderContext context, OutboxDispatcher outbox) {
         Function<Query, Reply> replica = query -> context.read(query, Reply.class)
                 .orElseThrow(() -> ProposeFailure.unknown("the replica of " + context.tablet() + " is closed"));
         CompletableFuture<TopicDelivery.Parts> parts = fanouts.thenApply(factory -> new TopicDelivery.Parts(
-                context.tablet(), replica, context.router().get(), factory, meters));
+                context.tablet(), replica, context.router().get(), factory, meters, memory, executor));
         return List.of(new DeliveryDuty(parts, executor), new SendingDuty(parts, context::logMillis, executor));
     }
 }

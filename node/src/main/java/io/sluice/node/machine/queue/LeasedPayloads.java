@@ -1,7 +1,9 @@
 package io.sluice.node.machine.queue;
 
+import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply.Received;
 import io.sluice.node.command.QueueReply.ReceivedOne;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.state.Keys;
@@ -17,19 +19,43 @@ import java.util.Optional;
  * the bytes of a reply are limited here.
  */
 final class LeasedPayloads {
+    /** With {@link #INLINE_BYTES_PER_MESSAGE}, what the reply to a receive carries unasked. */
+    private static final int INLINE_BYTES = 32 << 10;
+
+    private static final int INLINE_BYTES_PER_MESSAGE = 2 << 10;
+
     private LeasedPayloads() {}
 
-    /** Leaves out messages that were deleted since they were leased. */
+    /**
+     * For the reply to a receive. Many receives share a log entry, so large payloads are omitted: the caller's node
+     * reads them once it has reserved memory. Nodes before the fifth format do that only for Consume streams.
+     */
+    static Received fill(View view, QueueCommand.Receive receive, Received leased, int format) {
+        long bytesMax = format >= Format.FIFTH
+                ? INLINE_BYTES + (long) INLINE_BYTES_PER_MESSAGE * receive.messagesMax()
+                : Long.MAX_VALUE;
+        return read(view, receive.queue(), leased, bytesMax);
+    }
+
+    /** For {@link QueueQuery.ReadLeased}. */
     static Received read(View view, ResourceId queue, Received leased) {
+        return read(view, queue, leased, Long.MAX_VALUE);
+    }
+
+    /** Leaves out messages that were deleted since they were leased. */
+    private static Received read(View view, ResourceId queue, Received leased, long bytesMax) {
         List<ReceivedOne> all = leased.messages();
         List<ReceivedOne> filled = new ArrayList<>(all.size());
         int next = 0;
         for (long bytes = 0; next < all.size() && bytes < Limits.RECEIVED_BYTES_MAX; next++) {
             ReceivedOne one = all.get(next);
-            Optional<MessageRow> found = view.get(QueueTables.MESSAGES, new Keys.InResource(queue, one.sequence()));
+            Optional<MessageRow> found = row(view, queue, one);
             if (found.isPresent()) {
                 MessageRow row = found.get();
                 bytes += row.payload().size();
+                if (bytes > bytesMax) {
+                    break;
+                }
                 filled.add(new ReceivedOne(
                         one.sequence(),
                         one.lease(),
@@ -39,6 +65,21 @@ final class LeasedPayloads {
                         row.origin()));
             }
         }
-        return new Received(filled, leased.reason(), all.subList(next, all.size()));
+        List<ReceivedOne> omitted = all.subList(next, all.size());
+        return new Received(filled, leased.reason(), omitted, nextReadBytes(view, queue, omitted));
+    }
+
+    private static long nextReadBytes(View view, ResourceId queue, List<ReceivedOne> omitted) {
+        long bytes = 0;
+        for (int i = 0; i < omitted.size() && bytes < Limits.RECEIVED_BYTES_MAX; i++) {
+            bytes += row(view, queue, omitted.get(i))
+                    .map(row -> row.payload().size())
+                    .orElse(0);
+        }
+        return bytes;
+    }
+
+    private static Optional<MessageRow> row(View view, ResourceId queue, ReceivedOne one) {
+        return view.get(QueueTables.MESSAGES, new Keys.InResource(queue, one.sequence()));
     }
 }

@@ -249,9 +249,9 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
     }
 
     @Override
-    public Reply fill(View view, Command command, Reply reply) {
+    public Reply fill(View view, Command command, Reply reply, int format) {
         return command instanceof QueueCommand.Receive receive && reply instanceof QueueReply.Received received
-                ? LeasedPayloads.read(view, receive.queue(), received)
+                ? LeasedPayloads.fill(view, receive, received, format)
                 : reply;
     }
 

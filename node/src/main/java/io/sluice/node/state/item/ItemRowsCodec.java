@@ -3,7 +3,6 @@ package io.sluice.node.state.item;
 import io.sluice.node.command.Item;
 import io.sluice.node.command.ItemTable;
 import io.sluice.node.command.codec.ItemCodec;
-import io.sluice.node.command.codec.NamedValuesCodec;
 import io.sluice.node.state.ProtobufRowCodec;
 import io.sluice.node.state.RowCodec;
 import io.sluice.record.v1.ItemTableRecord;
@@ -17,9 +16,7 @@ final class ItemRowsCodec {
             row -> 256 * (1 + row.indexes().size()));
 
     static final RowCodec<Item> ITEM = ProtobufRowCodec.of(
-            ItemCodec::toRecord,
-            bytes -> ItemCodec.fromRecord(TableItemRecord.parseFrom(bytes)),
-            row -> 64 + NamedValuesCodec.weight(row.attributes()));
+            ItemCodec::toRecord, bytes -> ItemCodec.fromRecord(TableItemRecord.parseFrom(bytes)), Item::heapBytes);
 
     private ItemRowsCodec() {}
 }

@@ -91,7 +91,11 @@ final class TabletRowsCodec {
 
         @Override
         public int weight(RepliesRow row) {
-            return 64 + row.replies().size() * REPLY_BYTES;
+            int bytes = 64;
+            for (RepliesRow.Kept kept : row.replies()) {
+                bytes += REPLY_BYTES + kept.reply().carriedBytes();
+            }
+            return bytes;
         }
     };
 

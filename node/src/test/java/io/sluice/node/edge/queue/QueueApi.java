@@ -14,11 +14,13 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.api.v1.CreateQueueRequest;
 import io.sluice.api.v1.MessageAttributeValue;
 import io.sluice.api.v1.QueueServiceGrpc;
+import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.CallIds;
+import io.sluice.node.edge.call.GrpcAdmission;
 import io.sluice.node.edge.call.StatusMapping;
 import io.sluice.node.edge.queue.message.Receipts;
 import io.sluice.node.edge.queue.routing.QueueAddresses;
@@ -80,11 +82,13 @@ public final class QueueApi implements AutoCloseable {
                 node -> node.value() + ".example:4565",
                 pauses,
                 timer,
-                () -> NOW_MILLIS));
+                () -> NOW_MILLIS,
+                MemoryBudget.ofHeap()));
         String name = InProcessServerBuilder.generateName();
         try {
             server = InProcessServerBuilder.forName(name)
                     .directExecutor()
+                    .addStreamTracerFactory(GrpcAdmission.factory(MemoryBudget.ofHeap()))
                     .addService(endpoint)
                     .intercept(new ApiMetrics(meters))
                     .build()

@@ -6,6 +6,7 @@ import io.sluice.api.v1.QueueServiceGrpc;
 import io.sluice.api.v1.ReceiveMessageRequest;
 import io.sluice.api.v1.ReceiveMessageResponse;
 import io.sluice.api.v1.SendMessageRequest;
+import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.UnaryCalls;
@@ -33,7 +34,11 @@ final class UnheardReceiveTest {
                 .setQueueUrl(url)
                 .setReceiveRequestAttemptId(attemptId)
                 .build();
-        return calls.begin(request, Caller.development(QueueApi.ACCOUNT), Optional.empty());
+        return calls.begin(
+                request,
+                Caller.development(QueueApi.ACCOUNT),
+                Optional.empty(),
+                MemoryBudget.ofHeap().open(""));
     }
 
     @Test

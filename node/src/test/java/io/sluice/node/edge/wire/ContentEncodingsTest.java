@@ -7,6 +7,7 @@ import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpMethod;
 import com.linecorp.armeria.common.RequestHeaders;
 import com.sun.management.ThreadMXBean;
+import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.edge.wire.codec.MalformedInputException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -38,8 +39,8 @@ final class ContentEncodingsTest {
 
     @Test
     void theLimitHoldsForWhatIsMeant() throws Exception {
-        assertThat(encodings.decoded(zipped(BYTES_MAX)).body().length()).isEqualTo(BYTES_MAX);
-        assertThatThrownBy(() -> encodings.decoded(zipped(BYTES_MAX + 1)))
+        assertThat(decoded(encodings, zipped(BYTES_MAX)).body().length()).isEqualTo(BYTES_MAX);
+        assertThatThrownBy(() -> decoded(encodings, zipped(BYTES_MAX + 1)))
                 .isInstanceOf(ContentEncodings.TooLarge.class);
     }
 
@@ -49,20 +50,25 @@ final class ContentEncodingsTest {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = threads.getCurrentThreadAllocatedBytes();
 
-        assertThatThrownBy(() -> encodings.decoded(bomb)).isInstanceOf(ContentEncodings.TooLarge.class);
+        assertThatThrownBy(() -> decoded(encodings, bomb)).isInstanceOf(ContentEncodings.TooLarge.class);
 
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(8L * BYTES_MAX);
     }
 
     @Test
     void noOtherPackingIsTaken() throws Exception {
-        assertThatThrownBy(() -> encodings.decoded(coded("deflate", new byte[0])))
+        assertThatThrownBy(() -> decoded(encodings, coded("deflate", new byte[0])))
                 .isInstanceOf(MalformedInputException.class);
-        assertThatThrownBy(() -> encodings.decoded(coded("gzip, gzip", new byte[0])))
+        assertThatThrownBy(() -> decoded(encodings, coded("gzip, gzip", new byte[0])))
                 .isInstanceOf(MalformedInputException.class);
-        assertThatThrownBy(() -> encodings.decoded(coded("gzip", new byte[0])))
+        assertThatThrownBy(() -> decoded(encodings, coded("gzip", new byte[0])))
                 .isInstanceOf(MalformedInputException.class);
-        assertThat(encodings.decoded(coded("identity", new byte[3])).body().length())
+        assertThat(decoded(encodings, coded("identity", new byte[3])).body().length())
                 .isEqualTo(3);
+    }
+
+    private static WireRequest decoded(ContentEncodings encodings, WireRequest request)
+            throws MalformedInputException, ContentEncodings.TooLarge {
+        return encodings.decoded(request, MemoryBudget.ofHeap().open(""));
     }
 }

@@ -3,6 +3,7 @@ package io.sluice.node.edge.wire;
 import com.linecorp.armeria.server.HttpService;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.node.cluster.Router;
+import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.call.Authenticator;
@@ -58,12 +59,21 @@ public final class MemoryWire implements AutoCloseable {
                 node -> node.value() + ".example:4565",
                 Pauses.KEPT,
                 timer,
-                System::currentTimeMillis));
+                System::currentTimeMillis,
+                MemoryBudget.ofHeap()));
         List<WireEndpoint.Served> services = new ArrayList<>();
         services.add(new WireEndpoint.Served(Models.sqs(), queues.bindService()));
         services.addAll(more);
         this.endpoint = new WireEndpoint(new WireEndpoint.Parts(
-                services, new ApiMetrics(meters), new Random(2), "http", verifier, ANYBODY, proxies, BODY_BYTES_MAX));
+                services,
+                new ApiMetrics(meters),
+                new Random(2),
+                "http",
+                verifier,
+                ANYBODY,
+                proxies,
+                BODY_BYTES_MAX,
+                MemoryBudget.ofHeap()));
     }
 
     /** How many polls wait. */

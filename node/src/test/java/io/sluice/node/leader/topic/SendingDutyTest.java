@@ -3,6 +3,7 @@ package io.sluice.node.leader.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.command.AttemptOutcome;
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.DeliveryAttempt;
@@ -53,7 +54,9 @@ final class SendingDutyTest {
                     this::read,
                     new FakeRouter(),
                     new Endpoints(),
-                    DeliveryMeters.of(new SimpleMeterRegistry()))),
+                    DeliveryMeters.of(new SimpleMeterRegistry()),
+                    MemoryBudget.ofHeap(),
+                    Runnable::run)),
             () -> 1_000,
             tasks::add);
 

@@ -3,14 +3,17 @@ package io.sluice.node.edge.queue.consume;
 import io.sluice.api.v1.ConsumeMessages;
 import io.sluice.api.v1.ConsumeResponse;
 import io.sluice.api.v1.ConsumeStart;
+import io.sluice.node.cluster.memory.MemoryBudget.Reservation;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueCommand.VisibilityChange;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Receipt;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.WaitMode;
+import io.sluice.node.edge.call.CallMemory;
 import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.queue.message.MessageView;
+import io.sluice.node.edge.queue.message.OmittedPayloads;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.Limits;
@@ -55,6 +58,11 @@ final class ConsumePolls {
     /** Leased messages whose payloads must be read before the next poll. */
     private List<QueueReply.ReceivedOne> omitted = List.of();
 
+    private long omittedBytes;
+
+    /** What the last reply takes, until the transport asks for more. */
+    private Reservation memory;
+
     private boolean reading;
     private boolean pausing;
     private int credit;
@@ -76,6 +84,7 @@ final class ConsumePolls {
         this.visibilityMillis = visibilityMillis(start);
         this.credit = start.getCredit();
         this.consumer = start.getConsumerName();
+        this.memory = shared.memoryFor(queue);
     }
 
     private static OptionalLong visibilityMillis(ConsumeStart start) {
@@ -102,9 +111,13 @@ final class ConsumePolls {
         if (poll != null || reading || pausing) {
             return;
         }
+        memory.close();
+        memory = shared.memoryFor(queue);
         if (!omitted.isEmpty()) {
             reading = true;
-            var unused = shared.read(queue, omitted)
+            List<QueueReply.ReceivedOne> unread = omitted;
+            var unused = memory.growTo(OmittedPayloads.COPIES * omittedBytes, CallMemory.WAIT_MAX)
+                    .thenCompose(reserved -> shared.read(queue, unread))
                     .whenComplete((reply, thrown) -> stream.inOrder(() -> read(reply, thrown)));
         } else if (credit > 0) {
             receive();
@@ -112,8 +125,9 @@ final class ConsumePolls {
     }
 
     private void receive() {
+        int most = memory.hasRoomFor((long) OmittedPayloads.COPIES * PUSH_BYTES_MAX) ? messagesMax : 1;
         var command = new QueueCommand.Receive(
-                queue.id(), Math.min(credit, messagesMax), visibilityMillis, WaitMode.LONG, "", consumer);
+                queue.id(), Math.min(credit, most), visibilityMillis, WaitMode.LONG, "", consumer);
         long startNanos = System.nanoTime();
         RetriedCommand sent = shared.send(queue, command, OptionalLong.of(POLL_WAIT_MILLIS));
         poll = sent;
@@ -123,6 +137,7 @@ final class ConsumePolls {
 
     /** Cancels the running poll. */
     void stop() {
+        memory.close();
         RetriedCommand current = poll;
         if (current != null) {
             current.cancel();
@@ -204,6 +219,7 @@ final class ConsumePolls {
 
     private void push(QueueReply.Received received) {
         omitted = received.omitted();
+        omittedBytes = received.nextReadBytes();
         if (received.messages().isEmpty()) {
             return;
         }
@@ -226,6 +242,7 @@ final class ConsumePolls {
             batchBytes += bytes;
             allBytes += bytes;
         }
+        memory.countAnyway(allBytes);
         send(batch);
         messagesMax = nextPollSize(received.messages().size(), allBytes);
     }

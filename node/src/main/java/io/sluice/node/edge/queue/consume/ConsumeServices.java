@@ -2,6 +2,8 @@ package io.sluice.node.edge.queue.consume;
 
 import io.sluice.api.v1.ConsumeStart;
 import io.sluice.node.cluster.Router;
+import io.sluice.node.cluster.memory.MemoryBudget;
+import io.sluice.node.cluster.memory.MemoryBudget.Reservation;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueCommand.VisibilityChange;
 import io.sluice.node.command.QueueQuery;
@@ -47,6 +49,7 @@ public final class ConsumeServices {
     private final MessageView.Maker views;
     private final NodeId node;
     private final ScheduledExecutorService timer;
+    private final MemoryBudget memory;
 
     public ConsumeServices(
             Router router,
@@ -54,7 +57,8 @@ public final class ConsumeServices {
             CallIds ids,
             MessageView.Maker views,
             NodeId node,
-            ScheduledExecutorService timer) {
+            ScheduledExecutorService timer,
+            MemoryBudget memory) {
         this.router = router;
         this.routing = routing;
         this.sender = new RetriedCommand.Sender(router, timer);
@@ -63,10 +67,16 @@ public final class ConsumeServices {
         this.views = views;
         this.node = node;
         this.timer = timer;
+        this.memory = memory;
     }
 
     String nodeId() {
         return node.value();
+    }
+
+    /** An empty reservation for messages of this queue. */
+    Reservation memoryFor(LocatedResource queue) {
+        return memory.open(queue.name().account());
     }
 
     Receipts receipts() {
@@ -75,7 +85,13 @@ public final class ConsumeServices {
 
     /** Finds the queue, and checks that the caller may receive, delete and change the visibility of messages. */
     CompletableFuture<LocatedResource> locate(Caller caller, String queueUrl) {
-        ApiCall call = new ApiCall(System.nanoTime() + QUERY_NANOS, caller, RECEIVE, Optional.empty(), true);
+        ApiCall call = new ApiCall(
+                System.nanoTime() + QUERY_NANOS,
+                caller,
+                RECEIVE,
+                Optional.empty(),
+                true,
+                memory.open(caller.account()));
         return routing.locate(call, queueUrl)
                 .thenCompose(queue -> routing.find(call, DELETE, queue.name())
                         .thenCompose(found -> routing.find(call, HIDE, queue.name()))

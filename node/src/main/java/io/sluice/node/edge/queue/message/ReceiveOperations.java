@@ -4,6 +4,7 @@ import io.sluice.api.v1.ReceiveMessageRequest;
 import io.sluice.api.v1.ReceiveMessageResponse;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.ThrottleReason;
 import io.sluice.node.command.WaitMode;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiError;
@@ -13,6 +14,7 @@ import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.LocatedResource;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -25,12 +27,14 @@ public final class ReceiveOperations {
     private final CallIds ids;
     private final Receipts receipts;
     private final MessageView.Maker views;
+    private final OmittedPayloads payloads;
 
     public ReceiveOperations(QueueRouting routing, CallIds ids, Receipts receipts, MessageView.Maker views) {
         this.routing = routing;
         this.ids = ids;
         this.receipts = receipts;
         this.views = views;
+        this.payloads = new OmittedPayloads(routing);
     }
 
     /** Upper bound of a receive's wait time: its own, or the longest that a queue can have. */
@@ -65,6 +69,14 @@ public final class ReceiveOperations {
 
     private CompletableFuture<ReceiveMessageResponse> receive(
             ApiCall call, LocatedResource queue, CallId id, ReceiveMessageRequest request, MessageView view) {
+        return payloads.admit(call, queue, request.hasMaxNumberOfMessages() ? request.getMaxNumberOfMessages() : 1)
+                .thenCompose(messagesMax -> lease(call, queue, id, request, messagesMax))
+                .thenCompose(received -> payloads.read(call, queue, received)
+                        .thenApply(messages -> show(queue, view, messages, received.reason())));
+    }
+
+    private CompletableFuture<QueueReply.Received> lease(
+            ApiCall call, LocatedResource queue, CallId id, ReceiveMessageRequest request, int messagesMax) {
         OptionalLong visibilityMillis = request.hasVisibilityTimeout()
                 ? OptionalLong.of(request.getVisibilityTimeout() * MILLIS_PER_SECOND)
                 : OptionalLong.empty();
@@ -73,15 +85,14 @@ public final class ReceiveOperations {
                 : OptionalLong.empty();
         var command = new QueueCommand.Receive(
                 queue.id(),
-                request.hasMaxNumberOfMessages() ? request.getMaxNumberOfMessages() : 1,
+                messagesMax,
                 visibilityMillis,
                 patience(request),
                 // Standard queues ignore the attempt id.
                 queue.isFifo() ? request.getReceiveRequestAttemptId() : "",
                 request.getConsumerName());
         return routing.poll(call, queue, id.only(), command, waitMillis)
-                .thenApply(reply ->
-                        show(queue, view, QueueRouting.expect(QueueReply.Received.class, reply, queue.name())));
+                .thenApply(reply -> QueueRouting.expect(QueueReply.Received.class, reply, queue.name()));
     }
 
     private static WaitMode patience(ReceiveMessageRequest request) {
@@ -91,10 +102,11 @@ public final class ReceiveOperations {
         return request.getWaitTimeSeconds() > 0 ? WaitMode.LONG : WaitMode.SHORT;
     }
 
-    private static ReceiveMessageResponse show(LocatedResource queue, MessageView view, QueueReply.Received received) {
-        ReceiveMessageResponse.Builder response = ReceiveMessageResponse.newBuilder()
-                .setWithheld(received.reason().text());
-        for (QueueReply.ReceivedOne one : received.messages()) {
+    private static ReceiveMessageResponse show(
+            LocatedResource queue, MessageView view, List<QueueReply.ReceivedOne> messages, ThrottleReason reason) {
+        ReceiveMessageResponse.Builder response =
+                ReceiveMessageResponse.newBuilder().setWithheld(reason.text());
+        for (QueueReply.ReceivedOne one : messages) {
             response.addMessages(view.show(queue, one));
         }
         return response.build();

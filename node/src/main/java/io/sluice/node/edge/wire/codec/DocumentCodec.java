@@ -7,7 +7,9 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.InputCoercionException;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.util.ByteArrayBuilder;
+import io.sluice.node.edge.call.CallMemory;
 import io.sluice.node.edge.wire.shape.Shape;
 import io.sluice.node.edge.wire.shape.Structure;
 import io.sluice.node.edge.wire.shape.StructureShape;
@@ -53,6 +55,9 @@ public final class DocumentCodec {
             return read;
         } catch (InputCoercionException tooLarge) {
             throw new MalformedInputException("A number is out of range");
+        } catch (StreamConstraintsException tooMuch) {
+            throw new MalformedInputException(
+                    "The document is nested too deeply, or has more than " + CallMemory.VALUES_MAX + " values");
         } catch (JsonProcessingException broken) {
             JsonLocation where = broken.getLocation();
             throw new MalformedInputException(

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.sluice.node.edge.call.CallMemory;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.Base64;
@@ -102,8 +103,13 @@ enum Syntax {
     /** Maximum nesting, which also applies to unknown members that are skipped. */
     private static final int DEPTH_MAX = 64;
 
-    private static final StreamReadConstraints LIMITS =
-            StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX).build();
+    /** A value is two tokens: a name and a scalar, or the beginning and the end of a list element. */
+    static final int TOKENS_MAX = 2 * CallMemory.VALUES_MAX;
+
+    private static final StreamReadConstraints LIMITS = StreamReadConstraints.builder()
+            .maxNestingDepth(DEPTH_MAX)
+            .maxTokenCount(TOKENS_MAX)
+            .build();
     private static final int BASE64_GROUP = 4;
     private static final int MILLIS_DIGITS = 3;
     private static final double MILLIS_PER_SECOND = 1000;

@@ -41,6 +41,15 @@ public final class Verifier {
         return SignedRequest.of(request).match(signed -> Optional.of(signed.service()), error -> Optional.empty());
     }
 
+    /** The account of the key that a request names; fails with {@link ApiFailure} if it names no known key. */
+    public CompletableFuture<String> claimedAccount(UnverifiedRequest request) {
+        return SignedRequest.of(request)
+                .compose(signed -> keys.find(signed.keyId()))
+                .thenApply(key -> key.orElseThrow(() -> new ApiFailure(SignatureErrors.unknownKey()))
+                        .identity()
+                        .account());
+    }
+
     /**
      * Returns the signer of a request; fails with {@link ApiFailure} if the signature is invalid or the key unknown.
      *

@@ -1,0 +1,39 @@
+package io.sluice.node.edge.call;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.node.cluster.memory.MemoryBudget;
+import io.sluice.node.edge.access.Action;
+import io.sluice.node.edge.access.Caller;
+import io.sluice.node.edge.access.Identity;
+import io.sluice.node.edge.access.Scope;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class AccessTest {
+    @ParameterizedTest
+    @CsvSource({
+        "operator, *, true",
+        "operator, sqs:*, false",
+        "tenant, *, false",
+        "tenant, s*, false",
+        "tenant, sluice:*, true",
+        "tenant, sluice:GetCluster, false"
+    })
+    void aTenantAdministersOnlyIfItsKeySaysSo(String account, String pattern, boolean allowed) {
+        Identity identity = new Identity(account, "key", "id", new Scope(List.of(pattern), List.of("*")), false);
+        ApiCall call = new ApiCall(
+                0,
+                new Caller(identity, Optional.empty(), false),
+                Action.ofAdministration("OpenSnapshot"),
+                Optional.empty(),
+                true,
+                MemoryBudget.ofHeap().open(account));
+
+        boolean decided = Access.ofCluster(call, "operator").match(action -> true, denial -> false);
+
+        assertThat(decided).isEqualTo(allowed);
+    }
+}
