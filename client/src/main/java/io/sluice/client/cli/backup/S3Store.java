@@ -14,6 +14,7 @@ import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
 import software.amazon.awssdk.auth.credentials.EnvironmentVariableCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.exception.SdkServiceException;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -107,14 +108,18 @@ final class S3Store implements ObjectStore {
         }
     }
 
-    /** The SDK asks again after an IOException. */
-    private static byte[] readWhole(GetObjectResponse response, InputStream in) throws IOException {
-        byte[] content = in.readNBytes(BYTES_MAX);
-        Long announced = response.contentLength();
-        if (announced != null && content.length < Math.min(announced, BYTES_MAX)) {
-            throw new EOFException("the download ended after " + content.length + " of " + announced + " bytes");
+    /** The SDK repeats a download that breaks off only if it is told to. */
+    private static byte[] readWhole(GetObjectResponse response, InputStream in) {
+        try {
+            byte[] content = in.readNBytes(BYTES_MAX);
+            Long announced = response.contentLength();
+            if (announced != null && content.length < Math.min(announced, BYTES_MAX)) {
+                throw new EOFException("got " + content.length + " of " + announced + " bytes");
+            }
+            return content;
+        } catch (IOException e) {
+            throw RetryableException.create("the download broke off: " + e.getMessage(), e);
         }
-        return content;
     }
 
     private static boolean mayPass(SdkException failure) {
