@@ -24,7 +24,7 @@ final class Seeds {
         return PERCENT == 100;
     }
 
-    /** The seeds from 1: as many as the property says, or else the part of {@code all} that {@code sim.percent} says. */
+    /** The seeds from 1: as many as the property says, or else {@code sim.percent} of {@code all}. */
     static long[] first(String property, int all) {
         int part = (all * PERCENT + 99) / 100;
         return LongStream.rangeClosed(1, Integer.getInteger(property, part)).toArray();
