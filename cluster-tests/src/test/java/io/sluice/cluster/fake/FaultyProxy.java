@@ -36,15 +36,22 @@ import java.util.function.Supplier;
 
 /** Stands before a good node and makes it look broken, so that the checkers must notice. */
 public final class FaultyProxy implements AutoCloseable {
+    private final Service service;
     private final Server server;
 
-    private FaultyProxy(Server server) {
-        this.server = server;
+    private FaultyProxy(Service service) {
+        this.service = service;
+        this.server = FakeCluster.serve(service);
     }
 
     /** A proxy before this node, which lies at every {@code period}th call of the kind in question. */
     public static FaultyProxy before(Endpoint node, InjectedFault lie, int period) {
-        return new FaultyProxy(FakeCluster.serve(new Service(node, lie, period)));
+        return new FaultyProxy(new Service(node, lie, period));
+    }
+
+    /** How often it has lied. */
+    int lies() {
+        return service.calls.get() / service.period;
     }
 
     /** The proxy as a raw endpoint; the caller closes it. */

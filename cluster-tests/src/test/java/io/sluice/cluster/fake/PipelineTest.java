@@ -1,6 +1,7 @@
 package io.sluice.cluster.fake;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.sluice.cluster.check.CheckOptions;
 import io.sluice.cluster.check.QueueChecker;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Load, history and checkers together pass a good queue through a death and catch every liar. */
 final class PipelineTest {
     private static final WorkloadPlan UNRULY = new WorkloadPlan(2, 2, 60, 5_000, 200, 1, 20, 5, 7);
+    private static final int LIES_MIN = 5;
 
     @Test
     void aGoodQueueThatLosesOneOfItsPortsBreaksNothing() {
@@ -56,12 +58,14 @@ final class PipelineTest {
     }
 
     private static List<Violation> throughProxy(Endpoint good, InjectedFault lie) {
-        try (FaultyProxy proxy = FaultyProxy.before(good, lie, 20);
+        try (FaultyProxy proxy = FaultyProxy.before(good, lie, 10);
                 Endpoint endpoint = proxy.endpoint();
                 Workload load = new Workload(List.of(endpoint), "queue", UNRULY)) {
             load.start();
             FaultRun.awaitProgress(load);
             FaultRun.awaitProgress(load);
+            // Chance decides how many calls of each kind the load has made by now.
+            await().atMost(Duration.ofMinutes(1)).until(() -> lie == InjectedFault.NONE || proxy.lies() >= LIES_MIN);
             load.stop();
             load.drain(Duration.ofSeconds(20));
             return new ArrayList<>(violations(load));
