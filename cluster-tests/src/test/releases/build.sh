@@ -19,4 +19,4 @@ if [[ ! -d $cache/$commit ]]; then
     mv "$work"/node/target/{sluice-node.jar,lib} "$work/built"
     [[ -d $cache/$commit ]] || mv "$work/built" "$cache/$commit"
 fi
-echo "$cache/$commit/sluice-node.jar"
+printf '\n%s\n' "$cache/$commit/sluice-node.jar" # on a line of its own: Maven ends with escape codes
