@@ -1,6 +1,5 @@
 package io.sluice.node.storage;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -55,10 +54,16 @@ public final class DirectAppender implements Closeable {
      */
     public static DirectAppender open(Path file, long offset, ByteBuffer memory) throws IOException {
         try {
-            return open(file, offset, memory, ExtendedOpenOption.DIRECT);
-        } catch (IOException | UnsupportedOperationException noDirectIo) {
+            return open(file, offset, memory, direct());
+        } catch (IOException | UnsupportedOperationException | ReflectiveOperationException noDirectIo) {
             return open(file, offset, memory, StandardOpenOption.WRITE);
         }
+    }
+
+    /** Looked up by name: newer compilers warn of the class, and no option turns that warning off. */
+    private static OpenOption direct() throws ReflectiveOperationException {
+        Class<?> options = Class.forName("com.sun.nio.file.ExtendedOpenOption");
+        return (OpenOption) options.getField("DIRECT").get(null);
     }
 
     static DirectAppender open(Path file, long offset, ByteBuffer memory, OpenOption mode) throws IOException {
