@@ -14,7 +14,6 @@ import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.Endpoint;
 import io.sluice.cluster.harness.Metrics;
 import io.sluice.cluster.harness.Requests;
-import io.sluice.cluster.harness.StopSignal;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,7 +21,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -135,10 +133,6 @@ final class MetricsTest {
         assertThat(Requests.receiveNow(any, url)).hasSize(1);
         useATopicAndAStream(cluster, "metrics-released");
 
-        if (Boolean.getBoolean("dump")) {
-            new StopSignal().within(Duration.ofSeconds(12));
-            Files.write(Path.of("/tmp/r/metrics"), Metrics.of(cluster).names());
-        } // DUMP
         await().atMost(Cluster.HEALTHY_WITHIN)
                 .untilAsserted(() -> assertThat(Metrics.of(cluster).names()).containsAll(Files.readAllLines(RELEASED)));
         for (String route : List.of("/metrics", "/healthz", "/readyz")) {
