@@ -174,6 +174,22 @@ groups:
           summary: "group {{ $labels.group }} of {{ $labels.stream }} is {{ $value }} seconds behind"
           runbook: deploy/runbooks/SluiceConsumerGroupBehind.md
 
+      - alert: SluiceBackupOld
+        expr: >-
+          time() - topk(1, sluice_backup_last_timestamp_seconds{job="sluice"} > 0)
+          > 26 * 3600 - 25.5 * 3600 * sluice_backup_follows{job="sluice"}
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The newest restore point is {{ $value | humanizeDuration }} old"
+          runbook: deploy/runbooks/SluiceBackupOld.md
+      - alert: SluiceReplicaDamaged
+        expr: increase(sluice_replica_rebuilds_total{job="sluice"}[1h]) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} found a damaged file of RocksDB; outcome: {{ $labels.outcome }}"
+          runbook: deploy/runbooks/SluiceReplicaDamaged.md
       - alert: SluiceSegmentDamaged
         expr: increase(sluice_segment_repairs_total{job="sluice"}[1h]) > 0
         for: 1m

@@ -14,6 +14,7 @@ import io.sluice.node.edge.admin.AdminBinder;
 import io.sluice.node.edge.admin.AdminEndpoint;
 import io.sluice.node.edge.admin.BackupEndpoint;
 import io.sluice.node.edge.admin.ClusterEndpoint;
+import io.sluice.node.edge.admin.LastBackup;
 import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallIds;
@@ -107,7 +108,7 @@ final class ApiServers {
                 edge,
                 tls,
                 List.of(queues, topics, streams, groups, items),
-                administration(parts, running, access, shutdown),
+                administration(parts, running, access, new LastBackup(dataDir, meters), shutdown),
                 metrics,
                 running.memory());
         listen(server, edge, shutdown);
@@ -239,7 +240,11 @@ final class ApiServers {
     }
 
     private static List<BindableService> administration(
-            ServiceParts parts, ReplicationServices.Running running, AccessSetup access, ShutdownSequence shutdown) {
+            ServiceParts parts,
+            ReplicationServices.Running running,
+            AccessSetup access,
+            LastBackup lastBackup,
+            ShutdownSequence shutdown) {
         ExecutorService executor = new ThreadPoolExecutor(
                 0,
                 ADMIN_CALLS_MAX,
@@ -262,6 +267,7 @@ final class ApiServers {
                         running.snapshots(),
                         running.logEnds(),
                         running.tablets().copies(),
+                        lastBackup,
                         binder,
                         executor));
     }

@@ -8,6 +8,7 @@ import io.sluice.node.storage.StoreFailure;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -61,7 +62,7 @@ public final class Main {
             return Optional.of(0);
         }
         return arguments.action() == Arguments.Action.RUN
-                ? start(config, err)
+                ? start(config, arguments.config(), err)
                 : Optional.of(recoverAlone(config, arguments.action() == Arguments.Action.RECOVER, out, err));
     }
 
@@ -84,11 +85,11 @@ public final class Main {
         }
     }
 
-    private static Optional<Integer> start(NodeConfig config, PrintStream err) {
+    private static Optional<Integer> start(NodeConfig config, Optional<Path> configFile, PrintStream err) {
         LogSetup.start(config.logging());
         Fatal fatal = new Fatal(err, Runtime.getRuntime()::halt);
         Thread.setDefaultUncaughtExceptionHandler(fatal::uncaught);
-        Node node = new Node(config, version(), fatal);
+        Node node = new Node(config, configFile, version(), fatal);
         // Registered before the start, so that a signal during the start is handled too.
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(

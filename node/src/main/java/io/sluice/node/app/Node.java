@@ -10,6 +10,7 @@ import io.sluice.node.app.config.TlsSettings;
 import io.sluice.node.app.recovery.Recovery;
 import io.sluice.node.app.tls.NodeTls;
 import io.sluice.node.app.tls.TlsException;
+import io.sluice.node.cluster.FormerMembers;
 import io.sluice.node.cluster.Members;
 import io.sluice.node.edge.EdgeServer;
 import io.sluice.node.edge.EdgeTls;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +36,7 @@ final class Node {
 
     private final NodeConfig config;
     private final Members members;
+    private final FormerMembers formerMembers;
     private final String version;
     private final Fatal fatal;
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -44,9 +47,10 @@ final class Node {
     /**
      * @param fatal ends the process; passed to the components that can detect a broken invariant
      */
-    Node(NodeConfig config, String version, Fatal fatal) {
+    Node(NodeConfig config, Optional<Path> configFile, String version, Fatal fatal) {
         this.config = config;
         this.members = NodeSettings.members(config);
+        this.formerMembers = new FormerMembers(configFile, members);
         this.version = version;
         this.fatal = fatal;
     }
@@ -71,11 +75,12 @@ final class Node {
         HttpApiServer http = startHttp(bind, tls.edge());
         recover(dataDir);
         ReplicationServices replication = new ReplicationServices(
-                config, members, tls.peers(), dataDir.path(), version, registry, fatal, shutdown);
+                config, members, formerMembers, tls.peers(), dataDir.path(), version, registry, fatal, shutdown);
         readiness.startWaitsFor(replication::waitsFor);
         ReplicationServices.Running running = replication.start();
         readiness.require(running::obstacle);
         readiness.note(running.disks()::notice);
+        readiness.note(formerMembers::notice);
         EdgeServer edge = ApiServers.start(config, tls.edge(), dataDir.path(), running, registry, shutdown, http);
         edge.serve();
         readiness.started();

@@ -12,6 +12,7 @@ import io.sluice.node.cluster.ClockRounds;
 import io.sluice.node.cluster.ClusterAdministration;
 import io.sluice.node.cluster.ClusterClock;
 import io.sluice.node.cluster.Formation;
+import io.sluice.node.cluster.FormerMembers;
 import io.sluice.node.cluster.LeaderTransfers;
 import io.sluice.node.cluster.LogEnds;
 import io.sluice.node.cluster.MemberAdministration;
@@ -105,6 +106,7 @@ final class ReplicationServices {
 
     private final NodeConfig config;
     private final Members members;
+    private final FormerMembers formerMembers;
     private final Optional<PeerTls> tls;
     private final Path dataDir;
     private final String version;
@@ -123,6 +125,7 @@ final class ReplicationServices {
     ReplicationServices(
             NodeConfig config,
             Members members,
+            FormerMembers formerMembers,
             Optional<PeerTls> tls,
             Path dataDir,
             String version,
@@ -131,6 +134,7 @@ final class ReplicationServices {
             ShutdownSequence shutdown) {
         this.config = config;
         this.members = members;
+        this.formerMembers = formerMembers;
         this.tls = tls;
         this.dataDir = dataDir;
         this.version = version;
@@ -225,7 +229,8 @@ final class ReplicationServices {
         shutdown.add("storage", engine::close);
         SegmentTransfer segments = new SegmentTransfer(engine, Machines.TABLES);
         Leadership leadership = leadership(timer);
-        RaftHost host = startRaft(clusterId, segments, links, leadership, clock);
+        StoreRepair repair = new StoreRepair(members, new PeerReplicas(links), meters);
+        RaftHost host = startRaft(clusterId, segments, repair, links, leadership, clock);
 
         CatalogCache catalog = new CatalogCache(host);
         catalogLater.complete(catalog);
@@ -233,7 +238,7 @@ final class ReplicationServices {
         joinCatalog(formation, host, members);
         ReplicaDigests digests = new ReplicaDigests((tablet, wanted) -> digest(host, tablet, wanted));
         shutdown.add("replica-digests", digests::close);
-        peers.join(host, leadership, host.copies()::withCheckpoint, segments, digests);
+        peers.join(host, leadership, host.copies()::withCheckpoint, segments, repair, digests);
         Router router = new TabletRouter(members, host, leadership, links, catalog, reachability, timer);
         routerLater.complete(router);
 
@@ -245,27 +250,33 @@ final class ReplicationServices {
         tasks.every(METERS_MILLIS, "group-lag-meters", new GroupLagMeters(host, meters)::measure);
         Started started = new Started(formation, links, timer, host, catalog, router, tasks);
         followMembers(started, reachability);
-        return startDuties(started, new StatusPoll(members, links, peers), digests, clock);
+        BackupSnapshots snapshots = new BackupSnapshots(dataDir.resolve("snapshots"), host, segments, repair);
+        return startDuties(started, new StatusPoll(members, links, peers), snapshots, digests, clock);
     }
 
     private RaftHost startRaft(
-            String clusterId, SegmentTransfer segments, PeerLinks links, Leadership leadership, ClusterClock clock)
+            String clusterId,
+            SegmentTransfer segments,
+            StoreRepair repair,
+            PeerLinks links,
+            Leadership leadership,
+            ClusterClock clock)
             throws IOException {
-        SegmentRepair repair = new SegmentRepair(members, new PeerReplicas(links), meters);
+
         RaftHost host = RaftHost.start(
                 NodeSettings.raft(config, clusterId, members, dataDir.resolve("raft"), tls),
                 new RaftParts(
                         tablet -> Machines.create(new PayloadFilters()),
                         RocksTabletStore.opener(segments.engine(), new StoreMeters(meters, segments.engine()), repair),
                         leadership,
-                        new PeerCheckpoints(links, segments, meters),
+                        new PeerCheckpoints(links, segments, repair, meters),
                         clock::millis,
                         meters,
                         cause -> fatal.broken("replication failed", cause)));
         shutdown.add("raft", host::close);
         PeriodicTasks tasks = new PeriodicTasks(LOG);
         shutdown.add("segment-repair", tasks::close);
-        tasks.every(REPAIR_MILLIS, "segment-repair", repair::round);
+        tasks.every(REPAIR_MILLIS, "segment-repair", () -> repair.round(host.copies()));
         return host;
     }
 
@@ -305,12 +316,12 @@ final class ReplicationServices {
                 new ReplicaKeeper(members, on.formation, on.host, on.catalog, on.router)::createMissingReplicas);
     }
 
-    private Running startDuties(Started on, StatusPoll status, ReplicaDigests digests, ClusterClock clock)
-            throws IOException {
+    private Running startDuties(
+            Started on, StatusPoll status, BackupSnapshots snapshots, ReplicaDigests digests, ClusterClock clock) {
         LeaderTransfers transfers = new LeaderTransfers(members, on.host, on.links);
         DiskWatch disks = new DiskWatch(status, on.host, meters);
         MemberAdministration changes = new MemberAdministration(members, on.formation, on.router, status);
-        BackupSnapshots snapshots = new BackupSnapshots(dataDir.resolve("snapshots"), on.host);
+
         String clusterId = on.formation.clusterId();
         on.tasks.every(DISKS_MILLIS, "disk-watch", disks::ask);
         on.tasks.every(
@@ -402,7 +413,7 @@ final class ReplicationServices {
 
     private Formation formation(Members members, PeerLinks links) throws StartException {
         try {
-            return new Formation(members, links, dataDir);
+            return new Formation(members, links, dataDir, formerMembers);
         } catch (IllegalStateException | UncheckedIOException unusable) {
             throw new StartException(ExitCode.DATA_DIR, String.valueOf(unusable.getMessage()), unusable);
         }

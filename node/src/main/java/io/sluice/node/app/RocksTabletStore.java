@@ -25,7 +25,7 @@ final class RocksTabletStore implements TabletStore {
     }
 
     /** Opens stores with this engine. Replicas get meters; copies that are opened to be read do not. */
-    static TabletStore.Opener opener(StoreEngine engine, StoreMeters meters, SegmentRepair repair) {
+    static TabletStore.Opener opener(StoreEngine engine, StoreMeters meters, StoreRepair repair) {
         return new TabletStore.Opener() {
             @Override
             public TabletStore open(TabletId tablet, Path directory) {

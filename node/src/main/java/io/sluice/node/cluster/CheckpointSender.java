@@ -1,9 +1,12 @@
 package io.sluice.node.cluster;
 
+import com.google.common.hash.Hashing;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.sluice.node.raft.LogPosition;
+import io.sluice.node.storage.RocksFiles;
+import io.sluice.node.storage.StoreFiles;
 import io.sluice.peer.v1.FetchCheckpointResponse;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,11 +14,14 @@ import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
@@ -26,7 +32,16 @@ final class CheckpointSender {
 
     private final ServerCallStreamObserver<FetchCheckpointResponse> responses;
     private final Semaphore ready = new Semaphore(0);
-    private final Reduction reduction;
+    private final Request request;
+
+    /**
+     * What one receiver needs.
+     *
+     * @param sender distinguishes this node's files from those of others
+     * @param downloaded the versions of files that the receiver has
+     * @param damaged is told of a damaged file of RocksDB, which is not sent
+     */
+    record Request(String sender, Set<Long> downloaded, Reduction reduction, Consumer<Path> damaged) {}
 
     /** Deletes the files that the receiver does not need, and tells which others it needs only from an offset. */
     interface Reduction {
@@ -34,8 +49,8 @@ final class CheckpointSender {
     }
 
     /** Must be created before the gRPC handler returns, because it registers the call's handlers. */
-    CheckpointSender(ServerCallStreamObserver<FetchCheckpointResponse> responses, Reduction reduction) {
-        this.reduction = reduction;
+    CheckpointSender(ServerCallStreamObserver<FetchCheckpointResponse> responses, Request request) {
+        this.request = request;
         this.responses = responses;
         responses.setOnReadyHandler(ready::release);
         responses.setOnCancelHandler(ready::release);
@@ -48,9 +63,23 @@ final class CheckpointSender {
                 .setTerm(position.term())
                 .setIndex(position.index())
                 .build());
-        Map<Path, Integer> starts = reduction.apply(directory);
+        Map<Path, Integer> starts = request.reduction.apply(directory);
+        List<FetchCheckpointResponse> missing = new ArrayList<>();
         for (Path file : files(directory)) {
-            sendFile(directory, file, starts.getOrDefault(file, 0));
+            int start = starts.getOrDefault(file, 0);
+            FetchCheckpointResponse.Builder header = FetchCheckpointResponse.newBuilder()
+                    .setFile(directory.relativize(file).toString())
+                    .setOffset(start)
+                    .setVersion(version(file, start));
+            if (request.downloaded.contains(header.getVersion())) {
+                await();
+                responses.onNext(header.setDownloaded(true).build());
+            } else {
+                missing.add(header.build());
+            }
+        }
+        for (FetchCheckpointResponse header : missing) {
+            sendFile(directory.resolve(header.getFile()), header);
         }
         await();
         responses.onNext(FetchCheckpointResponse.newBuilder().setEnd(true).build());
@@ -64,11 +93,23 @@ final class CheckpointSender {
         }
     }
 
-    private void sendFile(Path directory, Path file, long start) throws IOException {
-        String name = directory.relativize(file).toString();
+    private long version(Path file, int start) throws IOException {
+        String facts = List.of(
+                        request.sender, file.getFileName(), Files.size(file), Files.getLastModifiedTime(file), start)
+                .toString();
+        return StoreFiles.isImmutable(file)
+                ? Hashing.sha256().hashUnencodedChars(facts).asLong()
+                : 0;
+    }
+
+    private void sendFile(Path file, FetchCheckpointResponse header) throws IOException {
+        if (RocksFiles.isDamaged(file)) {
+            request.damaged.accept(file);
+            throw new IOException(header.getFile() + " is damaged");
+        }
         CRC32C checksum = new CRC32C();
-        long offset = start;
-        try (InputStream in = Channels.newInputStream(Files.newByteChannel(file).position(start))) {
+        long offset = header.getOffset();
+        try (InputStream in = Channels.newInputStream(Files.newByteChannel(file).position(offset))) {
             byte[] buffer = new byte[PIECE_BYTES];
             boolean last = false;
             while (!last) {
@@ -76,8 +117,7 @@ final class CheckpointSender {
                 last = read < buffer.length;
                 checksum.update(buffer, 0, read);
                 await();
-                responses.onNext(FetchCheckpointResponse.newBuilder()
-                        .setFile(name)
+                responses.onNext(header.toBuilder()
                         .setOffset(offset)
                         .setData(UnsafeByteOperations.unsafeWrap(Arrays.copyOf(buffer, read)))
                         .setLastOfFile(last)

@@ -36,8 +36,8 @@ final class CheckpointTransfers implements AutoCloseable {
             TabletId tablet,
             ServerCallStreamObserver<FetchCheckpointResponse> responses,
             Checkpoints checkpoints,
-            CheckpointSender.Reduction reduction) {
-        CheckpointSender sender = new CheckpointSender(responses, reduction);
+            CheckpointSender.Request request) {
+        CheckpointSender sender = new CheckpointSender(responses, request);
         try {
             threads.execute(() -> shipNow(tablet, sender, checkpoints));
         } catch (RejectedExecutionException e) {

@@ -2,6 +2,7 @@ package io.sluice.node.cluster;
 
 import io.grpc.StatusRuntimeException;
 import io.sluice.node.cluster.Identity.Phase;
+import io.sluice.node.command.ClusterMember;
 import io.sluice.node.command.MemberState;
 import io.sluice.node.command.Membership;
 import io.sluice.node.command.NodeAddress;
@@ -26,8 +27,8 @@ import org.slf4j.LoggerFactory;
  * Founds the cluster once. The member with the smallest id founds it when every member answers and none belongs to a
  * cluster; the others wait for it. A node with an empty directory whose peers already run a cluster is new or has lost
  * its disk. It must not create empty replicas and vote with them, so it waits until an operator adds or replaces it.
- * A node whose configuration names no other may be the first of a cluster that has grown, so it listens for calls of
- * such a cluster before it founds one.
+ * A node whose configuration names no other may be the first of a cluster that has grown. It then has its {@link
+ * FormerMembers}; in case those are lost too, it listens for calls of such a cluster before it founds one.
  */
 public final class Formation {
     private static final Logger LOG = LoggerFactory.getLogger(Formation.class);
@@ -42,6 +43,7 @@ public final class Formation {
     private final Members members;
     private final PeerLinks links;
     private final Path directory;
+    private final FormerMembers formerMembers;
     private volatile Optional<Identity> identity;
     private volatile Optional<String> obstacle = Optional.empty();
     private volatile Optional<NodeAddress> caller = Optional.empty();
@@ -49,7 +51,8 @@ public final class Formation {
     /**
      * @param directory the node's data directory, which records the cluster it belongs to
      */
-    public Formation(Members members, PeerLinks links, Path directory) {
+    public Formation(Members members, PeerLinks links, Path directory, FormerMembers formerMembers) {
+        this.formerMembers = formerMembers;
         this.members = members;
         this.links = links;
         this.directory = directory;
@@ -65,6 +68,14 @@ public final class Formation {
                 MembersFile.read(directory).ifPresent(members::adopt);
             }
         });
+        if (members.membership().epoch() > 0) {
+            formerMembers.note(members.membership());
+        } else {
+            List<NodeAddress> former = formerMembers.read();
+            if (former.stream().anyMatch(member -> member.node().equals(members.self()))) {
+                members.adopt(Membership.of(0, former.stream().map(ClusterMember::founding)));
+            }
+        }
     }
 
     /** The cluster's id; empty while this node belongs to none. */
@@ -125,7 +136,7 @@ public final class Formation {
             if (found.isEmpty()) {
                 continue;
             }
-            obstacle = Optional.of(found);
+            obstacle = Optional.of(found + formerMembers.wayOut());
             if (pauses % PAUSES_PER_LINE == PAUSES_PER_LINE - 1) {
                 LOG.info("this node is not in a cluster yet: {}", found);
             }
@@ -219,6 +230,7 @@ public final class Formation {
     /** Stores and uses committed members, unless this node knows newer ones. Blocks. */
     public synchronized void adopt(Membership membership) {
         if (membership.epoch() > members.membership().epoch()) {
+            formerMembers.note(membership);
             MembersFile.write(directory, membership);
             members.adopt(membership);
             LOG.info(

@@ -18,7 +18,10 @@ final class MembersFile {
     private MembersFile() {}
 
     static Optional<Membership> read(Path directory) {
-        Path file = directory.resolve(FILE);
+        return readFile(directory.resolve(FILE));
+    }
+
+    static Optional<Membership> readFile(Path file) {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
@@ -35,7 +38,10 @@ final class MembersFile {
     }
 
     static void write(Path directory, Membership membership) {
-        Path file = directory.resolve(FILE);
+        writeFile(directory.resolve(FILE), membership);
+    }
+
+    static void writeFile(Path file, Membership membership) {
         try {
             SmallFile.write(file, TextFormat.printer().printToString(MembershipCodec.toRecord(membership)));
         } catch (IOException e) {

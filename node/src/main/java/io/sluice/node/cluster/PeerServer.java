@@ -13,6 +13,7 @@ import io.sluice.node.raft.PeerTls;
 import io.sluice.node.raft.Tablets;
 import io.sluice.node.state.Keys;
 import io.sluice.node.storage.SegmentTransfer;
+import io.sluice.node.storage.StoreFailure;
 import io.sluice.peer.v1.FetchCheckpointRequest;
 import io.sluice.peer.v1.FetchCheckpointResponse;
 import io.sluice.peer.v1.ForwardRequest;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +90,7 @@ public final class PeerServer implements AutoCloseable {
             LocalTablets local,
             Checkpoints checkpoints,
             SegmentTransfer segments,
+            Repairs repairs,
             ReplicaDigests digests) {
         service.join(new PeerService.Joined() {
             @Override
@@ -111,11 +114,24 @@ public final class PeerServer implements AutoCloseable {
                 List<Keys.InLine> held = request.getHeldList().stream()
                         .map(key -> Keys.IN_LINE.decode(key.toByteArray()))
                         .toList();
+                TabletId tablet = new TabletId(request.getTablet());
+                CheckpointSender.Reduction reduction = directory -> {
+                    try {
+                        return segments.reduce(directory, held);
+                    } catch (StoreFailure e) {
+                        repairs.diagnose(tablet, directory);
+                        throw e;
+                    }
+                };
                 checkpointTransfers.ship(
-                        new TabletId(request.getTablet()),
+                        tablet,
                         responses,
                         checkpoints,
-                        directory -> segments.reduce(directory, held));
+                        new CheckpointSender.Request(
+                                members.peer().toString(),
+                                Set.copyOf(request.getDownloadedList()),
+                                reduction,
+                                file -> repairs.suspect(tablet, file)));
             }
         });
         replicas = tablets;

@@ -10,15 +10,12 @@ public interface CheckpointSource {
     /**
      * Copies a checkpoint of another node's replica into an empty directory. Blocks until the copy is complete.
      *
+     * @param own a checkpoint of this node, whose files need not be fetched
+     * @param downloads a directory that keeps its content from one attempt to the next
      * @return a position that the checkpoint reflects at least
      * @throws IOException if the copy is incomplete; the fetch will be retried
      */
-    LogPosition fetch(NodeId from, TabletId tablet, Path into) throws IOException;
-
-    /** The same, but may take files from a checkpoint of this node instead of fetching them. */
-    default LogPosition fetch(NodeId from, TabletId tablet, Path into, Path own) throws IOException {
-        return fetch(from, tablet, into);
-    }
+    LogPosition fetch(NodeId from, TabletId tablet, Path into, Path own, Path downloads) throws IOException;
 
     /** Uses a checkpoint of this node's replica while it exists. */
     interface Use<R> {

@@ -307,6 +307,11 @@ final class HostedTablet implements Proposer.ProposalTarget, TabletStateMachine.
         });
     }
 
+    CompletableFuture<Void> rebuild(NodeId from) {
+        return installer.betweenFetches(
+                () -> new ReplicaRebuild(tablet, parts, stateMachine, store, installer, retention.readers()).run(from));
+    }
+
     void evictEntries(RaftServer.Division division) {
         eviction.run(division, stateMachine.applied().index());
     }

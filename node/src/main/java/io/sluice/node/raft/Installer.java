@@ -7,6 +7,7 @@ import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.storage.StoreFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -36,6 +37,8 @@ final class Installer {
 
     private static final long UNCLAIMED_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
+    private static final long DOWNLOADS_KEPT_NANOS = TimeUnit.HOURS.toNanos(1);
+
     private final TabletId tablet;
     private final RaftParts parts;
     private final Executor fetching;
@@ -49,6 +52,7 @@ final class Installer {
     private volatile TermIndex leadersFirst = TermIndex.INITIAL_VALUE;
 
     private volatile boolean installing;
+    private volatile long downloadedNanos = System.nanoTime();
 
     Installer(TabletId tablet, RaftParts parts, Executor fetching) {
         this.tablet = tablet;
@@ -76,16 +80,9 @@ final class Installer {
     private LogPosition fetchNow(NodeId from, ReplicaStore own, LogPosition applied) {
         try {
             sealed = false;
-            Path into = opened().newIncoming();
-            LOG.info("fetching a snapshot tablet={} from={} applied={}", tablet, from, applied);
-            LogPosition promised = withCheckpoint(
-                    own,
-                    () -> applied,
-                    (directory, atLeast) -> parts.checkpoints().fetch(from, tablet, into, directory));
-            LogPosition position = read(into);
-            if (position.index() < promised.index() || position.index() < applied.index()) {
-                throw new IOException("the snapshot of " + tablet + " from " + from + " is too old: it is at "
-                        + position + ", announced was " + promised + ", this replica has applied " + applied);
+            LogPosition position = download(from, own, applied).position();
+            if (position.index() < applied.index()) {
+                throw tooOld(from, position, "this replica has applied " + applied);
             }
             opened().sealIncoming(position);
             sealedNanos = System.nanoTime();
@@ -101,6 +98,61 @@ final class Installer {
                             .accept(new IllegalStateException(
                                     "tablet " + tablet + ": cannot install a snapshot: " + later.getMessage(), e)));
             throw e;
+        }
+    }
+
+    /** Copies another node's rows beside the own ones. For the fetching thread. */
+    Download download(NodeId from, ReplicaStore own, LogPosition applied) throws IOException {
+        Path into = opened().newIncoming();
+        Path downloads = opened().downloads();
+        LOG.info("fetching a snapshot tablet={} from={} applied={}", tablet, from, applied);
+        try {
+            LogPosition promised = withCheckpoint(
+                    own,
+                    () -> applied,
+                    (directory, atLeast) -> parts.checkpoints().fetch(from, tablet, into, directory, downloads));
+            LogPosition position = read(into);
+            if (position.index() < promised.index()) {
+                throw tooOld(from, position, "announced was " + promised);
+            }
+            return new Download(into, position);
+        } finally {
+            downloadedNanos = System.nanoTime();
+        }
+    }
+
+    record Download(Path rows, LogPosition position) {}
+
+    private IOException tooOld(NodeId from, LogPosition position, String expected) {
+        return new IOException(
+                "the snapshot of " + tablet + " from " + from + " is too old: it is at " + position + ", " + expected);
+    }
+
+    /** Runs an action on the fetching thread, so that no fetch runs meanwhile. */
+    CompletableFuture<Void> betweenFetches(ReplicaStore.Action action) {
+        return CompletableFuture.runAsync(
+                () -> {
+                    try {
+                        action.run();
+                    } catch (IOException e) {
+                        throw new CompletionException(e);
+                    }
+                },
+                fetching);
+    }
+
+    /** A replica may catch up from the log after all, and never resume its fetch. */
+    void discardAbandonedDownloads() throws IOException {
+        if (!installing
+                && System.nanoTime() - downloadedNanos > DOWNLOADS_KEPT_NANOS
+                && Files.exists(opened().downloads())) {
+            long queuedNanos = System.nanoTime();
+            downloadedNanos = queuedNanos;
+            var unused = betweenFetches(() -> {
+                if (downloadedNanos == queuedNanos && !sealed) {
+                    opened().discardIncoming();
+                }
+            });
         }
     }
 
@@ -154,7 +206,7 @@ final class Installer {
         }
     }
 
-    private StateDirectory opened() throws IOException {
+    StateDirectory opened() throws IOException {
         StateDirectory opened = folder;
         if (opened == null) {
             throw new IOException("the replica of " + tablet + " has not started");

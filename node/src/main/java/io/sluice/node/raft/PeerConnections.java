@@ -17,6 +17,9 @@ import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -160,10 +163,22 @@ final class PeerConnections implements AutoCloseable {
         public RpcFactory newFactory(Parameters parameters) {
             PeerConnections connections = parameters.getNonNull(KEY, PeerConnections.class);
             return new GrpcFactory(parameters) {
+                /** Those of the latest term in which this node led each group. */
+                private final Map<RaftGroupMemberId, FollowerInfo> followers = new ConcurrentHashMap<>();
+
                 @Override
                 public LogAppender newLogAppender(
                         RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
-                    return new FollowerAppender(server, leader, follower);
+                    RaftGroupId group = server.getMemberId().getGroupId();
+                    followers.put(RaftGroupMemberId.valueOf(follower.getId(), group), follower);
+                    return new FollowerAppender(server, leader, follower, peer -> matchIndex(peer, group));
+                }
+
+                private long matchIndex(RaftPeerId peer, RaftGroupId group) {
+                    FollowerInfo follower = followers.get(RaftGroupMemberId.valueOf(peer, group));
+                    return follower == null
+                            ? Long.MAX_VALUE
+                            : follower.getMatchIndex(); // the leader itself is no follower
                 }
 
                 @Override

@@ -1,5 +1,6 @@
 package io.sluice.node.raft;
 
+import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.storage.StoreFiles;
 import java.io.IOException;
@@ -7,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -96,6 +98,15 @@ public final class ReplicaCopies {
             bytes += entry.getSerializedSize();
         }
         return Optional.of(entries);
+    }
+
+    /** Replaces the rows of a replica with a copy of another node's while it serves. Does not block. */
+    public CompletableFuture<Void> rebuild(TabletId tablet, NodeId from) {
+        try {
+            return findWithSpace(tablet).rebuild(from);
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
     }
 
     /** A checkpoint first flushes the write buffer. */

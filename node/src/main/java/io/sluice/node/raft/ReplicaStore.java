@@ -47,6 +47,19 @@ final class ReplicaStore {
         }
     }
 
+    /** Runs an action while nobody else uses the open store. */
+    void exclusively(Action action) throws IOException {
+        lock.writeLock().lock();
+        try {
+            if (store == null) {
+                throw new IOException("the replica of " + tablet + " is closed");
+            }
+            action.run();
+        } finally {
+            lock.writeLock().unlock();
+        }
+    }
+
     <R> R write(Optional<EntryLocation> location, Function<Tx, R> entry) {
         lock.readLock().lock();
         try {
@@ -141,5 +154,9 @@ final class ReplicaStore {
     /** Changes directories and returns the one to open. */
     interface DirectoryChange {
         Path run() throws IOException;
+    }
+
+    interface Action {
+        void run() throws IOException;
     }
 }

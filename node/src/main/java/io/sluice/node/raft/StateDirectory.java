@@ -59,6 +59,16 @@ final class StateDirectory {
         return Files.createDirectories(root.resolve(INCOMING).resolve(ROWS));
     }
 
+    /** Where fetches keep their complete files for the next attempt, also across a restart. */
+    Path downloads() {
+        return root.resolve("downloads");
+    }
+
+    void discardIncoming() throws IOException {
+        StoreFiles.delete(root.resolve(INCOMING));
+        StoreFiles.delete(downloads());
+    }
+
     /** Fsyncs the fetched checkpoint, which must precede {@link #promote}. */
     void sealIncoming(LogPosition position) throws IOException {
         Path incoming = root.resolve(INCOMING);
@@ -71,6 +81,7 @@ final class StateDirectory {
         Path next = generation(newest() + 1);
         Files.move(root.resolve(INCOMING), next, StandardCopyOption.ATOMIC_MOVE);
         SmallFile.sync(root);
+        discardIncoming();
         tidy();
     }
 

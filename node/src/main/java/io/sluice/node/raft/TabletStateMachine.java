@@ -63,6 +63,7 @@ final class TabletStateMachine extends BaseStateMachine {
     /** Position flushed outside the updater thread, and not yet reported to Ratis. */
     private volatile @Nullable LogPosition flushedAhead;
 
+    private volatile long writtenIndex;
     private final AtomicLong appliedBytes = new AtomicLong();
     private final AppendThrottle throttle = new AppendThrottle();
 
@@ -181,6 +182,7 @@ final class TabletStateMachine extends BaseStateMachine {
         clock.reached(entry.stampMillis());
         return store.write(entry.putsRecords() ? locate(log) : Optional.empty(), tx -> {
             ApplyResult result = machine.apply(tx, log.getTerm(), log.getIndex(), entry);
+            writtenIndex = log.getIndex();
             return filling ? new ApplyResult(fill(tx, entry, result.replies()), result.effects()) : result;
         });
     }
@@ -198,6 +200,7 @@ final class TabletStateMachine extends BaseStateMachine {
         try {
             store.write(Optional.empty(), tx -> {
                 machine.skip(tx, term, index);
+                writtenIndex = index;
                 return true;
             });
             updateLastAppliedTermIndex(term, index);
@@ -249,6 +252,7 @@ final class TabletStateMachine extends BaseStateMachine {
 
     /** Flushes on the caller's thread so that {@link #takeSnapshot} need not; false if the store is closed. */
     boolean flushAhead() throws IOException {
+        installer.discardAbandonedDownloads();
         LogPosition before = applied();
         boolean open = store.flush();
         if (open) {
@@ -293,6 +297,7 @@ final class TabletStateMachine extends BaseStateMachine {
         });
         setLastAppliedTermIndex(applied.termIndex());
         durable = applied;
+        writtenIndex = applied.index();
         return applied;
     }
 
@@ -345,6 +350,11 @@ final class TabletStateMachine extends BaseStateMachine {
 
     private long appliedIndex() {
         return applied().index();
+    }
+
+    /** The last entry in the store. Unlike {@link #applied}, it changes while the store is locked. */
+    long writtenIndex() {
+        return writtenIndex;
     }
 
     LogPosition durable() {

@@ -1,5 +1,7 @@
 package io.sluice.node.storage;
 
+import java.nio.file.Path;
+import java.util.List;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -23,15 +25,21 @@ final class BlobUpkeep {
     /** Minimum garbage for which files are rewritten when the database is idle: 8 MiB. */
     private static final long IDLE_GARBAGE_BYTES_MIN = 8L << 20;
 
-    /**
-     * Number of oldest files rewritten in one step. Their live values need additional space until the files are
-     * deleted.
-     */
-    private static final double IDLE_FILES = 4;
+    /** Bytes of the oldest files that one step rewrites. Their live values need additional space meanwhile. */
+    private static final long STEP_BYTES = 128 << 20;
+
+    /** Each flush makes a file, however small. They are merged above this many, plus one for so many stored bytes. */
+    private static final int SPARE_FILES = 4;
+
+    private static final long BYTES_PER_FILE = 4 << 20;
+
+    /** Under load most files belong to queues, and soon go by themselves. */
+    private static final int SPARE_FILES_UNDER_LOAD = 256;
 
     private final RocksDB db;
     private final ColumnFamilyHandle family;
     private boolean collecting;
+    private boolean merging;
 
     BlobUpkeep(RocksDB db, ColumnFamilyHandle family) {
         this.db = db;
@@ -56,6 +64,14 @@ final class BlobUpkeep {
         return garbage >= IDLE_GARBAGE_BYTES_MIN && garbage * 100 >= size() * BEGIN_PERCENT ? garbage : 0;
     }
 
+    /** Stays true until half of the allowed number is reached, so that merging costs each flush a few MiB at most. */
+    synchronized boolean hasTooManyFiles(boolean idle) throws RocksDBException {
+        long bytes = size() + db.getLongProperty(family, "rocksdb.live-sst-files-size");
+        long allowed = (idle ? SPARE_FILES : SPARE_FILES_UNDER_LOAD) + bytes / BYTES_PER_FILE;
+        merging = db.getLongProperty(family, "rocksdb.num-blob-files") > (merging ? allowed / 2 : allowed);
+        return merging;
+    }
+
     private long garbage() throws RocksDBException {
         return db.getLongProperty(family, "rocksdb.live-blob-file-garbage-size");
     }
@@ -66,8 +82,14 @@ final class BlobUpkeep {
 
     /** Makes the next compactions copy the live values out of the few oldest files. */
     synchronized void rewriteOldest() throws RocksDBException {
-        long files = Math.max(1, db.getLongProperty(family, "rocksdb.num-blob-files"));
-        db.setOptions(family, RocksSettings.collecting(true, Math.min(1, IDLE_FILES / files)));
+        List<Path> files = RocksFiles.live(db).stream()
+                .filter(file -> file.toString().endsWith(RocksFiles.BLOB_SUFFIX))
+                .toList();
+        int count = 0;
+        for (long bytes = 0; count < files.size() && bytes < STEP_BYTES; count++) {
+            bytes += files.get(count).toFile().length();
+        }
+        db.setOptions(family, RocksSettings.collecting(true, (double) count / Math.max(1, files.size())));
     }
 
     /** Restores the setting that {@link #adjust} chose. */

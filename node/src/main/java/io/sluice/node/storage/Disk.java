@@ -50,6 +50,7 @@ final class Disk implements AutoCloseable {
     private final Segments segments;
     private final BlobUpkeep blobs;
     private final Reclaimer reclaimer;
+    private final RocksScrubber scrubber;
     private final DiskRoom room = new DiskRoom();
     private final WriteOptions writes = RocksSettings.writes();
     private final ReadOptions reads = new ReadOptions();
@@ -63,6 +64,7 @@ final class Disk implements AutoCloseable {
         this.families = families;
         this.list = new TableList(db, families.get(0), dir);
         this.packs = new Packs(db);
+        this.scrubber = new RocksScrubber(db);
         this.segments = new Segments(
                 new SegmentIndex(db, new TableLocation(family(PACKS), TableId.SHARD_PAYLOADS.number())),
                 engine.segmentFiles(dir),
@@ -223,7 +225,7 @@ final class Disk implements AutoCloseable {
             // A single batch never straddles a flush, so the disk never has part of an entry.
             write(batch);
             written.run();
-            reclaimer.note(batch);
+            reclaimer.note(batch, buffer);
             blobs.adjust();
             return bytes;
         } catch (RocksDBException e) {
@@ -237,6 +239,23 @@ final class Disk implements AutoCloseable {
 
     Segments segments() {
         return segments;
+    }
+
+    List<Path> liveFiles() throws RocksDBException {
+        return RocksFiles.live(db);
+    }
+
+    void suspect(String name) {
+        scrubber.suspect(dir.resolve(name));
+        segments.suspect(dir.resolve(name));
+    }
+
+    Optional<Path> scrub(long nowNanos) {
+        try {
+            return scrubber.step(nowNanos);
+        } catch (RocksDBException e) {
+            throw failure("cannot list the files", e);
+        }
     }
 
     /** Returns when everything written is in fsynced files. */

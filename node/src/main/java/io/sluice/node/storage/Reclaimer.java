@@ -1,5 +1,9 @@
 package io.sluice.node.storage;
 
+import io.sluice.node.state.TableId;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactRangeOptions;
@@ -17,6 +21,14 @@ final class Reclaimer {
     /** Maximum number of rewriting steps in one run, so that other stores are not delayed. */
     private static final int REWRITES_MAX = 16;
 
+    /** Table files up to this size are compacted after any deletion. */
+    private static final long CHEAP_BYTES_MAX = 8 << 20;
+
+    /** Larger ones are compacted at once when one row in so many is deleted, and otherwise at the rate below. */
+    private static final int ROWS_PER_DELETION_MAX = 20;
+
+    private static final long UNHURRIED_BYTES_PER_SECOND = 128 << 10;
+
     private final RocksDB db;
     private final ColumnFamilyHandle rows;
     private final ColumnFamilyHandle packs;
@@ -25,6 +37,10 @@ final class Reclaimer {
     /** Initially true, because rows may have been deleted before the last stop. */
     private volatile boolean due = true;
 
+    /** Since the last run, without kept replies, which expire all the time. A cleared range counts as very many. */
+    private final AtomicLong deletedRows = new AtomicLong();
+
+    private volatile long ranNanos = System.nanoTime();
     private boolean stopped;
     private @Nullable CompactRangeOptions running;
 
@@ -36,24 +52,53 @@ final class Reclaimer {
     }
 
     /** Notes whether a written batch deletes anything. */
-    void note(WriteBatch batch) throws RocksDBException {
+    void note(WriteBatch batch, WriteBuffer written) throws RocksDBException {
+        for (Layer<?, ?> layer : written.layers()) {
+            if (layer.table().id() != TableId.REPLIES) {
+                deletedRows.addAndGet(deletions(layer));
+            }
+        }
         if (!due && (batch.hasDelete() || batch.hasDeleteRange())) {
             due = true;
         }
     }
 
+    private static <K extends Comparable<K>, V> long deletions(Layer<K, V> layer) {
+        long count = layer.cleared().isEmpty() ? 0 : Integer.MAX_VALUE;
+        for (Map.Entry<K, LayerEntry<V>> slot : layer.slots()) {
+            count += slot.getValue().row() == null ? 1 : 0;
+        }
+        return count;
+    }
+
     /**
-     * Compacts if rows were deleted since the last run and the memtables are empty. Under steady load they rarely are,
-     * and then regular compactions do this work. Blocks until it is complete or stopped.
+     * Merges small blob files. Compacts if enough rows were deleted and the memtables are empty; under steady load they
+     * rarely are, and then regular compactions do this work. Blocks until it is complete or stopped.
      */
     void run() throws RocksDBException {
-        if (!due || db.getAggregatedLongProperty("rocksdb.num-entries-active-mem-table") > 0) {
+        boolean idle = db.getAggregatedLongProperty("rocksdb.num-entries-active-mem-table") == 0;
+        if (blobs.hasTooManyFiles(idle)) {
+            rewriteOldest();
+        }
+        if (!due || !idle || !isWorthCompacting()) {
             return;
         }
         due = false;
+        deletedRows.set(0);
+        ranNanos = System.nanoTime();
         compact(rows, BottommostLevelCompaction.kIfHaveCompactionFilter);
         compact(packs, BottommostLevelCompaction.kIfHaveCompactionFilter);
         rewrite();
+    }
+
+    /** A compaction rewrites all table files, however little is deleted. */
+    private boolean isWorthCompacting() throws RocksDBException {
+        long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - ranNanos);
+        return db.getAggregatedLongProperty("rocksdb.live-sst-files-size")
+                        <= CHEAP_BYTES_MAX + seconds * UNHURRIED_BYTES_PER_SECOND
+                || deletedRows.get()
+                        >= db.getAggregatedLongProperty("rocksdb.estimate-num-keys") / ROWS_PER_DELETION_MAX
+                || blobs.garbageWorthRewriting() > 0;
     }
 
     /**
@@ -68,14 +113,18 @@ final class Reclaimer {
                 due = true;
                 return;
             }
-            blobs.rewriteOldest();
-            try {
-                compact(packs, BottommostLevelCompaction.kForce);
-            } finally {
-                blobs.rewriteNoMore();
-            }
+            rewriteOldest();
             before = garbage;
             garbage = blobs.garbageWorthRewriting();
+        }
+    }
+
+    private void rewriteOldest() throws RocksDBException {
+        blobs.rewriteOldest();
+        try {
+            compact(packs, BottommostLevelCompaction.kForce);
+        } finally {
+            blobs.rewriteNoMore();
         }
     }
 

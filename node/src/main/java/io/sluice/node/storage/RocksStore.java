@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -200,6 +201,16 @@ public final class RocksStore implements AutoCloseable {
     /** Checks a little more of the segment files, and returns damaged rows. For one thread only. */
     public List<Keys.InLine> scrub(long nowNanos) {
         return pinned(() -> disk.segments().scrubber().step(nowNanos));
+    }
+
+    /** Checks a little more of RocksDB's files, and returns a damaged one. For one thread only. */
+    public Optional<Path> scrubRocksFiles(long nowNanos) {
+        return held(closeLock.readLock(), () -> disk.scrub(nowNanos));
+    }
+
+    /** Has the file of this name checked first. */
+    public void suspect(String name) {
+        disk.suspect(name);
     }
 
     /** Repairs rows from copies of other replicas, and returns how many of them fitted. */

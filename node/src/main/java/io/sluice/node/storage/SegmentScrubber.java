@@ -23,14 +23,15 @@ final class SegmentScrubber {
     private static final int STEP_ROWS_MAX = 100_000;
     private static final int URGENT_STEP_BYTES = 64 << 20;
     private static final int ROUTINE_STEP_BYTES = 1 << 20;
-    private static final long FIRST_PASS_NANOS = TimeUnit.HOURS.toNanos(1);
-    private static final long PASS_INTERVAL_NANOS = TimeUnit.DAYS.toNanos(7);
+    static final long FIRST_PASS_NANOS = TimeUnit.HOURS.toNanos(1);
+    static final long PASS_INTERVAL_NANOS = TimeUnit.DAYS.toNanos(7);
 
     private final SegmentIndex index;
     private final SegmentFiles files;
     /** For each suspected file, where its check goes on. */
     private final Map<Long, Keys.InLine> suspects = new ConcurrentHashMap<>();
 
+    private long checkedBytes;
     private Keys.InLine routine = SegmentIndex.FIRST;
     private long routineNanos = System.nanoTime() + FIRST_PASS_NANOS;
 
@@ -51,12 +52,7 @@ final class SegmentScrubber {
         List<Keys.InLine> damaged = new ArrayList<>();
         suspects.entrySet().stream().findFirst().ifPresent(suspect -> {
             long file = suspect.getKey();
-            Keys.InLine from = suspect.getValue();
-            check(
-                            new KeyRange<>(from, new Keys.InLine(from.resource(), -1L, 0)),
-                            id -> id == file,
-                            URGENT_STEP_BYTES,
-                            (key, id) -> damaged.add(key))
+            checkStream(suspect.getValue(), id -> id == file, (key, id) -> damaged.add(key))
                     .ifPresentOrElse(next -> suspects.put(file, next), () -> suspects.remove(file));
         });
         if (nowNanos - routineNanos >= 0) {
@@ -71,6 +67,16 @@ final class SegmentScrubber {
             }
         }
         return damaged;
+    }
+
+    /** Checks the next rows of one stream in the wanted files. Returns where to go on; empty at the stream's end. */
+    Optional<Keys.InLine> checkStream(Keys.InLine from, LongPredicate wanted, BiConsumer<Keys.InLine, Long> damaged) {
+        return check(
+                new KeyRange<>(from, new Keys.InLine(from.resource(), -1L, 0)), wanted, URGENT_STEP_BYTES, damaged);
+    }
+
+    long checkedBytes() {
+        return checkedBytes;
     }
 
     /** Writes copies of rows back to their places, and returns how many had the expected checksum. */
@@ -109,6 +115,7 @@ final class SegmentScrubber {
                 }
                 values.next();
             }
+            checkedBytes += bytes;
             return values.valid() ? Optional.of(values.key()) : Optional.empty();
         }
     }

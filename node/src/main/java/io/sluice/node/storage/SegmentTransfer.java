@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
@@ -33,8 +34,12 @@ public record SegmentTransfer(StoreEngine engine, List<Table<?, ?>> tables) {
         try (Disk disk = Disk.openToRead(engine, own, tables)) {
             return disk.segments().index().lastKeys(SHARDS_MAX);
         } catch (RocksDBException e) {
-            throw new IOException("cannot read " + own, e);
+            throw new StoreFailure("cannot read " + own, e);
         }
+    }
+
+    public CheckpointVerifier verifier(Path checkpoint, Predicate<Path> wanted) {
+        return new CheckpointVerifier(engine, tables, checkpoint, wanted);
     }
 
     /** On the leader: deletes the files that the follower does not need, and tells where to begin in the others. */
@@ -83,7 +88,7 @@ public record SegmentTransfer(StoreEngine engine, List<Table<?, ?>> tables) {
             target.write(batch);
             target.flush();
         } catch (RocksDBException e) {
-            throw new IOException("cannot complete " + fetched, e);
+            throw new StoreFailure("cannot complete " + fetched, e);
         }
     }
 

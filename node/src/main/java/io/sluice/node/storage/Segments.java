@@ -72,6 +72,14 @@ final class Segments {
         return scrubber;
     }
 
+    void suspect(Path path) {
+        segments.forEach((file, segment) -> {
+            if (files.path(file).equals(path)) {
+                scrubber.suspect(file, segment.resource());
+            }
+        });
+    }
+
     long bytes() {
         return segments.values().stream().mapToLong(Segment::length).sum();
     }

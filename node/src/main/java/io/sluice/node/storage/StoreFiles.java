@@ -25,13 +25,19 @@ public final class StoreFiles {
         }
     }
 
+    /** Whether a file of a checkpoint has the same content in later checkpoints, unless it is repaired. */
+    public static boolean isImmutable(Path file) {
+        return Stream.of(RocksFiles.TABLE_SUFFIX, RocksFiles.BLOB_SUFFIX, SEGMENT_SUFFIX)
+                .anyMatch(file.toString()::endsWith);
+    }
+
     /** Copies a store. Files that never change become hard links if both are on one file system. */
     public static void copy(Path store, Path target) throws IOException {
         Files.createDirectories(target);
         boolean links = Files.getFileStore(store).equals(Files.getFileStore(target));
         for (Path file : list(store)) {
             String name = file.getFileName().toString();
-            if (links && (name.endsWith(".sst") || name.endsWith(".blob") || name.endsWith(SEGMENT_SUFFIX))) {
+            if (links && isImmutable(file)) {
                 Files.createLink(target.resolve(name), file);
             } else {
                 Files.copy(file, target.resolve(name));

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,11 @@ final class CheckpointTransfersTest {
             IntStream.rangeClosed(0, CheckpointTransfers.AT_ONCE + CheckpointTransfers.WAITING_MAX)
                     .forEach(i -> {
                         asked.add(new Asked());
-                        checkpoints.ship(TABLET, asked.get(i), slow, directory -> Map.of());
+                        checkpoints.ship(
+                                TABLET,
+                                asked.get(i),
+                                slow,
+                                new CheckpointSender.Request("n1", Set.of(), directory -> Map.of(), file -> {}));
                     });
 
             Asked last = asked.remove(asked.size() - 1);

@@ -7,7 +7,9 @@ import static org.awaitility.Awaitility.await;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
+import io.sluice.node.command.Membership;
 import io.sluice.node.command.NodeAddress;
+import io.sluice.node.fixture.Ports;
 import io.sluice.node.model.NodeId;
 import io.sluice.peer.v1.PeerServiceGrpc;
 import io.sluice.peer.v1.ReplicaReport;
@@ -45,7 +47,7 @@ final class FormationTest {
                 .build());
         Members members = members(self, other, running.getPort());
         try (PeerLinks links = new PeerLinks(members, Optional.empty())) {
-            Formation formation = new Formation(members, links, directory);
+            Formation formation = formation(members, links, directory);
             Thread starting = new Thread(() -> {
                 try {
                     formation.await();
@@ -80,7 +82,7 @@ final class FormationTest {
         Members alone = new Members(self, List.of(new NodeAddress(self, "127.0.0.1", 1, 1, 1, 1)));
         ExecutorService starting = Executors.newSingleThreadExecutor();
         try (PeerLinks links = new PeerLinks(alone, Optional.empty())) {
-            Formation formation = new Formation(alone, links, directory);
+            Formation formation = formation(alone, links, directory);
             formation.calledBy(new NodeAddress(new NodeId("n2"), "127.0.0.1", 1, 1, running.getPort(), 1));
 
             Future<String> formed = starting.submit(formation::await);
@@ -88,7 +90,7 @@ final class FormationTest {
             await().until(() -> formation.obstacle().orElse("").contains("the cluster c1 runs on n2"));
             formed.cancel(true);
 
-            Formation restarted = new Formation(alone, links, directory);
+            Formation restarted = formation(alone, links, directory);
             Future<String> formedLater = starting.submit(restarted::await);
 
             await().until(() -> restarted.obstacle().orElse("").contains("has called this node before"));
@@ -105,7 +107,7 @@ final class FormationTest {
         Members members = members("n1", "n2", 1);
 
         try (PeerLinks links = new PeerLinks(members, Optional.empty())) {
-            assertThatThrownBy(() -> new Formation(members, links, directory))
+            assertThatThrownBy(() -> formation(members, links, directory))
                     .hasMessageContaining("identity.properties is damaged")
                     .hasMessageContaining("phase=JOINED");
         }
@@ -130,5 +132,43 @@ final class FormationTest {
                 })
                 .build()
                 .start();
+    }
+
+    @Test
+    void theFirstNodeOfAGrownClusterWaitsForPeersThatAreDown(@TempDir Path emptyDisk) {
+        Members grown = members("n1", "n2", Ports.free());
+        List<NodeAddress> configured = List.of(grown.address(grown.self()));
+        Members before = new Members(grown.self(), configured);
+        Members after = new Members(grown.self(), configured);
+        ExecutorService starting = Executors.newSingleThreadExecutor();
+        try (PeerLinks links = new PeerLinks(after, Optional.empty())) {
+            formation(before, links, directory).adopt(Membership.of(1, grown.membership().members().stream()));
+
+            Formation formation = formation(after, links, emptyDisk);
+            Future<String> formed = starting.submit(formation::await);
+
+            await().until(() -> formation.obstacle().orElse("").contains("no answer from [n2]"));
+            assertThat(formation.obstacle().orElseThrow()).contains("node.yaml.members");
+            assertThat(formed).isNotDone();
+        } finally {
+            starting.shutdownNow();
+        }
+    }
+
+    @Test
+    void aGrownNodeThatCannotNoteItsPeersSaysSo() {
+        Members grown = members("n1", "n2", 1);
+        FormerMembers former = new FormerMembers(
+                Optional.of(directory.resolve("missing/node.yaml")),
+                new Members(grown.self(), List.of(grown.address(grown.self()))));
+
+        former.note(grown.membership());
+
+        assertThat(former.notice().orElseThrow()).contains("cluster.members names no other node");
+    }
+
+    private Formation formation(Members members, PeerLinks links, Path data) {
+        return new Formation(
+                members, links, data, new FormerMembers(Optional.of(directory.resolve("node.yaml")), members));
     }
 }

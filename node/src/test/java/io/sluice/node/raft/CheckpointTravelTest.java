@@ -53,8 +53,8 @@ class CheckpointTravelTest {
 
             AtomicInteger fetches = new AtomicInteger();
             RaftParts parts = cluster.parts(away);
-            CheckpointSource slow = (from, tablet, into) -> {
-                LogPosition position = parts.checkpoints().fetch(from, tablet, into);
+            CheckpointSource slow = (from, tablet, into, own, downloads) -> {
+                LogPosition position = parts.checkpoints().fetch(from, tablet, into, own, downloads);
                 if (fetches.incrementAndGet() <= 3) { // a log that is not kept would have this go on for ever
                     writeSegment(cluster, from);
                 }
@@ -87,8 +87,8 @@ class CheckpointTravelTest {
                 writeSegment(cluster, leader);
             }
             RaftParts parts = cluster.parts(away);
-            CheckpointSource lastAct = (from, tablet, into) -> {
-                LogPosition position = parts.checkpoints().fetch(from, tablet, into);
+            CheckpointSource lastAct = (from, tablet, into, own, downloads) -> {
+                LogPosition position = parts.checkpoints().fetch(from, tablet, into, own, downloads);
                 cluster.stop(from);
                 return position;
             };

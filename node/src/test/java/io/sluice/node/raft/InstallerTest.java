@@ -53,7 +53,7 @@ final class InstallerTest {
                 tablet -> Machines.create(),
                 stores,
                 new Deaf(),
-                (from, tablet, into) -> {
+                (from, tablet, into, own, downloads) -> {
                     try (TabletStore rows = stores.open(tablet, into)) {
                         rows.write(Optional.empty(), tx -> {
                             tx.put(TabletTables.APPLIED, new Keys.Only(), new AppliedRow(1, 7, 1, LATER));

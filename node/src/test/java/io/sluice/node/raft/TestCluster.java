@@ -253,7 +253,7 @@ final class TestCluster implements AutoCloseable {
                 .join();
     }
 
-    private LogPosition fetch(NodeId from, TabletId tablet, Path into) throws IOException {
+    private LogPosition fetch(NodeId from, TabletId tablet, Path into, Path own, Path downloads) throws IOException {
         return host(from).copies().withCheckpoint(tablet, (directory, position) -> {
             try (Stream<Path> files = Files.walk(directory)) {
                 files.filter(Files::isRegularFile)

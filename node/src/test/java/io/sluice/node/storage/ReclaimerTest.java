@@ -3,7 +3,9 @@ package io.sluice.node.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -75,6 +77,27 @@ class ReclaimerTest {
         assertThat(store.<Boolean>read(
                         view -> view.get(Samples.LARGE, Samples.key(1, 200)).isPresent()))
                 .isTrue();
+    }
+
+    @Test
+    void theNumberOfFilesDoesNotGrowWithTheFlushes() throws IOException {
+        for (long row : PayloadRows.numbers(0, 40)) {
+            PayloadRows.change(
+                    store, tx -> tx.put(Samples.LARGE, Samples.key(1, row), new Samples.Row(row, ROW_BYTES)));
+            store.reclaim();
+        }
+
+        assertThat(liveFiles("after")).hasSizeLessThan(16);
+        assertThat(PayloadRows.numbers(0, 40))
+                .allMatch(row -> store.read(view -> view.get(Samples.LARGE, Samples.key(1, row)))
+                        .isPresent());
+    }
+
+    private List<Path> liveFiles(String checkpoint) throws IOException {
+        store.checkpoint(dir.resolve(checkpoint));
+        return StoreFiles.list(dir.resolve(checkpoint)).stream()
+                .filter(StoreFiles::isImmutable)
+                .toList();
     }
 
     private void fill() {

@@ -7,6 +7,7 @@ import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -82,24 +83,28 @@ public final class BackupJob {
                 previous.isPresent() ? repository.manifest(previous.get()).getNodeId() : "");
         failedNode = member.nodeId();
         try (SourceNode source = new SourceNode(config, member, clusterId)) {
-            BackupWriter writer = new BackupWriter(repository, source, out);
-            BackupWriter.Open backup = current.isPresent() ? writer.reopen(current.get()) : take(writer, previous);
+            BackupWriter writer = new BackupWriter(repository, source, options.follow.isPresent(), out);
+            BackupWriter.Open backup =
+                    current.isPresent() ? writer.reopen(current.get()) : take(writer, clusterId, previous);
             while (options.follow.isPresent()) {
                 TimeUnit.MILLISECONDS.sleep(options.follow.get().toMillis());
                 if (System.nanoTime() - takenNanos > options.snapshotInterval.toNanos() || !writer.extend(backup)) {
-                    backup = take(writer, current);
+                    backup = take(writer, clusterId, current);
                 }
             }
         }
     }
 
-    private BackupWriter.Open take(BackupWriter writer, Optional<String> previous)
+    private BackupWriter.Open take(BackupWriter writer, String clusterId, Optional<String> previous)
             throws IOException, InterruptedException {
-        BackupWriter.Open backup = writer.create(
-                previous.isEmpty() || options.full
-                        ? BackupManifest.getDefaultInstance()
-                        : repository.manifest(previous.get()),
-                previous);
+        List<BackupManifest> known = new ArrayList<>();
+        if (!options.full) {
+            if (previous.isPresent()) {
+                known.add(repository.manifest(previous.get()));
+            }
+            repository.unfinished(clusterId).ifPresent(known::add);
+        }
+        BackupWriter.Open backup = writer.create(known, previous);
         current = Optional.of(backup.id());
         takenNanos = System.nanoTime();
         BackupManifest manifest = repository.manifest(backup.id());

@@ -6,14 +6,15 @@ import io.sluice.api.v1.ReadSnapshotResponse;
 import io.sluice.api.v1.RestorePoint;
 import io.sluice.api.v1.SnapshotFile;
 import io.sluice.api.v1.TabletSnapshot;
+import io.sluice.api.v1.VerifySnapshotResponse;
 import io.sluice.client.SluiceException;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -22,8 +23,12 @@ final class BackupWriter {
     /** While files are copied, the log is copied this often, so that the node keeps it. */
     private static final long LOG_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /** What an interrupted backup must copy again, at most. */
+    private static final long NOTED_NANOS = TimeUnit.SECONDS.toNanos(30);
+
     private final Repository repository;
     private final SourceNode source;
+    private final boolean follows;
     private final Consumer<String> out;
     private long loggedNanos;
     private long storedBytes;
@@ -31,7 +36,8 @@ final class BackupWriter {
     /** A backup whose log can be continued. */
     record Open(String id, LogCopy log) {}
 
-    BackupWriter(Repository repository, SourceNode source, Consumer<String> out) {
+    BackupWriter(Repository repository, SourceNode source, boolean follows, Consumer<String> out) {
+        this.follows = follows;
         this.repository = repository;
         this.source = source;
         this.out = out;
@@ -44,21 +50,27 @@ final class BackupWriter {
 
     /** Adds a restore point; false if the node no longer has the log since the last one. */
     boolean extend(Open backup) throws IOException, InterruptedException {
+        Optional<RestorePoint> point = addPoint(backup);
+        point.ifPresent(stored -> source.recordBackup(stored.getMillis(), follows));
+        return point.isPresent();
+    }
+
+    private Optional<RestorePoint> addPoint(Open backup) throws IOException, InterruptedException {
         Optional<RestorePoint> point = backup.log.advance();
         if (point.isPresent()) {
             repository.putPoint(backup.id, point.get());
         }
         loggedNanos = System.nanoTime();
-        return point.isPresent();
+        return point;
     }
 
     /**
      * Takes a backup.
      *
-     * @param known the backup whose chunks are not stored again
+     * @param known the backups whose chunks are not stored again
      * @param previous is extended to the moment of the new one, as far as the node still has the log
      */
-    Open create(BackupManifest known, Optional<String> previous) throws IOException, InterruptedException {
+    Open create(List<BackupManifest> known, Optional<String> previous) throws IOException, InterruptedException {
         storedBytes = 0;
         Optional<Open> before = previous.isPresent() ? Optional.of(reopen(previous.get())) : Optional.empty();
         // Once before the snapshot, which lets the node purge what precedes it.
@@ -79,29 +91,58 @@ final class BackupWriter {
                 .setClusterId(snapshot.getClusterId())
                 .setNodeId(source.nodeId())
                 .addAllTablets(snapshot.getTabletsList());
-        ByteProgress progress =
-                new ByteProgress(out, "of " + (BackupReader.bytes(manifest.build()) >> 20) + " MiB copied");
-        Set<String> existing = repository.existing(known.getTabletsList().stream()
-                .flatMap(tablet -> tablet.getFilesList().stream())
-                .flatMap(file -> file.getChunksList().stream())
-                .toList());
-        for (TabletSnapshot.Builder tablet : manifest.getTabletsBuilderList()) {
-            Map<String, List<String>> chunks = new HashMap<>();
-            known.getTabletsList().stream()
-                    .filter(old -> old.getTabletId() == tablet.getTabletId())
-                    .flatMap(old -> old.getFilesList().stream())
-                    .forEach(file -> chunks.put(
-                            file.getName(),
-                            file.getChunksList().stream()
-                                    .map(digest -> existing.contains(digest) ? digest : "")
-                                    .toList()));
-            for (SnapshotFile.Builder file : tablet.getFilesBuilderList()) {
-                copy(tablet.getTabletId(), file, chunks.getOrDefault(file.getName(), List.of()), backup, progress);
+        StoredFiles stored = new StoredFiles(repository, known, source.nodeId());
+        verify(snapshot, stored, backup);
+        copyFiles(manifest, stored, backup);
+        repository.putManifest(backup.id, manifest.build());
+        repository.deleteUnfinished(snapshot.getClusterId());
+        source.closeSnapshot();
+        source.recordBackup(first.getMillis(), follows);
+        return backup;
+    }
+
+    /** Has the node verify the files that will be read. One of an earlier release gives no times, and cannot. */
+    private void verify(OpenSnapshotResponse snapshot, StoredFiles stored, Open backup)
+            throws IOException, InterruptedException {
+        ByteProgress progress = new ByteProgress(out, "verified");
+        for (TabletSnapshot tablet : snapshot.getTabletsList()) {
+            OptionalLong since = tablet.getFilesList().stream()
+                    .filter(file -> file.getModifiedMillis() != 0)
+                    .mapToLong(
+                            file -> stored.has(tablet.getTabletId(), file) ? Long.MAX_VALUE : file.getModifiedMillis())
+                    .min();
+            for (boolean done = since.isEmpty(); !done; ) {
+                VerifySnapshotResponse step = source.verify(tablet.getTabletId(), since.orElseThrow());
+                progress.add(step.getVerifiedBytes());
+                extendIfDue(backup);
+                done = step.getDone();
             }
         }
-        repository.putManifest(backup.id, manifest.build());
-        source.closeSnapshot();
-        return backup;
+    }
+
+    private void copyFiles(BackupManifest.Builder manifest, StoredFiles stored, Open backup)
+            throws IOException, InterruptedException {
+        ByteProgress progress =
+                new ByteProgress(out, "of " + (BackupReader.bytes(manifest.build()) >> 20) + " MiB copied");
+        List<Map.Entry<Integer, SnapshotFile.Builder>> changed = new ArrayList<>();
+        for (TabletSnapshot.Builder tablet : manifest.getTabletsBuilderList()) {
+            for (SnapshotFile.Builder file : tablet.getFilesBuilderList()) {
+                if (stored.has(tablet.getTabletId(), file)) {
+                    file.addAllChunks(stored.chunks(tablet.getTabletId(), file));
+                    progress.add(file.getSize());
+                } else {
+                    changed.add(Map.entry(tablet.getTabletId(), file));
+                }
+            }
+        }
+        long notedNanos = System.nanoTime();
+        for (Map.Entry<Integer, SnapshotFile.Builder> file : changed) {
+            copy(file.getKey(), file.getValue(), stored.chunks(file.getKey(), file.getValue()), backup, progress);
+            if (System.nanoTime() - notedNanos > NOTED_NANOS) {
+                repository.putUnfinished(manifest.build());
+                notedNanos = System.nanoTime();
+            }
+        }
     }
 
     /** Bytes of the last backup's files that were not known. */
@@ -126,9 +167,13 @@ final class BackupWriter {
             offset += read.getSize();
             storedBytes += read.getData().size();
             progress.add(read.getSize());
-            if (System.nanoTime() - loggedNanos > LOG_NANOS) {
-                extend(backup);
-            }
+            extendIfDue(backup);
+        }
+    }
+
+    private void extendIfDue(Open backup) throws IOException, InterruptedException {
+        if (System.nanoTime() - loggedNanos > LOG_NANOS) {
+            addPoint(backup);
         }
     }
 

@@ -32,6 +32,7 @@ public final class Repository implements AutoCloseable {
     private static final Pattern NAMES = Pattern.compile("\\d{8}T\\d{6}\\.\\d{3}Z");
     private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{64}");
     private static final int DIGEST_CHARS = 64;
+    private static final String UNFINISHED = "unfinished";
 
     private final ObjectStore store;
 
@@ -78,6 +79,23 @@ public final class Repository implements AutoCloseable {
 
     void putManifest(String id, BackupManifest manifest) throws IOException {
         putChecked("backups/" + id, manifest);
+    }
+
+    /** Notes which files a running backup has stored, for the next one if it is interrupted. */
+    void putUnfinished(BackupManifest manifest) throws IOException {
+        putChecked(UNFINISHED + "/" + manifest.getClusterId(), manifest);
+    }
+
+    Optional<BackupManifest> unfinished(String clusterId) throws IOException {
+        return store.list(UNFINISHED).contains(clusterId)
+                ? Optional.of(BackupManifest.parseFrom(getChecked(UNFINISHED + "/" + clusterId)))
+                : Optional.empty();
+    }
+
+    void deleteUnfinished(String clusterId) throws IOException {
+        if (store.list(UNFINISHED).contains(clusterId)) {
+            store.delete(UNFINISHED + "/" + clusterId);
+        }
     }
 
     void putPoint(String id, RestorePoint point) throws IOException {

@@ -11,6 +11,9 @@ import io.sluice.api.v1.ReadLogRequest;
 import io.sluice.api.v1.ReadLogResponse;
 import io.sluice.api.v1.ReadSnapshotRequest;
 import io.sluice.api.v1.ReadSnapshotResponse;
+import io.sluice.api.v1.RecordBackupRequest;
+import io.sluice.api.v1.VerifySnapshotRequest;
+import io.sluice.api.v1.VerifySnapshotResponse;
 import io.sluice.client.ClientConfig;
 import io.sluice.client.MemberClient;
 import io.sluice.client.SluiceException;
@@ -64,14 +67,38 @@ final class SourceNode implements AutoCloseable {
                 CALL);
     }
 
+    VerifySnapshotResponse verify(int tablet, long sinceMillis) {
+        return call(
+                BackupServiceGrpc.getVerifySnapshotMethod(),
+                VerifySnapshotRequest.newBuilder()
+                        .setReaderId(reader)
+                        .setTabletId(tablet)
+                        .setModifiedSinceMillis(sinceMillis)
+                        .build(),
+                SNAPSHOT);
+    }
+
     /** A failure does not matter, because snapshots expire. */
     void closeSnapshot() {
+        tell(
+                BackupServiceGrpc.getCloseSnapshotMethod(),
+                CloseSnapshotRequest.newBuilder().setReaderId(reader).build());
+    }
+
+    /** A failure does not matter to the backup, and nodes of earlier releases lack the call. */
+    void recordBackup(long millis, boolean follows) {
+        tell(
+                BackupServiceGrpc.getRecordBackupMethod(),
+                RecordBackupRequest.newBuilder()
+                        .setMillis(millis)
+                        .setFollows(follows)
+                        .build());
+    }
+
+    private <Q, R> void tell(MethodDescriptor<Q, R> method, Q request) {
         var unused = transport
-                .call(
-                        BackupServiceGrpc.getCloseSnapshotMethod(),
-                        CloseSnapshotRequest.newBuilder().setReaderId(reader).build(),
-                        CallSpec.prompt("", CALL))
-                .handle((closed, thrown) -> true)
+                .call(method, request, CallSpec.prompt("", CALL))
+                .handle((answer, thrown) -> true)
                 .join();
     }
 

@@ -20,12 +20,17 @@ import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.ProposeFailure;
 import io.sluice.node.storage.StoreFailure;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /** Binds administrative operations, each of which needs the permission {@code sluice:NAME}. */
 public record AdminBinder(Authenticator callers, CallDeadlines times, String clusterAccount) {
+    /** Later steps of a backup, which keys that list its actions one by one cannot know. */
+    private static final Map<String, String> PERMITTED_AS =
+            Map.of("VerifySnapshot", "ReadSnapshot", "RecordBackup", "ReadLog");
+
     /** An operation that blocks. */
     interface Blocking<Q, R> {
         R run(ApiCall call, Q request) throws IOException;
@@ -33,7 +38,8 @@ public record AdminBinder(Authenticator callers, CallDeadlines times, String clu
 
     <Q, R> void unary(
             ServerServiceDefinition.Builder service, MethodDescriptor<Q, R> method, Operation<Q, R> operation) {
-        Action action = Action.ofAdministration(String.valueOf(method.getBareMethodName()));
+        String name = String.valueOf(method.getBareMethodName());
+        Action action = Action.ofAdministration(PERMITTED_AS.getOrDefault(name, name));
         Operation<Q, R> refusing = (call, request) ->
                 Access.ofCluster(call, clusterAccount).compose(allowed -> told(operation.run(call, request)));
         service.addMethod(

@@ -18,6 +18,8 @@ import io.sluice.api.v1.ReadSnapshotRequest;
 import io.sluice.api.v1.ReadSnapshotResponse;
 import io.sluice.api.v1.SnapshotFile;
 import io.sluice.api.v1.TabletSnapshot;
+import io.sluice.api.v1.VerifySnapshotRequest;
+import io.sluice.api.v1.VerifySnapshotResponse;
 import io.sluice.node.cluster.BackupSnapshots;
 import io.sluice.node.cluster.LogEnds;
 import io.sluice.node.command.codec.BytesCodec;
@@ -39,7 +41,12 @@ import java.util.regex.Pattern;
 
 /** Serves BackupService. */
 public record BackupEndpoint(
-        BackupSnapshots snapshots, LogEnds ends, ReplicaCopies copies, AdminBinder binder, Executor executor)
+        BackupSnapshots snapshots,
+        LogEnds ends,
+        ReplicaCopies copies,
+        LastBackup last,
+        AdminBinder binder,
+        Executor executor)
         implements BindableService {
     private static final int CHUNK_BYTES = 4 << 20;
     private static final Pattern READER = Pattern.compile("[A-Za-z0-9-]{1,64}");
@@ -53,6 +60,9 @@ public record BackupEndpoint(
         binder.blocking(service, BackupServiceGrpc.getCloseSnapshotMethod(), executor, this::close);
         binder.blocking(service, BackupServiceGrpc.getGetLogEndsMethod(), executor, this::logEnds);
         binder.blocking(service, BackupServiceGrpc.getReadLogMethod(), executor, this::readLog);
+
+        binder.blocking(service, BackupServiceGrpc.getVerifySnapshotMethod(), executor, this::verify);
+        binder.blocking(service, BackupServiceGrpc.getRecordBackupMethod(), executor, last::record);
         return service.build();
     }
 
@@ -67,10 +77,23 @@ public record BackupEndpoint(
             for (Path file : StoreFiles.list(snapshots.directory(reader, taken.getKey()))) {
                 tablet.addFiles(SnapshotFile.newBuilder()
                         .setName(file.getFileName().toString())
-                        .setSize(Files.size(file)));
+                        .setSize(Files.size(file))
+                        .setModifiedMillis(
+                                StoreFiles.isImmutable(file) ? file.toFile().lastModified() : 0));
             }
         }
         return response.build();
+    }
+
+    private VerifySnapshotResponse verify(ApiCall call, VerifySnapshotRequest request) throws IOException {
+        BackupSnapshots.Verified step = snapshots.verify(
+                reader(request.getReaderId()),
+                AdminBinder.tablet(request.getTabletId()).orThrow(),
+                request.getModifiedSinceMillis());
+        return VerifySnapshotResponse.newBuilder()
+                .setDone(step.done())
+                .setVerifiedBytes(step.bytes())
+                .build();
     }
 
     private ReadSnapshotResponse read(ApiCall call, ReadSnapshotRequest request) throws IOException {

@@ -1,0 +1,58 @@
+package io.sluice.node.storage;
+
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+
+/** Finds damaged files of RocksDB, one file a step: suspected ones at once, and all of them once a week. */
+final class RocksScrubber {
+    private static final long NANOS_PER_BYTE = TimeUnit.SECONDS.toNanos(1) / (2 << 20);
+
+    private final RocksDB db;
+    private final Set<Path> suspects = ConcurrentHashMap.newKeySet();
+    private final Deque<Path> routine = new ArrayDeque<>();
+    private long routineNanos = System.nanoTime() + SegmentScrubber.FIRST_PASS_NANOS;
+
+    RocksScrubber(RocksDB db) {
+        this.db = db;
+    }
+
+    void suspect(Path file) {
+        suspects.add(file);
+    }
+
+    /** Returns a damaged file, at each step for as long as it is in use. Only one thread may take steps. */
+    Optional<Path> step(long nowNanos) throws RocksDBException {
+        if (suspects.isEmpty() && nowNanos - routineNanos >= 0) {
+            suspectNext(nowNanos);
+        }
+        for (Path file : suspects) {
+            // In this order, because a compaction may delete the file meanwhile.
+            if (RocksFiles.isDamaged(file) && RocksFiles.live(db).contains(file)) {
+                return Optional.of(file);
+            }
+            suspects.remove(file);
+        }
+        return Optional.empty();
+    }
+
+    private void suspectNext(long nowNanos) throws RocksDBException {
+        if (routine.isEmpty()) {
+            routine.addAll(RocksFiles.live(db));
+        }
+        Path file = routine.poll();
+        if (file != null) {
+            suspect(file);
+            routineNanos = nowNanos + file.toFile().length() * NANOS_PER_BYTE;
+        }
+        if (routine.isEmpty()) {
+            routineNanos = nowNanos + SegmentScrubber.PASS_INTERVAL_NANOS;
+        }
+    }
+}
