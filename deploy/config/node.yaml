@@ -67,7 +67,8 @@ storage:
   overlayBytesMax: 16MB
 
   # RocksDB block cache in native memory, shared by all tablets, 16MB to 64GB.
-  blockCacheBytes: 192MB
+  # 0MB follows the heap: 192MB, and what the heap has beyond 640MB, up to 2GB more.
+  blockCacheBytes: 0MB
 
   # RocksDB write buffers (memtables), shared by all tablets, 8MB to 32GB. They are part of blockCacheBytes. A higher
   # value produces fewer, larger files.
@@ -258,6 +259,10 @@ http:
   # aws:SecureTransport in policies. X-Forwarded-Host must include the port that clients use, unless it is the default
   # port. The node ignores these headers from any other address.
   trustedProxies: []
+
+  # Metrics name the queues, topics and streams of every account. With true, and where access keys are required,
+  # /metrics needs "Authorization: Bearer ID:SECRET" of a key that allows sluice:GetMetrics.
+  metricsNeedKey: false
 
 tls:
   # Server certificate for clients of the gRPC and HTTP ports, with its intermediate certificates: a PEM file. Empty:

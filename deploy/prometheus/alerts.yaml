@@ -97,7 +97,7 @@ groups:
           runbook: deploy/runbooks/SluiceCallsFail.md
 
       - alert: SluiceQueueOld
-        expr: max by (queue) (sluice_queue_oldest_age_seconds{job="sluice"}) > 3600
+        expr: max by (account, queue) (sluice_queue_oldest_age_seconds{job="sluice"}) > 3600
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -167,7 +167,7 @@ groups:
           runbook: deploy/runbooks/SluiceStreamReaderBehind.md
 
       - alert: SluiceConsumerGroupBehind
-        expr: max by (stream, group) (sluice_stream_group_lag_seconds{job="sluice"}) > 3600
+        expr: max by (account, stream, group) (sluice_stream_group_lag_seconds{job="sluice"}) > 3600
         for: 15m
         labels: {severity: warning}
         annotations:

@@ -15,17 +15,22 @@ import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.ClusterPlan;
 import io.sluice.cluster.harness.ClustersInTurn;
+import io.sluice.cluster.harness.Metrics;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.NumberedWrites;
 import io.sluice.cluster.harness.Operator;
 import io.sluice.cluster.harness.S3Server;
 import io.sluice.cluster.harness.Topics;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -33,6 +38,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Backups of a cluster under load, restored into clusters of other names and sizes. */
 @Tag("ci")
@@ -115,6 +122,53 @@ final class BackupTest {
                 assertThat(bulk(copy)).hasSize(41).isEqualTo(bulk(client));
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({".seg, 400000, sluice_segment_repairs_total", ".blob, 4000, sluice_replica_rebuilds_total"})
+    void aBackupAvoidsADamagedFileAndTheNodeRepairsIt(String suffix, int bytes, String repairs) throws Exception {
+        Operator operator = new Operator(cluster);
+        String name = "damaged" + suffix;
+        String command = "backup create " + cluster.directory().resolve(name);
+        try (SluiceClient client = cluster.client();
+                NumberedWrites writes = new NumberedWrites(cluster, "beside" + bytes)) {
+            client.streams().createStream(name, 1);
+            client.streams().put(name, OutgoingRecord.of("key", "x".repeat(bytes) + "mark" + suffix));
+            writes.awaitMore();
+            operator.run(command);
+            damage(cluster.node(1), suffix, "mark" + suffix);
+
+            assertThat(operator.run(command)).contains("is damaged");
+
+            Awaitility.await()
+                    .atMost(Cluster.HEALTHY_WITHIN)
+                    .until(() -> Metrics.of(cluster).sum(repairs, "outcome=\"repaired\"") > 0);
+            writes.finish();
+            assertThat(cluster.awaitConverged()).isEmpty();
+            assertThat(Metrics.of(cluster).sum("sluice_backup_last_timestamp_seconds"))
+                    .isPositive();
+        }
+    }
+
+    private static void damage(NodeProcess node, String suffix, String text) {
+        // Compactions delete files meanwhile.
+        Awaitility.await().ignoreExceptions().until(() -> {
+            try (Stream<Path> files = Files.walk(node.dataDirectory())) {
+                for (Path file :
+                        files.filter(path -> path.toString().endsWith(suffix)).toList()) {
+                    String content = Files.readString(file, StandardCharsets.ISO_8859_1);
+                    if (content.contains(text)) {
+                        Files.writeString(
+                                file,
+                                content.replace(text, "M" + text.substring(1)),
+                                StandardCharsets.ISO_8859_1,
+                                StandardOpenOption.WRITE);
+                        return true;
+                    }
+                }
+                return false;
+            }
+        });
     }
 
     private static List<StreamRecord> bulk(SluiceClient client) {

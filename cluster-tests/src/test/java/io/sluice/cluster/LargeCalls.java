@@ -5,18 +5,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.sluice.api.v1.BrowseMessagesRequest;
+import io.sluice.api.v1.ConsumeRequest;
+import io.sluice.api.v1.ConsumeStart;
+import io.sluice.api.v1.DeleteTableRequest;
 import io.sluice.api.v1.GetRecordsRequest;
 import io.sluice.api.v1.GetShardIteratorRequest;
+import io.sluice.api.v1.ItemServiceGrpc;
+import io.sluice.api.v1.ItemValue;
 import io.sluice.api.v1.Message;
+import io.sluice.api.v1.PublishBatchRequest;
 import io.sluice.api.v1.PublishRequest;
 import io.sluice.api.v1.PutRecordsRequest;
 import io.sluice.api.v1.PutRecordsRequestEntry;
 import io.sluice.api.v1.PutRecordsResponse;
+import io.sluice.api.v1.QueueServiceGrpc;
+import io.sluice.api.v1.ReadItemsRequest;
+import io.sluice.api.v1.ScheduleMessageRequest;
+import io.sluice.api.v1.SendMessageBatchRequest;
 import io.sluice.api.v1.SendMessageRequest;
 import io.sluice.api.v1.StreamServiceGrpc;
 import io.sluice.api.v1.TopicServiceGrpc;
+import io.sluice.api.v1.TransactWriteItemsRequest;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.StartPosition;
 import io.sluice.client.StreamReader;
@@ -30,6 +45,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -38,6 +57,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Calls of the largest legal size and beyond, to a queue, a topic and a stream. Remembers what was acknowledged. */
 final class LargeCalls {
@@ -52,6 +73,8 @@ final class LargeCalls {
     private static final Set<Status.Code> RETRYABLE =
             Set.of(Status.Code.RESOURCE_EXHAUSTED, Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED);
 
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Cluster cluster;
     private final SluiceClient client;
     private final String name;
@@ -69,6 +92,7 @@ final class LargeCalls {
         this.topicArn = client.topics().createTopic(name);
         client.topics().subscribe(name, name, Map.of("RawMessageDelivery", "true"));
         client.streams().createStream(name, 1);
+        Requests.createTable(cluster.endpoints().get(0), name);
     }
 
     /** Fails at an answer that a caller could not act on. */
@@ -79,7 +103,7 @@ final class LargeCalls {
             Endpoint endpoint = cluster.endpoint(node);
             String id = new UUID(random.nextLong(), random.nextLong()).toString();
             try {
-                switch (random.nextInt(16)) {
+                switch (random.nextInt(24)) {
                     case 0, 1, 2, 3 -> send(endpoint, id);
                     case 4, 5, 6 -> receiveAndDelete(endpoint);
                     case 7, 8 -> publish(endpoint, id);
@@ -87,6 +111,13 @@ final class LargeCalls {
                     case 10, 11 -> read(endpoint);
                     case 12 -> putTooMany(endpoint);
                     case 13 -> stall(node, "SendMessage", "{", 15 << 20, stop);
+                    case 14 -> sendBatch(endpoint, id);
+                    case 15 -> publishBatch(endpoint, id);
+                    case 16 -> browse(endpoint);
+                    case 17 -> schedule(endpoint, id);
+                    case 18 -> writeAndScanItems(endpoint);
+                    case 19 -> consumeWithoutReading(node, stop);
+                    case 20, 21 -> sendOverHttp(node, id);
                     default -> receiveWithoutReading(node, stop);
                 }
             } catch (StatusRuntimeException refused) {
@@ -103,6 +134,108 @@ final class LargeCalls {
                         .setMessageBody(id + MEBIBYTE.substring(ID_CHARS))
                         .build());
         sent.add(id);
+    }
+
+    private void sendBatch(Endpoint endpoint, String id) {
+        SendMessageBatchRequest.Builder request =
+                SendMessageBatchRequest.newBuilder().setQueueUrl(queueUrl);
+        tenIds(id)
+                .forEach(one ->
+                        request.addEntriesBuilder().setId(one).setMessageBody(body(one, MEBIBYTE.length() / 10)));
+        endpoint.queues(DEADLINE)
+                .sendMessageBatch(request.build())
+                .getSuccessfulList()
+                .forEach(entry -> sent.add(entry.getId()));
+    }
+
+    private void publishBatch(Endpoint endpoint, String id) {
+        PublishBatchRequest.Builder request = PublishBatchRequest.newBuilder().setTopicArn(topicArn);
+        tenIds(id)
+                .forEach(one -> request.addPublishBatchRequestEntriesBuilder()
+                        .setId(one)
+                        .setMessage(body(one, (256 << 10) / 10)));
+        TopicServiceGrpc.newBlockingStub(endpoint.channel())
+                .withDeadlineAfter(DEADLINE)
+                .publishBatch(request.build())
+                .getSuccessfulList()
+                .forEach(entry -> sent.add(entry.getId()));
+    }
+
+    private static Stream<String> tenIds(String id) {
+        return IntStream.range(0, 10).mapToObj(number -> number + id.substring(1));
+    }
+
+    private static String body(String id, int chars) {
+        return id + MEBIBYTE.substring(ID_CHARS, chars);
+    }
+
+    private void sendOverHttp(NodeProcess node, String id) {
+        String head = "Action=SendMessage&QueueUrl=" + name + "&MessageBody=" + id;
+        int status = http.sendAsync(
+                        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.httpPort()))
+                                .header("Content-Type", "application/x-www-form-urlencoded")
+                                .timeout(DEADLINE)
+                                .POST(HttpRequest.BodyPublishers.concat(
+                                        HttpRequest.BodyPublishers.ofString(head),
+                                        HttpRequest.BodyPublishers.ofInputStream(RECORD::newInput)))
+                                .build(),
+                        HttpResponse.BodyHandlers.discarding())
+                .thenApply(HttpResponse::statusCode)
+                .exceptionally(unanswered -> 0)
+                .join();
+        assertThat(status).isNotEqualTo(500);
+        if (status == 200) {
+            sent.add(id);
+        }
+    }
+
+    private void browse(Endpoint endpoint) {
+        var unused = endpoint.queues(DEADLINE)
+                .withMaxInboundMessageSize(RESPONSE_BYTES_MAX)
+                .browseMessages(
+                        BrowseMessagesRequest.newBuilder().setQueueUrl(queueUrl).build());
+    }
+
+    private void schedule(Endpoint endpoint, String id) {
+        var unused = endpoint.queues(DEADLINE)
+                .scheduleMessage(ScheduleMessageRequest.newBuilder()
+                        .setQueueUrl(queueUrl)
+                        .setMessageBody(body(id, MEBIBYTE.length()))
+                        .setAtTimestamp(System.currentTimeMillis() + 1_000)
+                        .build());
+        sent.add(id);
+    }
+
+    private void writeAndScanItems(Endpoint endpoint) {
+        TransactWriteItemsRequest.Builder request = TransactWriteItemsRequest.newBuilder();
+        ItemValue wide =
+                ItemValue.newBuilder().setSBytes(RECORD.substring(0, 63 << 10)).build();
+        for (int key = 0; key < 14; key++) {
+            request.addTransactItemsBuilder()
+                    .getPutBuilder()
+                    .setTableName(name)
+                    .getItemBuilder()
+                    .putAttributes("k", ItemValue.newBuilder().setS("k" + key).build())
+                    .putAttributes("wide", wide);
+        }
+        var items = ItemServiceGrpc.newBlockingStub(endpoint.channel()).withDeadlineAfter(DEADLINE);
+        var unused = items.transactWriteItems(request.build());
+        assertThat(items.scan(ReadItemsRequest.newBuilder().setTableName(name).build())
+                        .getCount())
+                .isPositive();
+    }
+
+    /** On a connection of its own, whose window it fills. */
+    private void consumeWithoutReading(NodeProcess node, StopSignal stop) {
+        try (Endpoint own = new Endpoint(node.id(), node.grpcPort())) {
+            var call = own.channel().newCall(QueueServiceGrpc.getConsumeMethod(), CallOptions.DEFAULT);
+            call.start(new ClientCall.Listener<>() {}, new Metadata());
+            call.sendMessage(ConsumeRequest.newBuilder()
+                    .setStart(ConsumeStart.newBuilder().setQueueUrl(queueUrl).setCredit(100))
+                    .build());
+            stop.within(SLOW_CALLER_STALLS);
+            call.cancel("the caller has gone", null);
+        }
     }
 
     private void receiveAndDelete(Endpoint endpoint) {
@@ -222,5 +355,7 @@ final class LargeCalls {
         client.topics().deleteTopic(name);
         client.queues().deleteQueue(name);
         client.streams().deleteStream(name);
+        var unused = ItemServiceGrpc.newBlockingStub(cluster.endpoints().get(0).channel())
+                .deleteTable(DeleteTableRequest.newBuilder().setTableName(name).build());
     }
 }

@@ -24,38 +24,44 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * Far more large calls than fit into the heaps of three nodes. {@code -Doverload.seconds} and {@code -Doverload.seed}
- * make other runs.
- */
+/** Far more large calls than fit into the heaps of three nodes. {@code -Doverload.seed} makes other runs. */
 @Tag("ci")
 @Order(ClustersInTurn.DAMAGES_CLUSTER)
 final class OverloadTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.shared();
 
-    private static final int CALLERS = 200;
-    private static final Duration LENGTH = Duration.ofSeconds(Integer.getInteger("overload.seconds", 20));
     private static final long SEED = Long.getLong("overload.seed", 1);
     private static final long IDLE_RESERVED_BYTES_MAX = 1 << 20;
 
     @Test
     @Timeout(3600)
     void noNodeEndsNothingIsLostAndASmallCallIsServed() throws Exception {
+        overload("overload", 200, Duration.ofSeconds(20));
+    }
+
+    @Test
+    @Tag("release")
+    @Timeout(3600)
+    void theSameHoldsForMinutes() throws Exception {
+        overload("long-overload", 300, Duration.ofSeconds(Integer.getInteger("overload.seconds", 120)));
+    }
+
+    private static void overload(String name, int count, Duration length) throws Exception {
         Cluster cluster = CLUSTER.get();
-        ExecutorService threads = Executors.newFixedThreadPool(CALLERS);
+        ExecutorService threads = Executors.newFixedThreadPool(count);
         try (SluiceClient client = cluster.client()) {
             client.queues().createQueue("probe");
-            LargeCalls calls = new LargeCalls(cluster, client, "overload");
+            LargeCalls calls = new LargeCalls(cluster, client, name);
             StopSignal stop = new StopSignal();
             List<Future<?>> callers = new ArrayList<>();
-            for (int i = 0; i < CALLERS; i++) {
-                Random random = new Random(SEED * CALLERS + i);
+            for (int i = 0; i < count; i++) {
+                Random random = new Random(SEED * count + i);
                 callers.add(threads.submit(() -> calls.makeUntil(stop, random)));
             }
 
             try {
-                probe(client, stop);
+                probe(client, stop, length);
             } finally {
                 stop.stop();
             }
@@ -78,8 +84,8 @@ final class OverloadTest {
         }
     }
 
-    private static void probe(SluiceClient client, StopSignal stop) {
-        long endNanos = System.nanoTime() + LENGTH.toNanos();
+    private static void probe(SluiceClient client, StopSignal stop, Duration length) {
+        long endNanos = System.nanoTime() + length.toNanos();
         long slowestNanos = 0;
         while (System.nanoTime() < endNanos && !stop.within(Duration.ofMillis(100))) {
             long beganNanos = System.nanoTime();

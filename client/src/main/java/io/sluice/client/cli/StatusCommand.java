@@ -18,6 +18,10 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = "Shows the nodes, and the leader of each tablet and the lag of its replicas.")
 final class StatusCommand implements Callable<Integer> {
+    private static final String WITHOUT_EFFECT =
+            "\n\nData on disk is not encrypted. Stored without effect: encryption settings, data protection"
+                    + " policies, MonthlySpendLimit.";
+
     private static final long CLOCK_MILLIS_SHOWN = 500;
 
     @Mixin
@@ -38,7 +42,7 @@ final class StatusCommand implements Callable<Integer> {
             out.print(
                     () -> object(nodes, tablets),
                     () -> "cluster " + nodes.clusterId() + aws(nodes) + "\n\n" + nodes(nodes, readiness) + "\n\n"
-                            + tablets(tablets) + advice(readiness) + upgradeAdvice(nodes, tablets));
+                            + tablets(tablets) + advice(readiness) + upgradeAdvice(nodes, tablets) + WITHOUT_EFFECT);
             return check && !readiness.ready() ? ExitCode.CONDITION : ExitCode.OK;
         });
     }

@@ -3,13 +3,16 @@ package io.sluice.cluster.harness;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
 import io.sluice.api.v1.ChangeMessageVisibilityRequest;
+import io.sluice.api.v1.CreateTableRequest;
 import io.sluice.api.v1.DeleteMessageRequest;
 import io.sluice.api.v1.GetQueueAttributesRequest;
+import io.sluice.api.v1.ItemServiceGrpc;
 import io.sluice.api.v1.Message;
 import io.sluice.api.v1.ReceiveMessageRequest;
 import io.sluice.api.v1.SendMessageBatchRequest;
 import io.sluice.api.v1.SendMessageBatchRequestEntry;
 import io.sluice.api.v1.SendMessageRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -124,5 +127,15 @@ public final class Requests {
                 Long.parseLong(all.getOrDefault("ApproximateNumberOfMessages", "-1")),
                 Long.parseLong(all.getOrDefault("ApproximateNumberOfMessagesNotVisible", "-1")),
                 Long.parseLong(all.getOrDefault("ApproximateNumberOfMessagesDelayed", "-1")));
+    }
+
+    /** Creates an item table whose key is the string {@code k}. */
+    public static void createTable(Endpoint endpoint, String name) {
+        CreateTableRequest.Builder request = CreateTableRequest.newBuilder().setTableName(name);
+        request.addKeySchemaBuilder().setAttributeName("k").setKeyType("HASH");
+        request.addAttributeDefinitionsBuilder().setAttributeName("k").setAttributeType("S");
+        var unused = ItemServiceGrpc.newBlockingStub(endpoint.channel())
+                .withDeadlineAfter(Duration.ofSeconds(30))
+                .createTable(request.build());
     }
 }

@@ -17,7 +17,8 @@ public enum SharedCluster {
                 ClusterPlan.ofThree()
                         .with("SLUICE_EDGE_PAUSE_AFTER_PURGE", "always")
                         .with("SLUICE_EDGE_PAUSE_AFTER_DELETION", "always");
-            case WITH_KEYS -> ClusterPlan.ofThree().withKeys(AccessKeys.rootKey());
+            case WITH_KEYS ->
+                ClusterPlan.ofThree().withKeys(AccessKeys.rootKey()).with("SLUICE_HTTP_METRICS_NEED_KEY", "true");
             case SHORT_LOGS ->
                 ClusterPlan.ofThree()
                         .with("SLUICE_RAFT_SNAPSHOT_ENTRIES", "100")

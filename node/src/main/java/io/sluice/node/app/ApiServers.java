@@ -4,6 +4,7 @@ import io.grpc.BindableService;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sluice.node.app.config.NodeConfig;
+import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.AccessMode;
 import io.sluice.node.edge.EdgeConfig;
@@ -96,6 +97,8 @@ final class ApiServers {
                 running.clock()::millis,
                 running.memory());
         MemoryMeters.register(running.memory(), meters);
+        tasks.every(TimeUnit.SECONDS.toMillis(1), "memory-budget", running.memory()::tick);
+        http.metricsAccess().use(access.callers(), edge.account());
         QueueEndpoint queues = queues(parts, edge, running, NodeSettings.pauses(config.edge(), access.mode()));
         ProviderClients providers = ProviderSetup.open(config.topics(), running.members(), tasks);
         shutdown.add("providers", providers::close);
@@ -113,26 +116,42 @@ final class ApiServers {
                 running.memory());
         listen(server, edge, shutdown);
         groups.start();
-        http.serve(new WireEndpoint(new WireEndpoint.Parts(
+        serveAws(
+                config,
+                access,
+                metrics,
+                running.memory(),
+                http,
                 List.of(
                         new WireEndpoint.Served(Models.sqs(), queues.bindService()),
                         new WireEndpoint.Served(Models.sns(), topics.bindService()),
                         new WireEndpoint.Served(Models.kinesis(), streams.bindService()),
-                        new WireEndpoint.Served(Models.dynamodb(), items.bindService())),
+                        new WireEndpoint.Served(Models.dynamodb(), items.bindService())));
+        shutdown.add("aws", http::stopServingAws);
+        return server;
+    }
+
+    private static void serveAws(
+            NodeConfig config,
+            AccessSetup access,
+            ApiMetrics metrics,
+            MemoryBudget memory,
+            HttpApiServer http,
+            List<WireEndpoint.Served> services) {
+        http.serve(new WireEndpoint(new WireEndpoint.Parts(
+                services,
                 metrics,
                 new SecureRandom(),
                 config.edge().publicUrl().isEmpty() ? NodeSettings.scheme(config) : "",
                 access.verifier(),
                 access.developmentCaller(),
                 new Proxies(config.http().trustedProxies()),
-                edge.messageBytesMax(),
-                running.memory())));
-        shutdown.add("aws", http::stopServingAws);
+                config.edge().messageBytesMax().bytesAsInt(),
+                memory)));
         LOG.atInfo()
                 .addKeyValue("access", access.mode())
                 .addKeyValue("port", config.self().httpPort())
                 .log(access.mode().sentence());
-        return server;
     }
 
     private static void listen(EdgeServer server, EdgeConfig edge, ShutdownSequence shutdown) throws StartException {

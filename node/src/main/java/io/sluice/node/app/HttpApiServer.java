@@ -59,6 +59,7 @@ final class HttpApiServer implements AutoCloseable {
     private final HttpRejections rejections = new HttpRejections(dates);
     private volatile HttpService aws = this::unavailable;
     private volatile Supplier<Optional<String>> certificate = Optional::empty;
+    private final MetricsAccess metricsAccess = new MetricsAccess();
     private final Server server;
 
     /**
@@ -74,6 +75,7 @@ final class HttpApiServer implements AutoCloseable {
             Supplier<List<String>> alive,
             Readiness ready) {
         EventLoopGroup loop = eventLoop();
+        Supplier<HttpResponse> scrape = () -> HttpResponse.of(HttpStatus.OK, PROMETHEUS, registry.scrape());
         ServerBuilder builder = Server.builder();
         tls.ifPresent(used -> secure(builder, used.http()));
         this.server = builder.http(address)
@@ -95,7 +97,7 @@ final class HttpApiServer implements AutoCloseable {
                 .disableServerHeader()
                 // Each response sets its own Date header: the library's format does not conform to HTTP.
                 .disableDateHeader()
-                .service("/metrics", offLoop(() -> HttpResponse.of(HttpStatus.OK, PROMETHEUS, registry.scrape())))
+                .service("/metrics", settings.metricsNeedKey() ? withKey(scrape) : offLoop(scrape))
                 .service("/healthz", offLoop(() -> verdict("live", alive.get(), List.of())))
                 .service("/readyz", offLoop(() -> verdict("ready", ready.reasons(), ready.notices())))
                 .service(EnvelopeSigner.CERTIFICATE_PATH, offLoop(this::certificate))
@@ -120,6 +122,16 @@ final class HttpApiServer implements AutoCloseable {
         } catch (CompletionException refused) {
             throw new StartException(ExitCode.UNAVAILABLE, "cannot open the HTTP port: " + refused.getCause(), refused);
         }
+    }
+
+    MetricsAccess metricsAccess() {
+        return metricsAccess;
+    }
+
+    private HttpService withKey(Supplier<HttpResponse> scrape) {
+        return (context, request) -> HttpResponse.of(metricsAccess
+                .decide(context)
+                .thenApply(status -> status.isSuccess() ? offLoop(context, scrape) : rejections.of(status)));
     }
 
     /** Starts to serve AWS requests with this service. */
@@ -173,8 +185,11 @@ final class HttpApiServer implements AutoCloseable {
 
     /** Runs off the event loop, because a scrape reads every meter, and some meters read the disk. */
     private HttpService offLoop(Supplier<HttpResponse> answer) {
-        return (context, request) -> HttpResponse.of(
-                        CompletableFuture.supplyAsync(answer, context.blockingTaskExecutor()))
+        return (context, request) -> offLoop(context, answer);
+    }
+
+    private HttpResponse offLoop(ServiceRequestContext context, Supplier<HttpResponse> answer) {
+        return HttpResponse.of(CompletableFuture.supplyAsync(answer, context.blockingTaskExecutor()))
                 .mapHeaders(headers -> headers.withMutations(dated -> dated.set(HttpHeaderNames.DATE, dates.now())));
     }
 

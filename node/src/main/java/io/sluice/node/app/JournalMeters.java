@@ -78,15 +78,18 @@ final class JournalMeters {
         omitted.set(Math.max(0, topics.size() - SHOWN_MAX) + Math.max(0, shards.size() - SHOWN_MAX));
     }
 
-    private static void show(List<Series> all, List<JournalSummary> journals, Function<JournalSummary, Tags> tags) {
+    private void show(List<Series> all, List<JournalSummary> journals, Function<JournalSummary, Tags> tags) {
         journals.sort(Comparator.comparingLong(JournalSummary::bytes)
                 .thenComparingLong(JournalSummary::appended)
                 .reversed());
+        Map<Tags, JournalSummary> shown = new HashMap<>();
+        journals.stream()
+                .limit(SHOWN_MAX)
+                .forEach(journal -> shown.putIfAbsent(
+                        AccountTag.of(journal.resource(), tablets::queryStale).and(tags.apply(journal)), journal));
         for (Series series : all) {
             Map<Tags, Number> rows = new HashMap<>();
-            for (JournalSummary journal : journals.subList(0, Math.min(SHOWN_MAX, journals.size()))) {
-                rows.put(tags.apply(journal), series.value().applyAsDouble(journal));
-            }
+            shown.forEach((its, journal) -> rows.put(its, series.value().applyAsDouble(journal)));
             series.gauge().show(rows);
         }
     }

@@ -9,6 +9,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import io.sluice.node.app.config.LoggingSettings;
+import io.sluice.node.edge.call.AuditLog;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +48,13 @@ final class LogSetup {
         ours.addAppender(stdout(context, settings.format(), LINE));
         ours.setAdditive(false);
         ours.setLevel(Level.valueOf(settings.level().name()));
+
+        ConsoleAppender<ILoggingEvent> limited = stdout(context, settings.format(), LINE);
+        limited.addFilter(new RefusalRateLimit());
+        ch.qos.logback.classic.Logger audit = context.getLogger(AuditLog.LOGGER);
+        audit.addAppender(limited);
+        audit.setAdditive(false);
+        audit.setLevel(Level.INFO);
     }
 
     /** Flushes buffered lines; nothing is logged after this. */

@@ -129,7 +129,7 @@ final class QueueMeters {
         Map<Tags, Number> remembered = new HashMap<>();
         for (Measured each : choose()) {
             QueueReply.QueueDescribed queue = each.queue();
-            Tags tags = Tags.of("queue", queue.name());
+            Tags tags = AccountTag.of(each.id(), source::ask).and("queue", queue.name());
             depths.put(tags.and("state", "visible"), queue.visible());
             depths.put(tags.and("state", "in_flight"), queue.inFlight());
             depths.put(tags.and("state", "delayed"), queue.delayed());
@@ -151,7 +151,7 @@ final class QueueMeters {
     private record Led(TabletId tablet, ResourceId queue) {}
 
     /** A queue's description at a log time. */
-    private record Measured(QueueReply.QueueDescribed queue, long logMillis) {
+    private record Measured(ResourceId id, QueueReply.QueueDescribed queue, long logMillis) {
         boolean holdsMessages() {
             return queue.visible() + queue.inFlight() + queue.delayed() > 0;
         }
@@ -188,7 +188,7 @@ final class QueueMeters {
     private Optional<Measured> describe(Led led) {
         return source.ask(led.tablet(), new QueueQuery.DescribeQueue(led.queue()))
                 .flatMap(reply -> reply instanceof QueueReply.QueueDescribed queue
-                        ? Optional.of(new Measured(queue, source.logMillis(led.tablet())))
+                        ? Optional.of(new Measured(led.queue(), queue, source.logMillis(led.tablet())))
                         : Optional.empty());
     }
 }

@@ -4,8 +4,11 @@ import io.sluice.node.command.AccessKey;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Membership;
+import io.sluice.node.model.Format;
+import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.ProposeFailure;
 import io.sluice.node.raft.Tablets;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +26,10 @@ public final class CatalogCache {
 
     private final Tablets tablets;
     private final Map<ResourceName, CatalogReply.Placed> names = new ConcurrentHashMap<>();
+    private final Map<ResourceId, CatalogReply.IdMasks> idMasks = new ConcurrentHashMap<>();
     private final AtomicLong changes = new AtomicLong();
+
+    private volatile boolean founded;
 
     public CatalogCache(Tablets tablets) {
         this.tablets = tablets;
@@ -55,6 +61,29 @@ public final class CatalogCache {
     public Optional<CatalogReply.Cluster> cluster() {
         return tablets.queryStale(TabletId.CATALOG, new CatalogQuery.DescribeCluster(), CatalogReply.Cluster.class)
                 .filter(cluster -> !cluster.clusterId().isEmpty());
+    }
+
+    /** The masks of a resource's message ids, which never change within a cluster. Throws before it is known. */
+    public CatalogReply.IdMasks idMasks(ResourceId resource) {
+        CatalogReply.IdMasks known = idMasks.get(resource);
+        if (known != null) {
+            return known;
+        }
+        if (tablets.format(TabletId.CATALOG) < Format.SIXTH) {
+            founded = founded || cluster().isPresent();
+            if (founded) {
+                return CatalogReply.IdMasks.NONE;
+            }
+        }
+        CatalogReply.IdMasks read = tablets.queryStale(
+                        TabletId.CATALOG, new CatalogQuery.GetIdMasks(resource), CatalogReply.IdMasks.class)
+                .filter(masks -> tablets.format(TabletId.CATALOG) >= Format.SIXTH)
+                .orElseThrow(() -> ProposeFailure.unknown("this node has no catalog yet"));
+        if (idMasks.size() >= NAMES_MAX) {
+            idMasks.clear();
+        }
+        idMasks.put(resource, read);
+        return read;
     }
 
     /** Forgets the names that an entry of the catalog has changed. */

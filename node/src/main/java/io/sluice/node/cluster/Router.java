@@ -7,6 +7,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import java.util.Optional;
@@ -44,6 +45,11 @@ public interface Router {
 
     /** Looks up an active resource in this node's own replica of the catalog, which may lag. */
     Optional<CatalogReply.Placed> known(ResourceName name);
+
+    /** See {@link CatalogCache#idMasks}. */
+    default CatalogReply.IdMasks idMasks(ResourceId resource) {
+        return CatalogReply.IdMasks.NONE;
+    }
 
     /**
      * Finds an active resource, first in this node's own replica of the catalog, then at the catalog's leader. Replies

@@ -11,6 +11,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.ProposeFailure;
@@ -107,6 +108,11 @@ public final class TabletRouter implements Router {
     @Override
     public Optional<CatalogReply.Placed> known(ResourceName name) {
         return catalog.placed(name);
+    }
+
+    @Override
+    public CatalogReply.IdMasks idMasks(ResourceId resource) {
+        return catalog.idMasks(resource);
     }
 
     @Override

@@ -31,6 +31,10 @@ public sealed interface CatalogQuery extends Query {
         R findReplacement(FindReplacement query, T read);
 
         R getMembers(GetMembers query, T context);
+
+        R getIdMasks(GetIdMasks query, T context);
+
+        R getName(GetName query, T context);
     }
 
     /** Reads an access key from the catalog. Replies with {@link CatalogReply.Keys} that has one key or none. */
@@ -127,6 +131,35 @@ public sealed interface CatalogQuery extends Query {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.getMembers(this, context);
+        }
+    }
+
+    /** Reads the masks of a resource's message ids. Replies with {@link CatalogReply.IdMasks}. */
+    record GetIdMasks(ResourceId resource) implements CatalogQuery {
+        /** Asks for the masks that resources begin with, by their numbers. */
+        public static final ResourceId ALL = new ResourceId(0);
+
+        @Override
+        public int formatMin() {
+            return Format.SIXTH;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.getIdMasks(this, context);
+        }
+    }
+
+    /** Replies with {@link CatalogReply.Names} that has the resource's name, or none. */
+    record GetName(ResourceId resource) implements CatalogQuery {
+        @Override
+        public int formatMin() {
+            return Format.SIXTH;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.getName(this, context);
         }
     }
 }

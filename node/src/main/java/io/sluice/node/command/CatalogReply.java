@@ -28,6 +28,8 @@ public sealed interface CatalogReply extends Reply {
         R tabletsAdded(TabletsAdded reply);
 
         R members(Members reply);
+
+        R idMasks(IdMasks reply);
     }
 
     /** Number, tablet and state of a resource. */
@@ -111,6 +113,30 @@ public sealed interface CatalogReply extends Reply {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.members(this);
+        }
+    }
+
+    /** Each mask holds from its start to the next start, in unsigned order. Before the first, the mask is 0. */
+    record IdMasks(List<Long> starts, List<Long> masks) implements CatalogReply {
+        public static final int BITS = 58;
+        public static final IdMasks NONE = new IdMasks(List.of(), List.of());
+
+        public IdMasks {
+            starts = List.copyOf(starts);
+            masks = List.copyOf(masks);
+        }
+
+        public long at(long number) {
+            long mask = 0;
+            for (int i = 0; i < starts.size() && Long.compareUnsigned(starts.get(i), number) <= 0; i++) {
+                mask = masks.get(i);
+            }
+            return mask;
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.idMasks(this);
         }
     }
 }

@@ -33,6 +33,8 @@ public sealed interface ConsumerCommand extends Command {
 
         R checkpoint(Checkpoint command, T context);
 
+        R release(Release command, T context);
+
         R reset(Reset command, T context);
 
         R weigh(Weigh command, T context);
@@ -159,6 +161,26 @@ public sealed interface ConsumerCommand extends Command {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.heartbeat(this, context);
+        }
+    }
+
+    /**
+     * Checkpoints of one consumer group that give up their shards, at least one. The shards are assigned anew only
+     * once. Replies with {@link TabletReply.Accepted}, which has the positions of the fenced ones in the list.
+     */
+    record Release(List<Checkpoint> checkpoints) implements ConsumerCommand {
+        public Release {
+            checkpoints = List.copyOf(checkpoints);
+        }
+
+        @Override
+        public int formatMin() {
+            return Format.SIXTH;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.release(this, context);
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.sluice.node.command;
 
+import io.sluice.node.model.ResourceId;
+
 /**
  * Figures of one journal, for metrics.
  *
@@ -10,4 +12,5 @@ package io.sluice.node.command;
  * @param bytes bytes stored now
  * @param ageMillis age of the oldest stored record; 0 if there is none
  */
-public record JournalSummary(String name, int index, long appended, long records, long bytes, long ageMillis) {}
+public record JournalSummary(
+        String name, int index, long appended, long records, long bytes, long ageMillis, ResourceId resource) {}

@@ -18,14 +18,32 @@ public record Pipe(
         return GROUP_PREFIX + name;
     }
 
-    /** The delivery cursor that a queue keeps for one shard of a pipe. */
-    public record Cursor(long group, int shard) {
+    /**
+     * A delivery cursor that a queue keeps for one shard of a pipe.
+     *
+     * @param aggregated whether it counts the user records within aggregated records, and not whole records
+     */
+    public record Cursor(long group, int shard, boolean aggregated) {
+        /** Room for the user records of one record. */
+        private static final int SUB_SEQUENCE_BITS = 18;
+
+        private static final long AGGREGATED = 1L << 31;
+
+        public Cursor(long group, int shard) {
+            this(group, shard, false);
+        }
+
         public static Cursor of(long number) {
-            return new Cursor(number >>> Integer.SIZE, (int) number);
+            return new Cursor(number >>> Integer.SIZE, (int) (number & (AGGREGATED - 1)), (number & AGGREGATED) != 0);
         }
 
         public long number() {
-            return group << Integer.SIZE | shard;
+            return group << Integer.SIZE | (aggregated ? AGGREGATED : 0) | shard;
+        }
+
+        /** The number of the first item that is made of a record. */
+        public long firstItemOf(long record) {
+            return aggregated ? record << SUB_SEQUENCE_BITS : record;
         }
     }
 }

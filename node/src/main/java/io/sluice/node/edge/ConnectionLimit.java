@@ -5,10 +5,14 @@ import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.InternalNettyServerCredentials;
 import io.grpc.netty.InternalProtocolNegotiator;
 import io.grpc.netty.InternalProtocolNegotiator.ProtocolNegotiator;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.AsciiString;
+import io.sluice.node.edge.call.CallMemory;
+import java.net.SocketAddress;
+import java.util.Map;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -18,16 +22,19 @@ import java.util.concurrent.Semaphore;
 final class ConnectionLimit implements ProtocolNegotiator {
     private final ProtocolNegotiator inner;
     private final Semaphore room;
+    private final Map<SocketAddress, Runnable> disconnects;
 
-    private ConnectionLimit(ProtocolNegotiator inner, int max) {
+    private ConnectionLimit(ProtocolNegotiator inner, int max, Map<SocketAddress, Runnable> disconnects) {
         this.inner = inner;
+        this.disconnects = disconnects;
         this.room = new Semaphore(max);
     }
 
-    static ServerCredentials on(ServerCredentials credentials, int max) {
+    /** Keeps in {@code disconnects} for each client's address what closes its socket at once. */
+    static ServerCredentials on(ServerCredentials credentials, int max, Map<SocketAddress, Runnable> disconnects) {
         InternalProtocolNegotiator.ServerFactory factory = InternalNettyServerCredentials.toNegotiator(credentials);
         InternalProtocolNegotiator.ServerFactory limited =
-                executors -> new ConnectionLimit(factory.newNegotiator(executors), max);
+                executors -> new ConnectionLimit(factory.newNegotiator(executors), max, disconnects);
         return InternalNettyServerCredentials.create(limited);
     }
 
@@ -37,13 +44,23 @@ final class ConnectionLimit implements ProtocolNegotiator {
             @Override
             public void handlerAdded(ChannelHandlerContext context) {
                 if (room.tryAcquire()) {
-                    var unused = context.channel().closeFuture().addListener(closed -> room.release());
+                    track(context.channel());
                     context.pipeline().replace(this, null, inner.newHandler(connection));
                 } else {
                     var unused = context.close();
                 }
             }
         };
+    }
+
+    private void track(Channel channel) {
+        SocketAddress client = channel.remoteAddress();
+        Runnable disconnect = () -> CallMemory.disconnect(channel);
+        var unused = channel.closeFuture().addListener(closed -> {
+            room.release();
+            disconnects.remove(client, disconnect);
+        });
+        disconnects.put(client, disconnect);
     }
 
     @Override

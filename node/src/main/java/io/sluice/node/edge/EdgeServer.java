@@ -17,12 +17,17 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.call.GrpcAdmission;
+import io.sluice.node.edge.call.GrpcRefusals;
+import io.sluice.node.edge.call.UnreadStreams;
 import io.sluice.node.edge.call.ValueLimit;
 import io.sluice.node.edge.resource.ServiceEndpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -73,14 +78,15 @@ public final class EdgeServer implements AutoCloseable {
         ServerCredentials credentials = tls.map(EdgeTls::grpc)
                 .map(NettySslContextServerCredentials::create)
                 .orElseGet(InsecureServerCredentials::create);
+        Map<SocketAddress, Runnable> disconnects = new ConcurrentHashMap<>();
         NettyServerBuilder builder = NettyServerBuilder.forAddress(
                         new InetSocketAddress(config.host(), config.port()),
-                        ConnectionLimit.on(LargeFrames.with(credentials), config.connectionsMax()))
+                        ConnectionLimit.on(LargeFrames.with(credentials), config.connectionsMax(), disconnects))
                 .directExecutor()
                 .maxInboundMessageSize(config.messageBytesMax())
                 .maxInboundMetadataSize(METADATA_BYTES_MAX)
                 .maxConcurrentCallsPerConnection(config.callsPerConnectionMax())
-                .addStreamTracerFactory(GrpcAdmission.factory(memory))
+                .addStreamTracerFactory(GrpcAdmission.factory(memory, disconnects))
                 .flowControlWindow(WINDOW_BYTES)
                 .withChildOption(
                         ChannelOption.RECVBUF_ALLOCATOR, new AdaptiveRecvByteBufAllocator(64, 2048, SOCKET_BYTES))
@@ -105,7 +111,7 @@ public final class EdgeServer implements AutoCloseable {
      * inside the interceptors, so that refused calls are counted too.
      */
     private List<ServerInterceptor> interceptors() {
-        return List.of(metrics);
+        return List.of(new GrpcRefusals(), new UnreadStreams(memory), metrics);
     }
 
     public EdgeServer start() throws IOException {

@@ -20,8 +20,14 @@ public final class Format {
     /** The reply to any receive may omit payloads. The log and the rows are those of the fourth. */
     public static final int FIFTH = 5;
 
+    /**
+     * Message ids differ between clusters. Outside endpoints share their payloads, and failed deliveries expire. Shards
+     * are released in batches, and pipes unpack aggregated records.
+     */
+    public static final int SIXTH = 6;
+
     /** The newest version that this release supports. */
-    public static final int NEWEST = FIFTH;
+    public static final int NEWEST = SIXTH;
 
     private Format() {}
 

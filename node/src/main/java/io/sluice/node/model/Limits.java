@@ -246,6 +246,9 @@ public final class Limits {
     /** Failed deliveries that a subscription keeps for redelivery; the oldest go first. */
     public static final long FAILED_BYTES_MAX = 64L << 20;
 
+    /** How long a failed delivery is kept at least: as long as a queue can keep a dead letter. */
+    public static final long FAILED_KEPT_MILLIS = 14 * 86_400_000L;
+
     /** Attempts that a subscription lists. */
     public static final int LISTED_ATTEMPTS_MAX = 1_000;
 

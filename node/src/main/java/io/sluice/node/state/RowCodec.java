@@ -1,6 +1,7 @@
 package io.sluice.node.state;
 
 import io.sluice.node.command.Bytes;
+import java.nio.ByteBuffer;
 
 /** Encodes rows deterministically: equal rows have equal bytes on every replica. */
 public interface RowCodec<V> {
@@ -19,6 +20,19 @@ public interface RowCodec<V> {
         @Override
         public int weight(Bytes row) {
             return 48 + row.size();
+        }
+    };
+
+    /** Stores a number in eight bytes. */
+    RowCodec<Long> NUMBER = new RowCodec<>() {
+        @Override
+        public byte[] encode(Long row) {
+            return ByteBuffer.allocate(Long.BYTES).putLong(row).array();
+        }
+
+        @Override
+        public Long decode(byte[] bytes) {
+            return ByteBuffer.wrap(bytes).getLong();
         }
     };
 

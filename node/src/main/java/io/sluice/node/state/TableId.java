@@ -21,6 +21,7 @@ public enum TableId {
     /** Deleted resources whose rows may still exist, by number. */
     RETIRED(21, false),
     MEMBERS(22, false),
+    ID_MASKS(23, false),
     /** Queue settings by queue. */
     QUEUE_SETTINGS(32, false),
     /** Queue counters and cursors, by queue. */
@@ -132,6 +133,10 @@ public enum TableId {
     FAILED_DELIVERIES(140, false),
     DELIVERY_ATTEMPTS(141, false),
     ACCOUNT_ENTRIES(142, false),
+    SHARED_PAYLOADS(146, true),
+    PAYLOAD_USES(147, false),
+    PAYLOAD_REFERENCES(148, false),
+    BACKLOG_CLEANUPS(149, false),
     STREAMS(112, false),
     SHARDS(113, false),
     HOSTED_SHARDS(114, false),

@@ -119,7 +119,8 @@ final class AnswerHeadersTest {
         ListAppender<ILoggingEvent> logged = new ListAppender<>();
         logged.start();
         faults.addAppender(logged);
-        try (TestHttpServer hasty = TestHttpServer.started(new HttpSettings(Duration.ofMillis(100), 10, List.of()))) {
+        try (TestHttpServer hasty =
+                TestHttpServer.started(new HttpSettings(Duration.ofMillis(100), 10, List.of(), false))) {
             hasty.serve(wire.endpoint());
 
             answers(hasty, 408, "POST /" + HOST + JSON + "ListQueues\r\nContent-Length: 2\r\n\r\n{");

@@ -20,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,7 +32,7 @@ final class ConnectionLimitTest {
     private final List<ManagedChannel> channels = new ArrayList<>();
     private final Server server = NettyServerBuilder.forAddress(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                    ConnectionLimit.on(InsecureServerCredentials.create(), 2))
+                    ConnectionLimit.on(InsecureServerCredentials.create(), 2, new ConcurrentHashMap<>()))
             .addService(new HealthStatusManager().getHealthService())
             .build();
 

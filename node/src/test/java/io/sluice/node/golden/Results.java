@@ -475,4 +475,9 @@ final class Results
     public String item(ItemReply reply) {
         return reply.toString().replaceAll("Item\\[attributes=(.*?)]", "$1");
     }
+
+    @Override
+    public String idMasks(CatalogReply.IdMasks reply) {
+        return reply.toString();
+    }
 }

@@ -125,7 +125,7 @@ final class EndpointSimulation {
             after = page.next();
         } while (after != 0);
         for (int number = 1; number <= published; number++) {
-            String id = MessageIds.of(topic.resource(), number);
+            String id = MessageIds.UNMASKED.of(topic.resource(), number);
             List<DeliveryAttempt> made = all.stream()
                     .filter(attempt -> attempt.messageId().equals(id))
                     .toList();

@@ -56,7 +56,7 @@ final class SimulatedEndpoints implements Providers {
     }
 
     @Override
-    public CompletableFuture<Answer> post(URI url, Map<String, String> headers, byte[] body) {
+    public CompletableFuture<Answer> post(URI url, Map<String, String> headers, byte[] body, Runnable written) {
         JsonNode envelope = JsonObjects.parseValue(new String(body, UTF_8));
         String key = url.getHost() + " " + envelope.path("Message").asText();
         boolean dead = url.getHost().equals("dead");

@@ -10,8 +10,10 @@ import java.util.List;
  * @param requestTimeout time limit to receive a request, and to scrape all metrics
  * @param connectionsMax maximum number of open connections; further ones are closed at once
  * @param trustedProxies addresses and ranges of proxies whose X-Forwarded headers are trusted
+ * @param metricsNeedKey whether {@code /metrics} asks for an access key
  */
-public record HttpSettings(Duration requestTimeout, int connectionsMax, List<String> trustedProxies)
+public record HttpSettings(
+        Duration requestTimeout, int connectionsMax, List<String> trustedProxies, boolean metricsNeedKey)
         implements Section {
     private static final int PROXIES_MAX = 100;
 
@@ -27,6 +29,6 @@ public record HttpSettings(Duration requestTimeout, int connectionsMax, List<Str
     }
 
     static HttpSettings defaults() {
-        return new HttpSettings(Duration.ofSeconds(10), 16_384, List.of());
+        return new HttpSettings(Duration.ofSeconds(10), 16_384, List.of(), false);
     }
 }

@@ -18,6 +18,9 @@ final class ValueParser {
         if (type == int.class) {
             return integer(text);
         }
+        if (type == boolean.class) {
+            return truth(text);
+        }
         if (type == Duration.class) {
             return Durations.parse(text);
         }
@@ -34,6 +37,13 @@ final class ValueParser {
             return constant(type, text);
         }
         throw new IllegalStateException("no reader for configuration values of " + type);
+    }
+
+    private static boolean truth(String text) {
+        if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
+            throw new IllegalArgumentException("'" + text + "' is neither true nor false");
+        }
+        return Boolean.parseBoolean(text);
     }
 
     private static Object integer(String text) {

@@ -8,7 +8,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Bounds the sum of what requests, responses and deliveries hold. Each takes a {@link Reservation} and grows it before
@@ -19,6 +21,9 @@ public final class MemoryBudget {
     /** Up to this size a reservation is small: probes, deletes, and calls with ordinary messages. */
     public static final long SMALL_BYTES_MAX = 64 << 10;
 
+    /** While memory is short, an upload or the reading of a response may take so many calls of {@link #tick}. */
+    public static final int CALLER_TICKS_MAX = 15;
+
     // The shares, in eighths of the limit.
     private static final int LARGE_OF_ALL = 7;
     private static final int LARGE_OF_ACCOUNT = 5;
@@ -28,11 +33,16 @@ public final class MemoryBudget {
     private final long limitBytes;
     private final Map<String, Long> usedByAccount = new HashMap<>();
     private final List<Waiter> waiters = new ArrayList<>();
+    private final Map<Reservation, Transfer> transfers = new ConcurrentHashMap<>();
+    private final AtomicLong ticks = new AtomicLong();
+    private long refusalsAtTick;
     private long usedBytes;
     private int largeReservations;
     private long refusals;
 
     private record Waiter(Reservation reservation, long bytes, CompletableFuture<Void> granted) {}
+
+    private record Transfer(long beganTick, Runnable abort) {}
 
     public MemoryBudget(long limitBytes) {
         this.limitBytes = limitBytes;
@@ -68,6 +78,24 @@ public final class MemoryBudget {
     /** How often a reservation could not grow. */
     public synchronized long refusals() {
         return refusals;
+    }
+
+    /** Call it every second. If somebody lacked memory since, it aborts the work that slow callers hold up. */
+    public void tick() {
+        long now = ticks.incrementAndGet();
+        if (wasShort()) {
+            transfers.forEach((reservation, transfer) -> {
+                if (now - transfer.beganTick > CALLER_TICKS_MAX && transfers.remove(reservation, transfer)) {
+                    transfer.abort.run();
+                }
+            });
+        }
+    }
+
+    private synchronized boolean wasShort() {
+        boolean refused = refusals > refusalsAtTick;
+        refusalsAtTick = refusals;
+        return refused || !waiters.isEmpty();
     }
 
     /** The only large reservation always fits, or a small heap could never serve the largest legal call. */
@@ -110,11 +138,11 @@ public final class MemoryBudget {
         return served;
     }
 
-    /** The bytes that one piece of work holds. It only grows, until it is closed. Thread-safe. */
+    /** The bytes that one piece of work holds. Thread-safe. */
     public final class Reservation implements AutoCloseable {
         private String account;
         private long heldBytes;
-        private boolean closed;
+        private volatile boolean closed;
 
         private Reservation(String account) {
             this.account = account;
@@ -177,14 +205,34 @@ public final class MemoryBudget {
             }
         }
 
+        /** From now on only the caller's pace decides when this ends. {@code abort} must lead to {@link #close}. */
+        public void awaitCaller(Runnable abort) {
+            transfers.putIfAbsent(this, new Transfer(ticks.get(), abort));
+            if (closed) {
+                stopAwaitingCaller();
+            }
+        }
+
+        public void stopAwaitingCaller() {
+            transfers.remove(this);
+        }
+
         /** Gives everything back. Can be repeated. Growing fails from then on. */
         @Override
         public void close() {
+            if (!closed) {
+                closed = true;
+                stopAwaitingCaller();
+                shrinkTo(0);
+            }
+        }
+
+        /** Gives back what it has beyond this size. */
+        public void shrinkTo(long bytes) {
             List<Waiter> served;
             synchronized (MemoryBudget.this) {
-                boolean frees = heldBytes > 0;
-                closed = true;
-                set(this, 0);
+                boolean frees = heldBytes > bytes;
+                set(this, Math.min(bytes, heldBytes));
                 served = frees ? grant() : List.of();
             }
             served.forEach(waiter -> waiter.granted.complete(null));

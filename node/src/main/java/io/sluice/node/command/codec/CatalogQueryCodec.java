@@ -6,6 +6,7 @@ import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.record.v1.CatalogGetMembersQuery;
+import io.sluice.record.v1.CatalogResourceQuery;
 import io.sluice.record.v1.DescribeClusterQuery;
 import io.sluice.record.v1.FindHeirQuery;
 import io.sluice.record.v1.FindKeyQuery;
@@ -45,6 +46,11 @@ final class CatalogQueryCodec {
                         record.getListSources().getNamesMax());
             case FIND_HEIR -> findReplacement(record.getFindHeir());
             case FIND_KEY, LIST_KEYS -> AccessKeyCodec.fromRecord(record);
+            case GET_ID_MASKS ->
+                new CatalogQuery.GetIdMasks(
+                        new ResourceId(record.getGetIdMasks().getResource()));
+            case GET_NAME ->
+                new CatalogQuery.GetName(new ResourceId(record.getGetName().getResource()));
             case GET_MEMBERS -> new CatalogQuery.GetMembers();
             default -> throw new IllegalArgumentException("unexpected query " + record.getQueryCase());
         };
@@ -110,6 +116,20 @@ final class CatalogQueryCodec {
             return record.setFindHeir(FindHeirQuery.newBuilder()
                             .setNeighbour(query.neighbour().value())
                             .setName(query.name()))
+                    .build();
+        }
+
+        @Override
+        public QueryRecord getIdMasks(CatalogQuery.GetIdMasks query, QueryRecord.Builder record) {
+            return record.setGetIdMasks(CatalogResourceQuery.newBuilder()
+                            .setResource(query.resource().value()))
+                    .build();
+        }
+
+        @Override
+        public QueryRecord getName(CatalogQuery.GetName query, QueryRecord.Builder record) {
+            return record.setGetName(CatalogResourceQuery.newBuilder()
+                            .setResource(query.resource().value()))
                     .build();
         }
 

@@ -10,6 +10,7 @@ import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.record.v1.CatalogMembersReply;
 import io.sluice.record.v1.ClusterReplyRecord;
+import io.sluice.record.v1.IdMasksReply;
 import io.sluice.record.v1.NamesRecord;
 import io.sluice.record.v1.PlacedRecord;
 import io.sluice.record.v1.ReplyRecord;
@@ -41,6 +42,9 @@ final class CatalogReplyCodec {
                         .map(TabletId::new)
                         .toList());
             case KEYS -> AccessKeyCodec.fromRecord(record.getKeys());
+            case ID_MASKS ->
+                new CatalogReply.IdMasks(
+                        record.getIdMasks().getStartsList(), record.getIdMasks().getMasksList());
             case MEMBERS -> members(record.getMembers());
             default -> throw new IllegalArgumentException("unexpected reply " + record.getReplyCase());
         };
@@ -144,6 +148,15 @@ final class CatalogReplyCodec {
             TabletsAddedRecord.Builder record = TabletsAddedRecord.newBuilder();
             reply.tablets().forEach(tablet -> record.addTablets(tablet.value()));
             return ReplyRecord.newBuilder().setTabletsAdded(record).build();
+        }
+
+        @Override
+        public ReplyRecord idMasks(CatalogReply.IdMasks reply) {
+            return ReplyRecord.newBuilder()
+                    .setIdMasks(IdMasksReply.newBuilder()
+                            .addAllStarts(reply.starts())
+                            .addAllMasks(reply.masks()))
+                    .build();
         }
 
         @Override

@@ -12,6 +12,7 @@ import io.sluice.record.v1.ConsumerDeleteCommand;
 import io.sluice.record.v1.ConsumerHeartbeatCommand;
 import io.sluice.record.v1.ConsumerJoinCommand;
 import io.sluice.record.v1.ConsumerLeaveCommand;
+import io.sluice.record.v1.ConsumerReleaseCommand;
 import io.sluice.record.v1.ConsumerResetCommand;
 import io.sluice.record.v1.ConsumerWeighCommand;
 
@@ -31,6 +32,10 @@ final class ConsumerCommandCodec {
             case JOIN -> join(record.getJoin());
             case LEAVE -> leave(record.getLeave());
             case CHECKPOINT -> checkpoint(record.getCheckpoint());
+            case RELEASE ->
+                new ConsumerCommand.Release(record.getRelease().getCheckpointsList().stream()
+                        .map(ConsumerCommandCodec::checkpoint)
+                        .toList());
             case RESET -> reset(record.getReset());
             case WEIGH -> weigh(record.getWeigh());
             case HEARTBEAT -> heartbeat(record.getHeartbeat());
@@ -68,7 +73,7 @@ final class ConsumerCommandCodec {
         return new ConsumerCommand.Leave(new ResourceId(record.getStream()), record.getGroup(), record.getMember());
     }
 
-    private static ConsumerCommand checkpoint(ConsumerCheckpointCommand record) {
+    private static ConsumerCommand.Checkpoint checkpoint(ConsumerCheckpointCommand record) {
         return new ConsumerCommand.Checkpoint(
                 new ResourceId(record.getStream()),
                 record.getGroup(),
@@ -98,6 +103,15 @@ final class ConsumerCommandCodec {
 
     private enum ToRecord implements ConsumerCommand.Rules<ConsumerCommandRecord.Builder, ConsumerCommandRecord> {
         INSTANCE;
+
+        @Override
+        public ConsumerCommandRecord release(ConsumerCommand.Release command, ConsumerCommandRecord.Builder record) {
+            ConsumerReleaseCommand.Builder release = ConsumerReleaseCommand.newBuilder();
+            command.checkpoints()
+                    .forEach(one -> release.addCheckpoints(
+                            checkpoint(one, ConsumerCommandRecord.newBuilder()).getCheckpoint()));
+            return record.setRelease(release).build();
+        }
 
         @Override
         public ConsumerCommandRecord create(ConsumerCommand.Create command, ConsumerCommandRecord.Builder record) {

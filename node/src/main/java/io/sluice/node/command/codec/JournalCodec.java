@@ -43,6 +43,7 @@ public final class JournalCodec {
                 .setRecords(summary.records())
                 .setBytes(summary.bytes())
                 .setAgeMillis(summary.ageMillis())
+                .setResource(summary.resource().value())
                 .build();
     }
 
@@ -53,7 +54,8 @@ public final class JournalCodec {
                 record.getAppended(),
                 record.getRecords(),
                 record.getBytes(),
-                record.getAgeMillis());
+                record.getAgeMillis(),
+                new ResourceId(record.getResource()));
     }
 
     public static DeliveryItemRecord toRecord(DeliveryItem item) {

@@ -25,8 +25,16 @@ public final class QueryCodec {
         try {
             QueryRecord record = QueryRecord.parseFrom(bytes);
             return switch (record.getQueryCase()) {
-                case LOCATE, LIST_NAMES, DESCRIBE_CLUSTER, GET_MEMBERS, LIST_SOURCES, FIND_HEIR, FIND_KEY, LIST_KEYS ->
-                    CatalogQueryCodec.fromRecord(record);
+                case LOCATE,
+                        LIST_NAMES,
+                        DESCRIBE_CLUSTER,
+                        GET_MEMBERS,
+                        GET_ID_MASKS,
+                        GET_NAME,
+                        LIST_SOURCES,
+                        FIND_HEIR,
+                        FIND_KEY,
+                        LIST_KEYS -> CatalogQueryCodec.fromRecord(record);
                 case UNFINISHED, OUTBOX -> TabletQueryCodec.fromRecord(record);
                 case DESCRIBE_QUEUE,
                         PEEK,

@@ -40,7 +40,7 @@ public final class ReplyCodec {
             case DONE -> Reply.Done.DONE;
             case REJECTED -> OutcomeCodec.fromRecord(record.getRejected());
             case TAGS -> new Reply.Tags(PairsCodec.fromRecords(record.getTags().getTagsList()));
-            case PLACED, NAMES, CLUSTER, TABLETS_ADDED, MEMBERS, KEYS -> CatalogReplyCodec.fromRecord(record);
+            case PLACED, NAMES, CLUSTER, TABLETS_ADDED, MEMBERS, ID_MASKS, KEYS -> CatalogReplyCodec.fromRecord(record);
             case ACCEPTED, UNFINISHED, PARCELS -> TabletReplyCodec.fromRecord(record);
             case SENT_ONE,
                     SENT,

@@ -40,8 +40,8 @@ public record AdminBinder(Authenticator callers, CallDeadlines times, String clu
             ServerServiceDefinition.Builder service, MethodDescriptor<Q, R> method, Operation<Q, R> operation) {
         String name = String.valueOf(method.getBareMethodName());
         Action action = Action.ofAdministration(PERMITTED_AS.getOrDefault(name, name));
-        Operation<Q, R> refusing = (call, request) ->
-                Access.ofCluster(call, clusterAccount).compose(allowed -> told(operation.run(call, request)));
+        Operation<Q, R> refusing = (call, request) -> Access.ofCluster(call.caller(), action, clusterAccount)
+                .compose(allowed -> told(operation.run(call, request)));
         service.addMethod(
                 method,
                 new UnaryCalls<>(

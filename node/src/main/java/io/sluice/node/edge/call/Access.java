@@ -29,13 +29,12 @@ public final class Access {
      * Authorizes a cluster operation; only the scope of the caller's own key can allow it. Outside the cluster's own
      * account the scope must name it: a tenant's {@code *} ends at the tenant's account.
      */
-    public static Validated<Action> ofCluster(ApiCall call, String clusterAccount) {
-        RequestContext asked =
-                new RequestContext(call.caller(), call.action(), CLUSTER_ARN, call.account(), Instant.EPOCH);
-        Identity identity = call.caller().identity();
+    public static Validated<Action> ofCluster(Caller caller, Action action, String clusterAccount) {
+        RequestContext asked = new RequestContext(caller, action, CLUSTER_ARN, caller.account(), Instant.EPOCH);
+        Identity identity = caller.identity();
         boolean mayAdminister = identity.trusted()
                 || identity.account().equals(clusterAccount)
-                || identity.scope().namedAdministration().allows(call.action(), CLUSTER_ARN);
+                || identity.scope().namedAdministration().allows(action, CLUSTER_ARN);
         return mayAdminister ? decided(asked, Optional.empty()) : Validated.bad(denied(asked, Verdict.NOT_ALLOWED));
     }
 

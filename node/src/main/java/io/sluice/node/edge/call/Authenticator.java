@@ -12,6 +12,8 @@ import java.util.concurrent.CompletableFuture;
 /** Authenticates the callers of gRPC calls. */
 @FunctionalInterface
 public interface Authenticator {
+    Metadata.Key<String> AUTHORIZATION = Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
     /**
      * Finds the caller by the credentials in the headers or by the connection. Never blocks; completes at once for
      * callers that are already known. Fails with {@link ApiFailure} if neither identifies a caller.

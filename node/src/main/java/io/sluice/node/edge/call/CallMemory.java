@@ -1,5 +1,7 @@
 package io.sluice.node.edge.call;
 
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
 import java.time.Duration;
 
 /** What calls take of the {@link MemoryBudget}, and how many values a request may have. The same on every protocol. */
@@ -39,5 +41,13 @@ public final class CallMemory {
             call.cancel();
         }
         return admitted;
+    }
+
+    /** Frees unread responses: closes a socket past its handlers, which would wait until all is written. */
+    public static void disconnect(Channel channel) {
+        ChannelHandlerContext first = channel.pipeline().firstContext();
+        if (first != null) {
+            var unused = first.close();
+        }
     }
 }

@@ -16,8 +16,6 @@ import javax.net.ssl.SSLSession;
  * or whose connection has no certificate, are passed to another {@link Authenticator}.
  */
 public final class CertificateAuthenticator implements Authenticator {
-    private static final Metadata.Key<String> AUTHORIZATION =
-            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
     private final String account;
     private final CertificateScopes scopes;

@@ -1,13 +1,18 @@
 package io.sluice.node.edge.call;
 
 import io.grpc.Context;
+import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.memory.MemoryBudget.Reservation;
+import java.net.SocketAddress;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reserves memory for the requests of one gRPC call while their bytes arrive, because gRPC does not tell their size
@@ -17,6 +22,8 @@ public final class GrpcAdmission extends ServerStreamTracer {
     private static final Context.Key<GrpcAdmission> CURRENT = Context.key("sluice.admission");
 
     private final MemoryBudget budget;
+    private final Map<SocketAddress, Runnable> disconnects;
+    private volatile @Nullable SocketAddress client;
     private volatile Reservation memory;
     private long wireBytes;
     private long plainBytes;
@@ -26,16 +33,18 @@ public final class GrpcAdmission extends ServerStreamTracer {
         throw StatusMapping.exception(error);
     };
 
-    private GrpcAdmission(MemoryBudget budget) {
+    private GrpcAdmission(MemoryBudget budget, Map<SocketAddress, Runnable> disconnects) {
+        this.disconnects = disconnects;
         this.budget = budget;
         this.memory = budget.open("");
     }
 
-    public static ServerStreamTracer.Factory factory(MemoryBudget budget) {
+    /** {@code disconnects} closes a client's connection: gRPC has no way to drop a response that it has taken. */
+    public static ServerStreamTracer.Factory factory(MemoryBudget budget, Map<SocketAddress, Runnable> disconnects) {
         return new ServerStreamTracer.Factory() {
             @Override
             public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
-                return new GrpcAdmission(budget);
+                return new GrpcAdmission(budget, disconnects);
             }
         };
     }
@@ -63,6 +72,21 @@ public final class GrpcAdmission extends ServerStreamTracer {
         return context.withValue(CURRENT, this);
     }
 
+    @Override
+    public void serverCallStarted(ServerCallInfo<?, ?> call) {
+        client = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+    }
+
+    @Override
+    public void inboundMessageRead(int number, long wireSize, long plainSize) {
+        memory.stopAwaitingCaller();
+    }
+
+    /** Closes the connection of this call. Any thread. */
+    void disconnect() {
+        Optional.ofNullable(client).map(disconnects::get).ifPresent(Runnable::run);
+    }
+
     /** The earlier requests of a stream have been handled. */
     @Override
     public void inboundMessage(int number) {
@@ -72,6 +96,7 @@ public final class GrpcAdmission extends ServerStreamTracer {
             wireBytes = 0;
             plainBytes = 0;
         }
+        memory.awaitCaller(this::disconnect);
     }
 
     @Override

@@ -26,6 +26,7 @@ public final class UnaryCalls<Q, R> implements ServerCallHandler<Q, R> {
 
     private final Authenticator callers;
     private final Action action;
+    private final boolean administrative;
     private final ToLongFunction<Q> deadlineNanos;
     private final LeaderAddresses leaders;
     private final Operation<Q, R> operation;
@@ -46,6 +47,7 @@ public final class UnaryCalls<Q, R> implements ServerCallHandler<Q, R> {
             Operation<Q, R> operation) {
         this.callers = callers;
         this.action = action;
+        this.administrative = AuditLog.isAdministrative(action);
         this.deadlineNanos = deadlineNanos;
         this.leaders = leaders;
         this.operation = operation;
@@ -71,11 +73,20 @@ public final class UnaryCalls<Q, R> implements ServerCallHandler<Q, R> {
     }
 
     private Begun<R> begin(Q request, ApiCall begun) {
+        CompletableFuture<R> reply = execute(request, begun);
+        if (administrative || !begun.caller().identity().trusted()) {
+            var unused =
+                    reply.whenComplete((response, thrown) -> AuditLog.ended(begun, administrative, request, thrown));
+        }
+        return new Begun<>(begun, reply);
+    }
+
+    private CompletableFuture<R> execute(Q request, ApiCall begun) {
         try {
-            return new Begun<>(begun, operation.run(begun, request));
+            return operation.run(begun, request);
         } catch (RuntimeException e) {
             // Outermost frame of the call: the caller must get a response even after a bug.
-            return new Begun<>(begun, CompletableFuture.failedFuture(e));
+            return CompletableFuture.failedFuture(e);
         }
     }
 
@@ -85,7 +96,7 @@ public final class UnaryCalls<Q, R> implements ServerCallHandler<Q, R> {
         Reservation memory = admission.memory();
         CompletableFuture<Caller> caller = callers.of(headers, call.getAttributes());
         var unused = caller.thenAccept(known -> memory.assignTo(known.account()));
-        Listener listener = new Listener(call, caller, memory);
+        Listener listener = new Listener(call, caller, memory, admission::disconnect);
         admission.onRefusal(listener::refuseRequest);
         // Request two messages, so that a second one is noticed and rejected.
         call.request(2);
@@ -96,11 +107,13 @@ public final class UnaryCalls<Q, R> implements ServerCallHandler<Q, R> {
         private final ServerCall<Q, R> call;
         private final CompletableFuture<Caller> caller;
         private final Reservation memory;
+        private final Runnable disconnect;
         private volatile @Nullable ApiCall work;
         private @Nullable Q request;
         private boolean refused;
 
-        Listener(ServerCall<Q, R> call, CompletableFuture<Caller> caller, Reservation memory) {
+        Listener(ServerCall<Q, R> call, CompletableFuture<Caller> caller, Reservation memory, Runnable disconnect) {
+            this.disconnect = disconnect;
             this.call = call;
             this.caller = caller;
             this.memory = memory;
@@ -185,6 +198,7 @@ public final class UnaryCalls<Q, R> implements ServerCallHandler<Q, R> {
             }
             Metadata headers = new Metadata();
             tell(begun, headers);
+            memory.awaitCaller(disconnect);
             call.sendHeaders(headers);
             call.sendMessage(response);
             call.close(Status.OK, new Metadata());

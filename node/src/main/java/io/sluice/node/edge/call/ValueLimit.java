@@ -88,7 +88,7 @@ public final class ValueLimit<Q> implements MethodDescriptor.Marshaller<Q> {
         }
     }
 
-    static boolean hasTooManyValues(byte[] bytes, Descriptor type) throws IOException {
+    public static boolean hasTooManyValues(byte[] bytes, Descriptor type) throws IOException {
         return count(CodedInputStream.newInstance(bytes), type, 0, 0) > CallMemory.VALUES_MAX;
     }
 

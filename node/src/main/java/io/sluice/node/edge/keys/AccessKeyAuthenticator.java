@@ -16,8 +16,7 @@ import java.util.concurrent.CompletableFuture;
  * Authenticates gRPC calls by an access key in their metadata: {@code authorization: Bearer ID:SECRET}. Thread-safe.
  */
 public final class AccessKeyAuthenticator implements Authenticator {
-    private static final Metadata.Key<String> AUTHORIZATION =
-            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
     private static final String SCHEME = "Bearer ";
 
     private final KeyRing keys;

@@ -3,14 +3,18 @@ package io.sluice.node.edge.out;
 import com.linecorp.armeria.client.ClientFactory;
 import com.linecorp.armeria.client.ClientFactoryBuilder;
 import com.linecorp.armeria.client.ClientFactoryOptions;
+import com.linecorp.armeria.client.ClientRequestContext;
+import com.linecorp.armeria.client.Clients;
 import com.linecorp.armeria.client.ResponseTimeoutMode;
 import com.linecorp.armeria.client.WebClient;
 import com.linecorp.armeria.common.HttpData;
+import com.linecorp.armeria.common.HttpHeaderNames;
 import com.linecorp.armeria.common.HttpMethod;
 import com.linecorp.armeria.common.HttpObject;
 import com.linecorp.armeria.common.RequestHeaders;
 import com.linecorp.armeria.common.RequestHeadersBuilder;
 import com.linecorp.armeria.common.ResponseHeaders;
+import com.linecorp.armeria.common.util.SafeCloseable;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
@@ -72,13 +76,18 @@ public final class HttpPoster implements AutoCloseable {
 
     /** A user and password in the URL are sent as basic authentication. */
     public CompletableFuture<Answer> post(URI url, Map<String, String> headers, byte[] body) {
+        return post(url, headers, body, () -> {});
+    }
+
+    /** Runs {@code written} when the body has left this process. */
+    CompletableFuture<Answer> post(URI url, Map<String, String> headers, byte[] body, Runnable written) {
         Reader reader = new Reader();
-        try {
+        String path = (url.getRawPath().isEmpty() ? "/" : url.getRawPath())
+                + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery());
+        try (SafeCloseable customizing = Clients.withContextCustomizer(context -> prepare(context, path, written))) {
             String scheme = url.getScheme().equals("http") ? "h1c" : url.getScheme();
             String target = scheme + "://"
-                    + url.getRawAuthority().substring(url.getRawAuthority().indexOf('@') + 1)
-                    + (url.getRawPath().isEmpty() ? "/" : url.getRawPath())
-                    + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery());
+                    + url.getRawAuthority().substring(url.getRawAuthority().indexOf('@') + 1) + "/";
             RequestHeadersBuilder request = RequestHeaders.builder(HttpMethod.POST, target);
             headers.forEach(request::set);
             if (url.getUserInfo() != null) {
@@ -93,6 +102,12 @@ public final class HttpPoster implements AutoCloseable {
             reader.onError(e);
         }
         return reader.answer;
+    }
+
+    /** Armeria would normalize the path of the request itself, and receivers check signatures over it. */
+    private static void prepare(ClientRequestContext context, String path, Runnable written) {
+        context.setAdditionalRequestHeader(HttpHeaderNames.PATH, path);
+        var unused = context.log().whenRequestComplete().thenRun(written);
     }
 
     @Override

@@ -67,8 +67,8 @@ public final class ProviderClients implements Providers, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<Answer> post(URI url, Map<String, String> headers, byte[] body) {
-        return toEndpoints.get().post(url, headers, body);
+    public CompletableFuture<Answer> post(URI url, Map<String, String> headers, byte[] body, Runnable written) {
+        return toEndpoints.get().post(url, headers, body, written);
     }
 
     @Override

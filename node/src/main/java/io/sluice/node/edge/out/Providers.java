@@ -9,8 +9,8 @@ public interface Providers {
     /** False if the URL itself shows that {@link #post} would refuse it. */
     boolean mayPost(URI url);
 
-    /** Posts to a subscriber's URL, unless its address is internal. */
-    CompletableFuture<Answer> post(URI url, Map<String, String> headers, byte[] body);
+    /** Posts to a subscriber's URL, unless its address is internal. Runs {@code written} when the body has left. */
+    CompletableFuture<Answer> post(URI url, Map<String, String> headers, byte[] body, Runnable written);
 
     CompletableFuture<Answer> send(Mailer.Mail mail);
 

@@ -98,7 +98,8 @@ public final class QueueEndpoint implements ServiceEndpoint {
         Digests digests = new Digests();
         CallIds ids = parts.ids();
         MessageValidator validator = new MessageValidator(digests);
-        MessageView.Maker views = new MessageView.Maker(parts.receipts(), digests, parts.addresses());
+        MessageView.Maker views =
+                new MessageView.Maker(parts.receipts(), digests, parts.addresses(), routing.messageIds());
         this.callers = parts.callers();
         this.times = parts.times();
         this.leaders = tablet -> parts.router().leaderOf(tablet).map(parts.grpcAddresses());

@@ -1,25 +1,46 @@
 package io.sluice.node.edge.resource;
 
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.model.ResourceId;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 
 /**
  * Message ids: UUIDs of version 8 (RFC 9562, custom) that contain 58 bits of the queue's id and the message's 64-bit
- * sequence. They are unique in the cluster and can be decoded.
+ * sequence. The queue's id is masked, so that they differ between clusters. They can be decoded.
  */
 public final class MessageIds {
-    private static final int QUEUE_BITS = 58;
+    private static final int QUEUE_BITS = CatalogReply.IdMasks.BITS;
     private static final long VERSION = 8;
     private static final long VARIANT = 2;
 
-    private MessageIds() {}
+    /** For ids that need to be unique only within a cluster. */
+    public static final MessageIds UNMASKED = new MessageIds(resource -> CatalogReply.IdMasks.NONE);
+
+    private final Function<ResourceId, CatalogReply.IdMasks> masks;
+
+    public MessageIds(Function<ResourceId, CatalogReply.IdMasks> masks) {
+        this.masks = masks;
+    }
 
     /** The queue and sequence that a message id contains. */
     public record Origin(ResourceId queue, long sequence) {}
 
-    public static String of(ResourceId queue, long sequence) {
-        return toUuid(queue, sequence).toString();
+    public String of(ResourceId queue, long sequence) {
+        return toUuid(masked(queue, sequence), sequence).toString();
+    }
+
+    /** The id of a confirmation, or of a message that was sent directly to a phone or a device. */
+    public String ofDelivery(ResourceId topic, long subscription, long number) {
+        String name = masked(topic, Long.MAX_VALUE).value() + " " + subscription + " " + number;
+        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.US_ASCII)).toString();
+    }
+
+    private ResourceId masked(ResourceId queue, long sequence) {
+        return new ResourceId(queue.value() ^ masks.apply(queue).at(sequence));
     }
 
     private static UUID toUuid(ResourceId queue, long sequence) {
@@ -33,7 +54,7 @@ public final class MessageIds {
     }
 
     /** Decodes a message id; empty if this cluster did not create it. */
-    public static Optional<Origin> read(String messageId) {
+    public Optional<Origin> read(String messageId) {
         UUID uuid;
         try {
             uuid = UUID.fromString(messageId);
@@ -47,6 +68,10 @@ public final class MessageIds {
         long most = uuid.getMostSignificantBits();
         long number = (most >>> 16 << 10) | ((most >>> 2) & 0x3FF);
         long sequence = (most & 3) << 62 | (uuid.getLeastSignificantBits() & 0x3FFF_FFFF_FFFF_FFFFL);
-        return Optional.of(new Origin(new ResourceId(number), sequence));
+        // Resources have small numbers, and a wrong mask leaves a large one.
+        ResourceId queue = new ResourceId(masks.apply(CatalogQuery.GetIdMasks.ALL).masks().stream()
+                .map(mask -> number ^ mask)
+                .reduce(number, Math::min));
+        return masked(queue, sequence).value() == number ? Optional.of(new Origin(queue, sequence)) : Optional.empty();
     }
 }

@@ -188,4 +188,23 @@ public final class ResourceAuthorizer {
                                 .compose(allowed -> CompletableFuture.completedFuture(found)))
                         .exceptionallyCompose(thrown -> late(thrown, beganNanos));
     }
+
+    /** Refuses a call only if the resource's policy explicitly denies an action that the call amounts to. */
+    CompletableFuture<LocatedResource> refuseIfDenied(ApiCall call, Action action, LocatedResource resource) {
+        if (call.caller().identity().trusted()) {
+            return CompletableFuture.completedFuture(resource);
+        }
+        RequestContext asked = requestContext(call, action, resource.name());
+        return policies.of(resource)
+                .thenCompose(policy -> PolicyEvaluator.evaluate(asked, policy) == Verdict.DENIED
+                        ? ApiFailure.future(Access.denied(asked, Verdict.DENIED))
+                        : CompletableFuture.completedFuture(resource));
+    }
+
+    /** Authorizes a call for something that the caller's account owns within another's resource; empty if nothing. */
+    <T> CompletableFuture<T> authorizeOwner(ApiCall call, ResourceName name, CompletableFuture<Optional<T>> ownPart) {
+        CompletableFuture<T> part = ownPart.thenApply(found -> found.orElseThrow(
+                () -> new ApiFailure(Access.denied(requestContext(call, call.action(), name), Verdict.NOT_ALLOWED))));
+        return authorizePart(call, call.account(), part, any -> Arn.of(region, name), any -> Optional.empty());
+    }
 }

@@ -33,11 +33,28 @@ public class ResourceRouting {
     private static final Logger LOG = LoggerFactory.getLogger(ResourceRouting.class);
 
     private final Router router;
+    private final MessageIds messageIds;
     private final ResourceAuthorizer authorizer;
 
     public ResourceRouting(Router router, ResourceAuthorizer authorizer) {
         this.router = router;
+        this.messageIds = new MessageIds(router::idMasks);
         this.authorizer = authorizer;
+    }
+
+    public MessageIds messageIds() {
+        return messageIds;
+    }
+
+    /** See {@link ResourceAuthorizer#refuseIfDenied}. */
+    public CompletableFuture<LocatedResource> refuseIfDenied(ApiCall call, Action action, LocatedResource resource) {
+        return authorizer.refuseIfDenied(call, action, resource);
+    }
+
+    /** See {@link ResourceAuthorizer#authorizeOwner}. */
+    protected <T> CompletableFuture<T> authorizeOwner(
+            ApiCall call, ResourceName name, CompletableFuture<Optional<T>> ownPart) {
+        return authorizer.authorizeOwner(call, name, ownPart);
     }
 
     /** Refuses callers whose own scope does not allow the call's action. The resource does not have to exist. */

@@ -40,6 +40,7 @@ record GroupServices(
     private static final int LOOKUPS_MAX = 100;
 
     private static final Action CONSUME = Action.of(ResourceKind.STREAM, "ConsumeStream");
+    private static final Action READ = Action.of(ResourceKind.STREAM, "GetRecords");
     private static final Action SEND = Action.of(ResourceKind.QUEUE, "SendMessage");
     private static final Pattern QUEUE_NAME = Pattern.compile("[\\w.-]{1,80}");
 
@@ -77,6 +78,11 @@ record GroupServices(
 
     CompletableFuture<LocatedResource> stream(ApiCall call, String name) {
         return routing.locate(call, routing.name(call, name, ""));
+    }
+
+    /** Policies that were written for AWS cannot name ConsumeStream, so their denial of reading holds too. */
+    CompletableFuture<LocatedResource> readableStream(ApiCall call, String name) {
+        return stream(call, name).thenCompose(stream -> routing.refuseIfDenied(call, READ, stream));
     }
 
     /** A queue that the caller may send to. */

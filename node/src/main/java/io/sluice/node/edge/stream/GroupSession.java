@@ -14,6 +14,7 @@ import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.TabletId;
 import java.util.HashMap;
 import java.util.Map;
@@ -39,6 +40,7 @@ final class GroupSession {
     private static final long ELECTION_MILLIS = 2_000;
 
     private final GroupServices services;
+    private final ShardReleases releases;
     private final LocatedResource stream;
     private final ConsumerCommand.Join join;
     private final SessionPeer peer;
@@ -55,11 +57,13 @@ final class GroupSession {
     /** {@code join} has been applied. */
     GroupSession(
             GroupServices services,
+            ShardReleases releases,
             LocatedResource stream,
             ConsumerCommand.Join join,
             SessionPeer peer,
             Executor serial) {
         this.services = services;
+        this.releases = releases;
         this.stream = stream;
         this.join = join;
         this.peer = peer;
@@ -123,7 +127,13 @@ final class GroupSession {
         if (command.after() != LeaseState.OWNED) {
             shard.release();
         }
-        return shard.inOrder(() -> before.get().thenCompose(done -> services.execute(command)), serial);
+        return shard.inOrder(() -> before.get().thenCompose(done -> execute(command)), serial);
+    }
+
+    private CompletableFuture<Reply> execute(ConsumerCommand.Checkpoint command) {
+        return command.after() != LeaseState.OWNED && services.routing().format(TabletId.CATALOG) >= Format.SIXTH
+                ? releases.release(command)
+                : services.execute(command);
     }
 
     private void answer(ShardCheckpoint request, boolean fenced) {

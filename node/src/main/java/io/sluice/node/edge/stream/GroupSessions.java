@@ -14,11 +14,13 @@ import java.util.concurrent.Executor;
 /** The members that this node serves. One heartbeat speaks for all, and its answer tells whose group has changed. */
 final class GroupSessions {
     private final GroupServices services;
+    private final ShardReleases releases;
     private final Set<GroupSession> open = ConcurrentHashMap.newKeySet();
     private CompletableFuture<Void> heartbeat = CompletableFuture.allOf();
 
     GroupSessions(GroupServices services) {
         this.services = services;
+        this.releases = new ShardReleases(services::execute);
     }
 
     ConsumerCommand.Join joining(LocatedResource stream, String group, String name, int timeoutMillis) {
@@ -28,7 +30,7 @@ final class GroupSessions {
 
     /** Serves a member that has joined. Call it on {@code serial}. */
     GroupSession open(LocatedResource stream, ConsumerCommand.Join join, SessionPeer peer, Executor serial) {
-        GroupSession session = new GroupSession(services, stream, join, peer, serial);
+        GroupSession session = new GroupSession(services, releases, stream, join, peer, serial);
         open.add(session);
         session.refresh();
         return session;

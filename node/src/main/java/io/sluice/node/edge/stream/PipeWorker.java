@@ -6,10 +6,10 @@ import io.sluice.api.v1.ShardCheckpoint;
 import io.sluice.api.v1.ShardRecord;
 import io.sluice.api.v1.ShardRecords;
 import io.sluice.node.cluster.Futures;
-import io.sluice.node.command.Bytes;
 import io.sluice.node.command.ConsumerCommand;
 import io.sluice.node.command.ConsumerQuery;
 import io.sluice.node.command.ConsumerReply;
+import io.sluice.node.command.DeliveryBatch;
 import io.sluice.node.command.Pipe;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TabletReply;
@@ -18,7 +18,7 @@ import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.filter.Field;
 import io.sluice.node.edge.filter.FilterPolicy;
 import io.sluice.node.edge.resource.LocatedResource;
-import io.sluice.node.leader.DeliveryBatches;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceKind;
@@ -125,10 +125,9 @@ final class PipeWorker implements SessionPeer {
     }
 
     private void deliver(ShardRecords batch) {
-        long cursor = new Pipe.Cursor(
-                        session.join().groupId(),
-                        ShardIds.parse(batch.getLease().getShardId()).orElseThrow())
-                .number();
+        Pipe.Cursor cursor = new Pipe.Cursor(
+                session.join().groupId(),
+                ShardIds.parse(batch.getLease().getShardId()).orElseThrow());
         var unused = services.queues()
                 .findListed(services.step(), new ResourceName(ResourceKind.QUEUE, pipe.account(), pipe.queueName()))
                 .thenComposeAsync(
@@ -138,28 +137,27 @@ final class PipeWorker implements SessionPeer {
                 .whenCompleteAsync((done, thrown) -> delivered(batch, thrown), serial);
     }
 
-    private CompletableFuture<Void> append(LocatedResource queue, long cursor, ShardRecords records) {
+    private CompletableFuture<Void> append(LocatedResource queue, Pipe.Cursor cursor, ShardRecords records) {
         RecordMessages messages = new RecordMessages(stream.name(), pipe.queueName());
-        DeliveryBatches batches = new DeliveryBatches(stream.id());
-        batches.add(
-                queue.id(),
-                cursor,
-                Bytes.EMPTY,
-                true,
-                records.getRecordsList().stream()
-                        .filter(this::passes)
-                        .map(record -> messages.item(record, ""))
-                        .toList());
-        return Futures.inOrder(
-                batches.finish(),
-                batch -> services.queues()
-                        .execute(services.step(), queue, RequestId.NONE, new TabletCommand.Deliver(batch))
-                        .thenAccept(reply -> {
-                            if (!((TabletReply.Accepted) reply).refused().isEmpty()) {
-                                throw GroupServices.missingQueue(pipe.queueName());
-                            }
-                            services.meters().piped().increment(batch.items().size());
-                        }));
+        boolean unpacks = services.queues().format(queue.tablet()) >= Format.SIXTH;
+        return appendRest(queue, cursor, new PipedRecords(records.getRecordsList(), messages, this::passes, unpacks));
+    }
+
+    private CompletableFuture<Void> appendRest(LocatedResource queue, Pipe.Cursor cursor, PipedRecords records) {
+        CompletableFuture<Void> step =
+                Futures.inOrder(records.next(stream.id(), queue.id(), cursor), batch -> execute(queue, batch));
+        return records.hasMore() ? step.thenComposeAsync(done -> appendRest(queue, cursor, records), serial) : step;
+    }
+
+    private CompletableFuture<Void> execute(LocatedResource queue, DeliveryBatch batch) {
+        return services.queues()
+                .execute(services.step(), queue, RequestId.NONE, new TabletCommand.Deliver(batch))
+                .thenAccept(reply -> {
+                    if (!((TabletReply.Accepted) reply).refused().isEmpty()) {
+                        throw GroupServices.missingQueue(pipe.queueName());
+                    }
+                    services.meters().piped().increment(batch.items().size());
+                });
     }
 
     private boolean passes(ShardRecord record) {

@@ -3,6 +3,7 @@ package io.sluice.node.edge.stream;
 import com.google.protobuf.ByteString;
 import io.sluice.api.v1.ShardRecord;
 import io.sluice.node.command.DeliveryItem;
+import io.sluice.node.command.Pipe;
 import io.sluice.node.edge.resource.Digests;
 import io.sluice.node.edge.resource.MessageText;
 import io.sluice.node.edge.resource.Names;
@@ -24,6 +25,16 @@ record RecordMessages(ResourceName stream, String queue) {
 
     /** {@code failure} is empty unless it is a dead letter. */
     DeliveryItem item(ShardRecord record, String failure) {
+        return item(record, failure, "");
+    }
+
+    /** For the user record at this index of an aggregate. */
+    DeliveryItem userItem(ShardRecord record, int index, Pipe.Cursor cursor) {
+        DeliveryItem item = item(record, "", Integer.toString(index));
+        return new DeliveryItem(cursor.firstItemOf(item.number()) + index, item.payload(), item.groupId());
+    }
+
+    private DeliveryItem item(ShardRecord record, String failure, String subSequence) {
         SequenceNumber sequence = SequenceNumber.of(record);
         ByteString data = record.getData();
         boolean fits = !data.isEmpty() && data.size() <= BODY_BYTES_MAX;
@@ -45,7 +56,8 @@ record RecordMessages(ResourceName stream, String queue) {
                         attribute("PartitionKey", record.getPartitionKey()),
                         attribute("SequenceNumber", record.getSequenceNumber()),
                         attribute("ShardId", ShardIds.of(sequence.shard())),
-                        attribute("StreamName", stream.name()))
+                        attribute("StreamName", stream.name()),
+                        attribute("SubSequenceNumber", subSequence))
                 .filter(attribute -> !attribute.value().isEmpty())
                 .toList();
         String group = Names.isFifo(queue) ? groupId(record) : "";
@@ -58,7 +70,9 @@ record RecordMessages(ResourceName stream, String queue) {
                         "",
                         stream.account(),
                         group,
-                        group.isEmpty() ? "" : record.getSequenceNumber()),
+                        group.isEmpty()
+                                ? ""
+                                : record.getSequenceNumber() + (subSequence.isEmpty() ? "" : "." + subSequence)),
                 group);
     }
 

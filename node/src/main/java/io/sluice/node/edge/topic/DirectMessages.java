@@ -94,6 +94,7 @@ record DirectMessages(TopicRouting routing) {
                                 ApiOperation.PUBLISH,
                                 new TopicCommand.SendDirect(home.id(), protocol, addressed))
                         .thenApply(reply -> ((TopicReply.Published) reply).numbers())
-                        .thenApply(numbers -> OutboundMessage.idOf(home.id(), numbers.get(0), numbers.get(1))));
+                        .thenApply(
+                                numbers -> routing.messageIds().ofDelivery(home.id(), numbers.get(0), numbers.get(1))));
     }
 }

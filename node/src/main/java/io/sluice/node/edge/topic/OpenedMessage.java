@@ -8,7 +8,6 @@ import io.sluice.node.command.Subscriber;
 import io.sluice.node.edge.filter.Field;
 import io.sluice.node.edge.filter.FilterPolicy;
 import io.sluice.node.edge.resource.Digests;
-import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.edge.resource.Notifications;
 import io.sluice.node.edge.resource.Payloads;
 import io.sluice.node.leader.topic.Fanout;
@@ -63,7 +62,7 @@ final class OpenedMessage implements Fanout.Message {
 
     @Override
     public String id() {
-        return MessageIds.of(topic.id(), stored.first());
+        return topic.messageIds().of(topic.id(), stored.first());
     }
 
     @Override

@@ -6,16 +6,13 @@ import io.sluice.node.command.JournalBatch;
 import io.sluice.node.command.SubscriptionVersion;
 import io.sluice.node.edge.resource.Notifications;
 import io.sluice.node.edge.resource.Payloads;
-import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.record.v1.NotificationRecord;
 import io.sluice.record.v1.PayloadRecord;
-import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
@@ -34,13 +31,6 @@ record OutboundMessage(
         PayloadRecord payload) {
     private static final String VISIT = ", visit the SubscribeURL included in this message.";
 
-    /** The id of a message that was not published to a topic. */
-    static String idOf(ResourceId topic, long subscription, long number) {
-        return UUID.nameUUIDFromBytes(
-                        (topic.value() + " " + subscription + " " + number).getBytes(StandardCharsets.US_ASCII))
-                .toString();
-    }
-
     static OutboundMessage of(
             SendingTopic topic,
             TabletId tablet,
@@ -55,7 +45,7 @@ record OutboundMessage(
         return new OutboundMessage(
                 "Notification",
                 fields.getMessageId().isEmpty()
-                        ? idOf(topic.id(), subscription.id(), stored.first())
+                        ? topic.messageIds().ofDelivery(topic.id(), subscription.id(), stored.first())
                         : fields.getMessageId(),
                 fields.getSubject().isEmpty() ? "Notification Message" : fields.getSubject(),
                 () -> payload.getBody().toStringUtf8() + "\n\n--\nTo stop these notifications, visit:\n"
@@ -71,7 +61,7 @@ record OutboundMessage(
             boolean subscribing,
             JournalBatch stored) {
         String type = subscribing ? "SubscriptionConfirmation" : "UnsubscribeConfirmation";
-        String id = idOf(topic.id(), subscription.id(), stored.first());
+        String id = topic.messageIds().ofDelivery(topic.id(), subscription.id(), stored.first());
         String token = new SubscriptionSecrets(subscription)
                 .token(new SubscriptionSecrets.Token(tablet, topic.id(), subscription.id(), stored.millis()));
         String url = topic.url("/?Action=ConfirmSubscription&TopicArn=" + topic.arn() + "&Token=" + token);

@@ -18,7 +18,6 @@ import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.resource.BatchRules;
 import io.sluice.node.edge.resource.LocatedResource;
-import io.sluice.node.edge.resource.MessageIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -51,7 +50,7 @@ final class PublishOperations {
             CallId id = routing.id(request.getRequestId(), ApiOperation.PUBLISH, topic.name());
             return append(call, topic, id, messages, () -> TopicErrors.invalid("Message too long"))
                     .thenApply(numbers -> PublishResponse.newBuilder()
-                            .setMessageId(MessageIds.of(topic.id(), numbers.get(0)))
+                            .setMessageId(routing.messageIds().of(topic.id(), numbers.get(0)))
                             .setSequenceNumber(Publications.sequenceNumber(topic.isFifo(), numbers.get(0)))
                             .build());
         });
@@ -92,7 +91,7 @@ final class PublishOperations {
         return append(call, topic, id, messages, tooLong).thenApply(numbers -> {
             for (int i = 0; i < numbers.size(); i++) {
                 response.getSuccessfulBuilder(i)
-                        .setMessageId(MessageIds.of(topic.id(), numbers.get(i)))
+                        .setMessageId(routing.messageIds().of(topic.id(), numbers.get(i)))
                         .setSequenceNumber(Publications.sequenceNumber(topic.isFifo(), numbers.get(i)));
             }
             return response.build();

@@ -12,6 +12,7 @@ import io.sluice.node.edge.access.RequestContext;
 import io.sluice.node.edge.access.Scope;
 import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.edge.resource.PolicyCache;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
@@ -63,5 +64,9 @@ record SendingTopic(DeliveryParts parts, ResourceId id, TopicSettings settings) 
                 Instant.ofEpochMilli(parts.clockMillis().getAsLong()),
                 arn());
         return PolicyEvaluator.allowsService(send, policy.get());
+    }
+
+    MessageIds messageIds() {
+        return new MessageIds(parts.router()::idMasks);
     }
 }

@@ -53,6 +53,11 @@ final class SubscriptionListings {
     }
 
     CompletableFuture<ListSubscriptionsResponse> all(ApiCall call, ListSubscriptionsRequest request) {
+        String position = TopicRouting.position(request.getNextToken());
+        if (position.startsWith(ForeignSubscriptions.PREFIX)) {
+            return routing.account(call, "*")
+                    .thenCompose(allowed -> new Page(call, Position.of("")).endWithForeign(position));
+        }
         Position start = Position.of(request.getNextToken());
         Page page = new Page(call, start);
         return routing.names(call, ResourceKind.TOPIC, start.topic(), TopicRouting.PAGE_MAX)
@@ -62,10 +67,9 @@ final class SubscriptionListings {
                         topics.add(0, new ResourceName(ResourceKind.TOPIC, call.account(), start.topic()));
                     }
                     return Futures.inOrder(topics, page::addIfRoom)
-                            .thenApply(done -> ListSubscriptionsResponse.newBuilder()
-                                    .addAllSubscriptions(page.found)
-                                    .setNextToken(page.token(names.more()))
-                                    .build());
+                            .thenCompose(done -> page.full || names.more()
+                                    ? CompletableFuture.completedFuture(page.response(page.token(true)))
+                                    : page.endWithForeign(""));
                 });
     }
 
@@ -99,6 +103,23 @@ final class SubscriptionListings {
                     full = listed.more();
                 }
             });
+        }
+
+        /** Subscriptions to the topics of other accounts come last. */
+        CompletableFuture<ListSubscriptionsResponse> endWithForeign(String after) {
+            return new ForeignSubscriptions(routing, call)
+                    .list(after, TopicRouting.PAGE_MAX - found.size())
+                    .thenApply(foreign -> {
+                        foreign.subscriptions().forEach(one -> append(one.topic(), one.subscription()));
+                        return response(foreign.nextToken());
+                    });
+        }
+
+        ListSubscriptionsResponse response(String token) {
+            return ListSubscriptionsResponse.newBuilder()
+                    .addAllSubscriptions(found)
+                    .setNextToken(token)
+                    .build();
         }
 
         String token(boolean moreTopics) {

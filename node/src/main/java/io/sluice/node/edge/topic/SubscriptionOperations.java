@@ -30,6 +30,7 @@ import io.sluice.node.model.Limits;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Map;
@@ -67,12 +68,22 @@ record SubscriptionOperations(TopicRouting routing, SubscriptionEndpoints endpoi
                                     ApiOperation.SUBSCRIBE,
                                     new TopicCommand.Subscribe(topic.id(), subscriber, attributes))
                             .thenApply(reply -> ((TopicReply.Subscribed) reply).subscription())
+                            .thenCompose(made -> noteIfForeign(call, topic.name(), made))
                             .thenApply(made -> made.isConfirmed() || request.getReturnSubscriptionArn()
                                     ? TopicArns.ofSubscription(routing.arns().of(topic.name()), made)
                                     : "pending confirmation");
                 })
                 .thenApply(arn ->
                         SubscribeResponse.newBuilder().setSubscriptionArn(arn).build());
+    }
+
+    private CompletableFuture<SubscriptionVersion> noteIfForeign(
+            ApiCall call, ResourceName topic, SubscriptionVersion made) {
+        return TopicRouting.isForeign(call, topic)
+                ? new ForeignSubscriptions(routing, call)
+                        .add(TopicArns.ofSubscription(routing.arns().of(topic), made))
+                        .thenApply(noted -> made)
+                : CompletableFuture.completedFuture(made);
     }
 
     /** The token names its topic, and is all the permission that is needed. */
@@ -119,10 +130,10 @@ record SubscriptionOperations(TopicRouting routing, SubscriptionEndpoints endpoi
     CompletableFuture<UnsubscribeResponse> unsubscribe(ApiCall call, UnsubscribeRequest request) {
         TopicArns.SubscriptionName name = routing.arns().subscription(request.getSubscriptionArn());
         CallId id = routing.id(request.getRequestId(), ApiOperation.UNSUBSCRIBE, name.topic());
-        var topic = call.caller().identity().isAnonymous()
-                ? routing.findListed(call, name.topic())
-                : routing.find(call, call.action(), name.topic());
-        return routing.subscription(call, name, topic)
+        boolean byLink = call.caller().identity().isAnonymous();
+        return (byLink
+                        ? routing.subscription(call, name, routing.findListed(call, name.topic()))
+                        : routing.permitted(call, name))
                 .thenCompose(found -> Futures.each(
                         found.stream().toList(),
                         one -> routing.execute(
@@ -130,6 +141,10 @@ record SubscriptionOperations(TopicRouting routing, SubscriptionEndpoints endpoi
                                 one.topic(),
                                 id.only(),
                                 ending(call, one.topic().id(), one.subscription()))))
+                .thenCompose(done -> !byLink && TopicRouting.isForeign(call, name.topic())
+                        ? CompletableFuture.allOf(
+                                new ForeignSubscriptions(routing, call).remove(request.getSubscriptionArn()))
+                        : CompletableFuture.allOf())
                 .thenApply(done -> UnsubscribeResponse.getDefaultInstance());
     }
 

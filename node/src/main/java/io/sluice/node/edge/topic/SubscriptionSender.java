@@ -2,6 +2,7 @@ package io.sluice.node.edge.topic;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.node.cluster.Router;
+import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.command.AttemptOutcome;
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.CatalogQuery;
@@ -19,10 +20,12 @@ import io.sluice.node.command.SubscriptionVersion;
 import io.sluice.node.edge.out.Answer;
 import io.sluice.node.edge.out.Mailer;
 import io.sluice.node.edge.resource.JsonObjects;
+import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.leader.topic.Sender;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +33,9 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Makes the attempts of one subscription by its protocol, and decides what follows from each answer. */
 final class SubscriptionSender implements Sender {
@@ -46,7 +51,7 @@ final class SubscriptionSender implements Sender {
     private final SubscriptionVersion subscription;
     private final RetryPolicy retries;
     private final int rate;
-    private final Function<OutboundMessage, CompletableFuture<Answer>> protocol;
+    private final BiFunction<OutboundMessage, Runnable, CompletableFuture<Answer>> protocol;
 
     SubscriptionSender(SendingTopic topic, TabletId tablet, SubscriptionVersion subscription) {
         this.topic = topic;
@@ -70,10 +75,16 @@ final class SubscriptionSender implements Sender {
                         policy.path(DeliveryPolicies.REQUEST)
                                 .path(DeliveryPolicies.CONTENT_TYPE)
                                 .asText())::send;
-            case PhoneNumbers.PROTOCOL -> new MobileSender(topic, subscriber)::text;
-            case PlatformArn.PROTOCOL -> new MobileSender(topic, subscriber)::push;
-            default -> this::mail;
+            case PhoneNumbers.PROTOCOL -> holding(new MobileSender(topic, subscriber)::text);
+            case PlatformArn.PROTOCOL -> holding(new MobileSender(topic, subscriber)::push);
+            default -> holding(this::mail);
         };
+    }
+
+    /** For protocols that keep the message until the answer comes. */
+    private static BiFunction<OutboundMessage, Runnable, CompletableFuture<Answer>> holding(
+            Function<OutboundMessage, CompletableFuture<Answer>> send) {
+        return (message, written) -> send.apply(message);
     }
 
     @Override
@@ -82,14 +93,21 @@ final class SubscriptionSender implements Sender {
     }
 
     @Override
-    public CompletableFuture<Sender.Sent> send(OutboundDelivery delivery, JournalBatch stored, long nowMillis) {
+    public CompletableFuture<Sender.Sent> send(
+            OutboundDelivery delivery, JournalBatch stored, long nowMillis, Runnable written) {
         long beganMillis = topic.parts().clockMillis().getAsLong();
         int attempt = delivery.attempts() + 1;
         OutboundMessage message = OutboundMessage.of(topic, tablet, subscription, delivery.kind(), stored);
         CompletableFuture<Answer> answered = nowMillis - delivery.dueMillis() > OVERDUE_MAX.toMillis()
                 ? CompletableFuture.completedFuture(
                         Answer.refused("it has waited for " + OVERDUE_MAX.toDays() + " days"))
-                : protocol.apply(message);
+                : protocol.apply(message, written);
+        // An endpoint that hangs must not hold the message. If the heap runs short, a last attempt is repeated.
+        String id = message.id();
+        SoftReference<Bytes> payload = new SoftReference<>(stored.records());
+        if (SubscriptionAttributes.deadLetterQueue(subscription).isEmpty()) {
+            payload.clear();
+        }
         return answered.thenCompose(answer -> {
             AttemptOutcome outcome = switch (answer.verdict()) {
                 case DELIVERED -> AttemptOutcome.DELIVERED;
@@ -98,7 +116,7 @@ final class SubscriptionSender implements Sender {
                 case REFUSED, GONE -> AttemptOutcome.FAILED;
             };
             DeliveryAttempt made = new DeliveryAttempt(
-                    message.id(),
+                    id,
                     attempt,
                     nowMillis,
                     (int) Math.max(0, topic.parts().clockMillis().getAsLong() - beganMillis),
@@ -109,7 +127,7 @@ final class SubscriptionSender implements Sender {
                     outcome == AttemptOutcome.FAILED && delivery.kind() == DeliveryKind.NOTIFICATION
                             ? SubscriptionAttributes.deadLetterQueue(subscription)
                             : Optional.empty();
-            return queue.map(name -> deadLetter(name, delivery, stored.records()))
+            return queue.map(name -> deadLetter(name, delivery, payload.get()))
                     .orElse(CompletableFuture.completedFuture(false))
                     .thenApply(deadLettered -> new Sender.Sent(
                             made, Math.max(answer.pauseMillis(), retries.pauseMillis(attempt)), deadLettered));
@@ -152,10 +170,14 @@ final class SubscriptionSender implements Sender {
     }
 
     /** A new leader that repeats the last attempt uses the same request id, so the queue gets one copy. */
-    private CompletableFuture<Boolean> deadLetter(ResourceName queue, OutboundDelivery delivery, Bytes payload) {
+    private CompletableFuture<Boolean> deadLetter(
+            ResourceName queue, OutboundDelivery delivery, @Nullable Bytes payload) {
+        if (payload == null) {
+            throw MemoryBudget.exhausted();
+        }
         Router router = topic.parts().router();
         long deadlineNanos = System.nanoTime() + CALL_NANOS;
-        UUID id = UUID.fromString(OutboundMessage.idOf(topic.id(), subscription.id(), delivery.number()));
+        UUID id = UUID.fromString(MessageIds.UNMASKED.ofDelivery(topic.id(), subscription.id(), delivery.number()));
         RequestId request =
                 new RequestId(id.getMostSignificantBits(), id.getLeastSignificantBits() + delivery.dueMillis());
         return router.query(TabletId.CATALOG, new CatalogQuery.Locate(queue), deadlineNanos)

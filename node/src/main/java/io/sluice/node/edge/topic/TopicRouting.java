@@ -91,9 +91,32 @@ final class TopicRouting extends ResourceRouting {
     }
 
     CompletableFuture<Found> subscription(ApiCall call, String arn) {
-        TopicArns.SubscriptionName name = arns.subscription(arn);
-        return subscription(call, name, find(call, call.action(), name.topic()))
+        return permitted(call, arns.subscription(arn))
                 .thenApply(found -> found.orElseThrow(TopicErrors::missingSubscription));
+    }
+
+    /** A subscription belongs to the topic's account, and to the account that made it. */
+    CompletableFuture<Optional<Found>> permitted(ApiCall call, TopicArns.SubscriptionName name) {
+        return isForeign(call, name.topic())
+                ? authorizeOwner(call, name.topic(), ownSubscription(call, name))
+                        .thenApply(Optional::of)
+                : subscription(call, name, find(call, call.action(), name.topic()));
+    }
+
+    static boolean isForeign(ApiCall call, ResourceName topic) {
+        return !call.caller().identity().trusted() && !call.account().equals(topic.account());
+    }
+
+    /** Empty unless the caller's account has made it. Checks no permission. */
+    CompletableFuture<Optional<Found>> ownSubscription(ApiCall call, TopicArns.SubscriptionName name) {
+        return subscription(call, name, findListed(call, name.topic()))
+                .thenApply(found -> found.filter(
+                        one -> one.subscription().subscriber().owner().equals(call.account())));
+    }
+
+    /** Checks no permission. */
+    Account account(ApiCall call) {
+        return new Account(router, call.account(), call.deadlineNanos());
     }
 
     /** Empty unless the whole UUID is right, so knowing an ARN proves having been told it. */
@@ -119,6 +142,6 @@ final class TopicRouting extends ResourceRouting {
     /** The caller's own account, if the caller's key allows the action on a resource that has no policy. */
     CompletableFuture<Account> account(ApiCall call, String resource) {
         return permit(call, new ResourceName(ResourceKind.TOPIC, call.account(), resource))
-                .thenApply(allowed -> new Account(router, call.account(), call.deadlineNanos()));
+                .thenApply(allowed -> account(call));
     }
 }

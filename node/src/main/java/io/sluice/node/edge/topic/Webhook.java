@@ -28,7 +28,7 @@ final class Webhook {
         this.mac = Hashing.hmacSha256(new SubscriptionSecrets(subscription).webhookKey());
     }
 
-    CompletableFuture<Answer> send(OutboundMessage message) {
+    CompletableFuture<Answer> send(OutboundMessage message, Runnable written) {
         byte[] body = message.body().get().toByteArray();
         NotificationRecord fields = message.payload().getNotification();
         String seconds = Long.toString(topic.parts().clockMillis().getAsLong() / 1000);
@@ -56,6 +56,6 @@ final class Webhook {
         headers.put("webhook-id", message.id());
         headers.put("webhook-timestamp", seconds);
         headers.put("webhook-signature", "v1," + Base64.getEncoder().encodeToString(signature));
-        return topic.parts().providers().post(url, headers, body);
+        return topic.parts().providers().post(url, headers, body, written);
     }
 }

@@ -11,6 +11,8 @@ import io.sluice.node.edge.call.CallMemory;
 import java.util.Arrays;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
@@ -25,24 +27,24 @@ final class BodyReader implements Subscriber<HttpObject> {
     /** Size beyond which a body is not read to its end; above every configurable limit. */
     static final long READ_BYTES_MAX = 65L << 20;
 
-    /** Maximum initial buffer. It avoids copying for common batches, and a false content length costs little. */
-    private static final int FIRST_BYTES_MAX = 16 << 10;
+    /** So long a large upload keeps the memory for its announced size; from then on only for what has come. */
+    private static final long ANNOUNCED_MILLIS = 1_000;
 
     private final ServiceRequestContext context;
     private final Reservation memory;
     private final int bytesMax;
     private final CompletableFuture<HttpData> body = new CompletableFuture<>();
 
-    private byte[] kept;
+    private byte[] kept = new byte[0];
     private @Nullable Throwable refusal;
     private @Nullable Subscription subscription;
     private long bytes;
+    private volatile Future<?> announcement = CompletableFuture.allOf();
 
-    private BodyReader(ServiceRequestContext context, Reservation memory, int bytesMax, long announced) {
+    private BodyReader(ServiceRequestContext context, Reservation memory, int bytesMax) {
         this.context = context;
         this.memory = memory;
         this.bytesMax = bytesMax;
-        this.kept = new byte[(int) Math.min(announced, FIRST_BYTES_MAX)];
     }
 
     /**
@@ -62,11 +64,10 @@ final class BodyReader implements Subscriber<HttpObject> {
         if (announced > READ_BYTES_MAX) {
             return CompletableFuture.failedFuture(new ContentEncodings.TooLarge(false));
         }
-        BodyReader reader = new BodyReader(context, memory, bytesMax, announced);
+        BodyReader reader = new BodyReader(context, memory, bytesMax);
         CompletableFuture<Void> reserved = announced > bytesMax
                 ? CompletableFuture.failedFuture(new ContentEncodings.TooLarge(true))
-                : admitted.thenCompose(
-                        known -> memory.growTo(CallMemory.ofHttpRequest(announced), CallMemory.WAIT_MAX));
+                : admitted.thenCompose(known -> reader.reserve(CallMemory.ofHttpRequest(announced)));
         var unused = reserved.whenComplete((done, thrown) -> {
             reader.refusal = thrown;
             request.subscribe(reader, context.eventLoop());
@@ -74,8 +75,29 @@ final class BodyReader implements Subscriber<HttpObject> {
         return reader.body;
     }
 
+    /** Large uploads that all began at once would each get a part of the memory, and none enough. */
+    private CompletableFuture<Void> reserve(long announced) {
+        if (announced <= MemoryBudget.SMALL_BYTES_MAX) {
+            return CompletableFuture.allOf();
+        }
+        return memory.growTo(announced, CallMemory.WAIT_MAX).thenRun(() -> {
+            announcement = context.eventLoop()
+                    .schedule(
+                            () -> memory.shrinkTo(CallMemory.ofHttpRequest(bytes)),
+                            ANNOUNCED_MILLIS,
+                            TimeUnit.MILLISECONDS);
+        });
+    }
+
+    private void abort() {
+        if (!body.isDone() && refusal == null) {
+            discard(MemoryBudget.exhausted());
+        }
+    }
+
     @Override
     public void onSubscribe(Subscription begun) {
+        memory.awaitCaller(() -> context.eventLoop().execute(this::abort));
         subscription = begun;
         begun.request(Long.MAX_VALUE);
     }
@@ -102,7 +124,7 @@ final class BodyReader implements Subscriber<HttpObject> {
     private void keep(HttpData data) {
         if (bytes > bytesMax) {
             discard(new ContentEncodings.TooLarge(true));
-        } else if (bytes > kept.length && !memory.tryGrowTo(CallMemory.ofHttpRequest(bytes))) {
+        } else if (!memory.tryGrowTo(CallMemory.ofHttpRequest(bytes))) {
             discard(MemoryBudget.exhausted());
         } else {
             if (bytes > kept.length) {
@@ -130,6 +152,8 @@ final class BodyReader implements Subscriber<HttpObject> {
 
     @Override
     public void onComplete() {
+        announcement.cancel(false);
+        memory.stopAwaitingCaller();
         if (refusal != null) {
             body.completeExceptionally(refusal);
         } else {

@@ -5,6 +5,8 @@ import com.linecorp.armeria.server.ServiceRequestContext;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.GenericFutureListener;
+import io.sluice.node.edge.call.CallMemory;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,5 +36,12 @@ final class CallerWatch {
                 gone.run();
             }
         });
+    }
+
+    static void disconnect(ServiceRequestContext context) {
+        Optional.ofNullable(context.log()
+                        .ensureAvailable(RequestLogProperty.SESSION)
+                        .channel())
+                .ifPresent(CallMemory::disconnect);
     }
 }

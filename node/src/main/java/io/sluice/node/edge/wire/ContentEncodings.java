@@ -6,6 +6,7 @@ import io.sluice.node.cluster.memory.MemoryBudget.Reservation;
 import io.sluice.node.edge.call.CallMemory;
 import io.sluice.node.edge.wire.codec.MalformedInputException;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.zip.GZIPInputStream;
@@ -16,6 +17,8 @@ import java.util.zip.GZIPInputStream;
  * @param bytesMax maximum size of a body, both encoded and decoded
  */
 record ContentEncodings(int bytesMax) {
+    private static final int STEP_BYTES = 64 << 10;
+
     /** The body exceeds the maximum size. */
     static final class TooLarge extends Exception {
         private static final long serialVersionUID = 1L;
@@ -40,14 +43,18 @@ record ContentEncodings(int bytesMax) {
         }
         try (InputStream plain =
                 new GZIPInputStream(new ByteArrayInputStream(request.body().array()))) {
-            byte[] body = plain.readNBytes(bytesMax);
-            if (plain.read() >= 0) {
-                throw new TooLarge(true);
+            ByteArrayOutputStream body = new ByteArrayOutputStream();
+            for (byte[] part = plain.readNBytes(STEP_BYTES); part.length > 0; part = plain.readNBytes(STEP_BYTES)) {
+                int bytes = body.size() + part.length;
+                if (bytes > bytesMax) {
+                    throw new TooLarge(true);
+                }
+                if (!memory.tryGrowTo(CallMemory.ofHttpRequest(bytes))) {
+                    throw MemoryBudget.exhausted();
+                }
+                body.writeBytes(part);
             }
-            if (!memory.tryGrowTo(CallMemory.ofHttpRequest(body.length))) {
-                throw MemoryBudget.exhausted();
-            }
-            return request.withBody(HttpData.wrap(body));
+            return request.withBody(HttpData.wrap(body.toByteArray()));
         } catch (IOException broken) {
             throw new MalformedInputException("The body is not gzip");
         }

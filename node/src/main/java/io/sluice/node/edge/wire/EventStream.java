@@ -5,6 +5,7 @@ import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpResponseWriter;
 import com.linecorp.armeria.common.HttpStatus;
 import io.grpc.Status;
+import io.sluice.node.cluster.memory.MemoryBudget.Reservation;
 import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.call.ErrorShape;
@@ -25,7 +26,7 @@ import software.amazon.eventstream.HeaderValue;
 import software.amazon.eventstream.Message;
 
 /** Writes the responses of one call as the frames of AWS's event stream. Their payload is always JSON. */
-record EventStream(BoundOperation operation, ErrorNames errors, ApiMetrics.Measure measure) {
+record EventStream(BoundOperation operation, ErrorNames errors, ApiMetrics.Measure measure, Reservation memory) {
     private static final String CONTENT_TYPE = "application/vnd.amazon.eventstream";
     private static final DocumentCodec JSON = DocumentCodec.json();
     private static final Set<ErrorShape> MODELLED = Set.of(ErrorShape.RESOURCE_IN_USE, ErrorShape.RESOURCE_NOT_FOUND);
@@ -47,7 +48,8 @@ record EventStream(BoundOperation operation, ErrorNames errors, ApiMetrics.Measu
         if (!writer.tryWrite(frame("event", output.shape().name(), JSON.write(output)))) {
             throw new CancellationException();
         }
-        return writer.whenConsumed().exceptionally(gone -> {
+        memory.awaitCaller(writer::abort);
+        return writer.whenConsumed().thenRun(memory::stopAwaitingCaller).exceptionally(gone -> {
             throw new CancellationException();
         });
     }

@@ -88,7 +88,12 @@ record WireCall(RoutedRequest.Call choice, String requestId, ApiMetrics metrics)
             return choice.protocol().failure(choice.service().error(error), requestId);
         }
         if (reply instanceof EventSource<?> events) {
-            return new EventStream(choice.operation(), choice.service().errors(), measure).response(events);
+            return new EventStream(choice.operation(), choice.service().errors(), measure, call.memory())
+                    .response(events);
+        }
+        // Before encoding by an estimate, and afterwards for what base64 and escapes have added.
+        if (!CallMemory.admitResponse(call, ((Message) reply).getSerializedSize(), RESPONSE_COPIES)) {
+            return answer(call, measure, null, MemoryBudget.exhausted());
         }
         BoundOperation operation = choice.operation();
         WireResponse response =

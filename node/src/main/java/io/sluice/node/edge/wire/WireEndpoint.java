@@ -7,6 +7,7 @@ import com.linecorp.armeria.common.HttpRequest;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.HttpResponseWriter;
 import com.linecorp.armeria.common.HttpStatus;
+import com.linecorp.armeria.common.RequestHeaders;
 import com.linecorp.armeria.common.ResponseHeaders;
 import com.linecorp.armeria.common.ResponseHeadersBuilder;
 import com.linecorp.armeria.server.HttpService;
@@ -16,7 +17,9 @@ import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.memory.MemoryBudget.Reservation;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.access.Identity;
+import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiMetrics;
+import io.sluice.node.edge.call.AuditLog;
 import io.sluice.node.edge.call.CallMemory;
 import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.wire.codec.MalformedInputException;
@@ -127,8 +130,12 @@ public final class WireEndpoint implements HttpService {
                     ResponseHeadersBuilder headers = ResponseHeaders.builder();
                     AllowedOrigins.allow(request.headers(), headers);
                     if (thrown == null) {
+                        if (wireResponse.streamed().isEmpty()) {
+                            memory.awaitCaller(() -> CallerWatch.disconnect(context));
+                        }
                         return response(headers, wireResponse, id);
                     }
+                    audit(context, thrown);
                     if (isUnread(thrown) && !context.sessionProtocol().isMultiplex()) {
                         headers.set("connection", "close");
                     }
@@ -152,6 +159,19 @@ public final class WireEndpoint implements HttpService {
                                 UnverifiedRequest.of(request.headers(), context.rawPath(), HttpData.empty()))
                         .thenAccept(memory::assignTo))
                 .orElseGet(CompletableFuture::allOf);
+    }
+
+    /** Operations answer their own errors, so one of the caller's that comes this far is about its credentials. */
+    private static void audit(ServiceRequestContext context, Throwable thrown) {
+        if (Failures.cause(thrown) instanceof ApiFailure failure
+                && failure.error().senderFault()) {
+            RequestHeaders headers = context.request().headers();
+            AuditLog.refused(
+                    headers.get("authorization", String.valueOf(context.query())),
+                    Optional.ofNullable(context.remoteAddress().getAddress()),
+                    headers.get("x-amz-target", context.method() + " " + context.path()),
+                    failure.error().shape().name());
+        }
     }
 
     private static boolean isUnread(Throwable thrown) {

@@ -35,6 +35,10 @@ final class EndpointWindow {
                 : Math.min(paced, Math.min(window - requests, UNRECORDED_MAX - unrecorded.size()));
     }
 
+    boolean isBusy() {
+        return requests > 0;
+    }
+
     void began(OutboundDelivery delivery, int rate) {
         unrecorded.add(delivery.number());
         requests++;

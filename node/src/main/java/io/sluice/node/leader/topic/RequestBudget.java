@@ -16,16 +16,42 @@ final class RequestBudget {
 
     private long usedBytes;
     private long slowBytes;
+    private long unwrittenBytes;
 
     boolean admits(boolean slow) {
         return usedBytes < BYTES_MAX && (!slow || slowBytes < SLOW_BYTES_MAX);
     }
 
-    /** Counts a request as in flight; run the result to release it. */
-    Runnable take(int messageBytes, boolean slow) {
-        long cost = Math.max(REQUEST_BYTES_MIN, messageBytes);
-        count(cost, slow);
-        return () -> count(-cost, slow);
+    /** Whether so much of large messages is not yet written that each endpoint should get only one request. */
+    boolean isCongested() {
+        return unwrittenBytes > BYTES_MAX / 8;
+    }
+
+    /** A request in flight. */
+    final class Request {
+
+        private final boolean slow;
+
+        private long excessBytes;
+
+        Request(int messageBytes, boolean slow) {
+            this.slow = slow;
+            excessBytes = Math.max(0, messageBytes - REQUEST_BYTES_MIN);
+            unwrittenBytes += excessBytes;
+            count(REQUEST_BYTES_MIN + excessBytes, slow);
+        }
+
+        /** From now on it counts as a small request. Can be repeated. */
+        void written() {
+            count(-excessBytes, slow);
+            unwrittenBytes -= excessBytes;
+            excessBytes = 0;
+        }
+
+        void ended() {
+            written();
+            count(-REQUEST_BYTES_MIN, slow);
+        }
     }
 
     private void count(long bytes, boolean slow) {

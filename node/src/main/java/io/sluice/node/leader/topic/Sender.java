@@ -13,8 +13,10 @@ public interface Sender {
     /**
      * Makes one attempt; after the last one it passes the message to the dead-letter queue. Fails only if the attempt
      * is to be repeated without being counted.
+     *
+     * @param written may be run as soon as the attempt no longer holds the message in memory
      */
-    CompletableFuture<Sent> send(OutboundDelivery delivery, JournalBatch message, long nowMillis);
+    CompletableFuture<Sent> send(OutboundDelivery delivery, JournalBatch message, long nowMillis, Runnable written);
 
     /** An attempt, and the pause before the next if there is one. */
     record Sent(DeliveryAttempt attempt, long pauseMillis, boolean deadLettered) {}

@@ -2,6 +2,7 @@ package io.sluice.node.leader.topic;
 
 import com.google.common.collect.Lists;
 import com.google.common.util.concurrent.MoreExecutors;
+import io.sluice.node.cluster.memory.MemoryBudget.Reservation;
 import io.sluice.node.command.AttemptReport;
 import io.sluice.node.command.DeliveryKind;
 import io.sluice.node.command.JournalBatch;
@@ -14,6 +15,7 @@ import io.sluice.node.command.TopicReply;
 import io.sluice.node.command.TopicSettings;
 import io.sluice.node.leader.Duty;
 import io.sluice.node.machine.Effect;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import java.util.ArrayList;
@@ -45,6 +47,12 @@ public final class SendingDuty implements Duty {
     private static final long IDLE_MILLIS = 30_000;
     private static final long RETRY_MILLIS = 1_000;
     private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** The requests to outside endpoints have a share of the memory budget like an account. */
+    private static final String ACCOUNT = "endpoints";
+
+    /** A message as it is stored, and as the body of a request. */
+    private static final long COPIES = 2;
 
     /** Reports in one command; an answer has up to 12 KiB. */
     private static final int REPORTS_MAX = 64;
@@ -159,7 +167,7 @@ public final class SendingDuty implements Duty {
             return;
         }
         // The first read only learns the protocol and the rate.
-        int room = known == null ? 0 : endpoint.window.room(known.sender().rate(), nowMillis, TICK_MILLIS);
+        int room = known == null ? 0 : room(endpoint, known, nowMillis);
         if (known != null && room <= 0) {
             return;
         }
@@ -189,14 +197,31 @@ public final class SendingDuty implements Duty {
         }
     }
 
+    private int room(Endpoint endpoint, Compiled compiled, long nowMillis) {
+        int room = endpoint.window.room(compiled.sender().rate(), nowMillis, TICK_MILLIS);
+        if (budget(compiled).isCongested()) {
+            room = Math.min(room, endpoint.window.isBusy() ? 0 : 1);
+        }
+        return room > 0 && parts.join().memory().open(ACCOUNT).hasRoomFor(COPIES * Limits.JOURNAL_READ_BYTES_MAX)
+                ? room
+                : 0;
+    }
+
     private void send(
             Endpoint endpoint, Compiled compiled, OutboundDelivery delivery, JournalBatch message, long nowMillis) {
-        Runnable release = budget(compiled).take(delivery.bytes(), endpoint.slow);
+        RequestBudget.Request request = budget(compiled).new Request(delivery.bytes(), endpoint.slow);
+        Reservation memory = parts.join().memory().open(ACCOUNT);
+        memory.countAnyway(COPIES * delivery.bytes());
+        Runnable written = () -> {
+            memory.close();
+            later(request::written);
+        };
         endpoint.window.began(delivery, compiled.sender().rate());
         var unused = CompletableFuture.allOf()
-                .thenCompose(now -> compiled.sender().send(delivery, message, nowMillis))
+                .thenCompose(now -> compiled.sender().send(delivery, message, nowMillis, written))
+                .whenComplete((sent, thrown) -> memory.close())
                 .whenComplete((sent, thrown) -> later(() -> {
-                    release.run();
+                    request.ended();
                     endpoint.window.ended(
                             delivery, thrown == null && sent.attempt().outcome().isSuccess());
                     if (thrown != null) {

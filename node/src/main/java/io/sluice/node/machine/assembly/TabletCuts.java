@@ -9,6 +9,7 @@ import io.sluice.node.command.ShardLease;
 import io.sluice.node.command.StreamDefinition;
 import io.sluice.node.command.StreamRevision;
 import io.sluice.node.command.TabletCommand;
+import io.sluice.node.machine.catalog.IdMaskRules;
 import io.sluice.node.machine.catalog.MemberRules;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
@@ -24,6 +25,7 @@ import io.sluice.node.state.catalog.ResourceRow;
 import io.sluice.node.state.journal.CursorRow;
 import io.sluice.node.state.journal.JournalRow;
 import io.sluice.node.state.journal.JournalTables;
+import io.sluice.node.state.queue.QueueStateRow;
 import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.state.stream.HostedShardsRow;
 import io.sluice.node.state.stream.StreamTables;
@@ -85,8 +87,9 @@ public final class TabletCuts {
         } else if (command instanceof TabletCommand.Deliver piped
                 && isStream(piped.batch().source())) {
             DeliveryBatch batch = piped.batch();
-            owed = lease(batch.source(), batch.targets().get(0).cursor())
-                    .filter(lease -> batch.items().get(0).number() < lease.next())
+            Pipe.Cursor cursor = Pipe.Cursor.of(batch.targets().get(0).cursor());
+            owed = lease(batch.source(), cursor)
+                    .filter(lease -> batch.items().get(0).number() < cursor.firstItemOf(lease.next()))
                     .isPresent();
         } else if (command instanceof TabletCommand.Deliver deliver) {
             ResourceId source = deliver.batch().source();
@@ -134,6 +137,29 @@ public final class TabletCuts {
             MemberRules.store(tx, new Membership(0, List.of()));
             MemberRules.store(tx, membership);
         });
+        ClusterRow cluster = cluster();
+        catalog().write(tx -> IdMaskRules.maskNewResources(tx, cluster));
+        tablets.forEach(tablet -> maskNewMessages(tablet, cluster));
+    }
+
+    /** The old cluster has given out the next sequences too. */
+    private void maskNewMessages(Tablet tablet, ClusterRow cluster) {
+        for (Keys.OfResource queue : resources(tablet, QueueTables.STATES)) {
+            QueueStateRow state = get(tablet, QueueTables.STATES, queue).orElseThrow();
+            catalog().write(tx -> {
+                IdMaskRules.maskNewMessages(tx, cluster, queue.resource(), 0, state.nextSequence());
+                IdMaskRules.maskNewMessages(
+                        tx,
+                        cluster,
+                        queue.resource(),
+                        QueueTables.DELAYED_SPACE,
+                        QueueTables.DELAYED_SPACE | state.nextDelayed());
+            });
+        }
+        for (Keys.OfResource topic : resources(tablet, TopicTables.STATES)) {
+            long next = journal(topic.resource()).orElseThrow().next();
+            catalog().write(tx -> IdMaskRules.maskNewMessages(tx, cluster, topic.resource(), 0, next));
+        }
     }
 
     /** Subscriptions and replays take their ids from the revision, and receivers may have cursors for later ones. */
@@ -238,7 +264,7 @@ public final class TabletCuts {
         long nextGroup = get(catalog(), StreamTables.DEFINITIONS, new Keys.OfResource(stream))
                 .orElseThrow()
                 .version();
-        return cursor.group() < nextGroup ? shardEnd(stream, cursor.shard()) : 0;
+        return cursor.group() < nextGroup ? cursor.firstItemOf(shardEnd(stream, cursor.shard())) : 0;
     }
 
     private long shardEnd(ResourceId stream, int shard) {
@@ -249,8 +275,7 @@ public final class TabletCuts {
                 .orElse(0L);
     }
 
-    private Optional<ShardLease> lease(ResourceId stream, long cursorNumber) {
-        Pipe.Cursor cursor = Pipe.Cursor.of(cursorNumber);
+    private Optional<ShardLease> lease(ResourceId stream, Pipe.Cursor cursor) {
         return get(catalog(), StreamTables.LEASES, new Keys.InLine(stream, cursor.group(), cursor.shard()));
     }
 

@@ -10,6 +10,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.KindRules;
 import io.sluice.node.machine.ReadContext;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
@@ -94,6 +95,9 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
         Optional<TabletId> tablet = emptiestReady(tx);
         if (tablet.isEmpty()) {
             return new Reply.Rejected(RejectionCode.NOT_READY, "no data tablet is ready yet");
+        }
+        if (context.moment().format() >= Format.SIXTH) {
+            IdMaskRules.beforeNewResource(tx, cluster.get());
         }
         ResourceId resource = new ResourceId(cluster.get().nextResource());
         tx.put(

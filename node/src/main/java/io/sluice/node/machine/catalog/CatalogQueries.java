@@ -121,6 +121,23 @@ final class CatalogQueries implements CatalogQuery.Rules<ReadContext, Reply> {
     }
 
     @Override
+    public Reply getIdMasks(CatalogQuery.GetIdMasks query, ReadContext context) {
+        return IdMaskRules.get(context.view(), query.resource());
+    }
+
+    @Override
+    public Reply getName(CatalogQuery.GetName query, ReadContext context) {
+        return new CatalogReply.Names(
+                context
+                        .view()
+                        .get(CatalogTables.RESOURCES, new Keys.OfResource(query.resource()))
+                        .map(ResourceRow::name)
+                        .stream()
+                        .toList(),
+                false);
+    }
+
+    @Override
     public Reply getMembers(CatalogQuery.GetMembers query, ReadContext context) {
         return new CatalogReply.Members(MemberRules.get(context.view()));
     }

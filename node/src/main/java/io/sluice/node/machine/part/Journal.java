@@ -227,7 +227,8 @@ public final class Journal {
 
     public JournalSummary summary(String name, long nowMillis) {
         long ageMillis = isEmpty() ? 0 : nowMillis - row.oldestMillis();
-        return new JournalSummary(name, index, row.next() - 1, row.next() - row.first(), row.bytes(), ageMillis);
+        return new JournalSummary(
+                name, index, row.next() - 1, row.next() - row.first(), row.bytes(), ageMillis, resource);
     }
 
     /** Deletes all records, and gives the next one this number. */

@@ -11,6 +11,7 @@ import io.sluice.node.command.Query;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.ShardLease;
+import io.sluice.node.command.TabletReply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.machine.KindRules;
@@ -19,6 +20,7 @@ import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
+import io.sluice.node.state.View;
 import io.sluice.node.state.stream.StreamTables;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,28 +128,51 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
     public Reply checkpoint(ConsumerCommand.Checkpoint command, ApplyContext context) {
         Tx tx = context.tx();
         return GroupLeases.withGroup(tx, command.stream(), command.group(), group -> {
-            Keys.InLine key = new Keys.InLine(
-                    command.stream(), group.id(), command.position().shard());
-            Optional<ShardLease> held = tx.get(StreamTables.LEASES, key)
-                    .filter(lease ->
-                            lease.owner() == command.member() && lease.fencingNumber() == command.fencingNumber());
-            if (held.isEmpty()) {
+            Optional<ShardLease> moved = moved(command, group, tx);
+            if (moved.isEmpty()) {
                 return new Reply.Rejected(RejectionCode.FENCED);
             }
-            ShardLease moved = held.get()
-                    .withNext(Math.max(held.get().next(), command.position().next()));
             if (command.after() == LeaseState.OWNED) {
-                tx.put(StreamTables.LEASES, key, moved);
-                return Reply.Done.DONE;
+                tx.put(StreamTables.LEASES, leaseKey(command, group), moved.get());
+            } else {
+                release(new ConsumerCommand.Release(List.of(command)), context);
             }
-            GroupLeases leases = new GroupLeases(tx, command.stream(), group);
-            leases.change(
-                    moved.shard(),
-                    before -> command.after() == LeaseState.DONE
-                            ? moved.unowned(LeaseState.DONE)
-                            : GroupLeases.released(moved));
-            return leases.store(group.members(), context);
+            return Reply.Done.DONE;
         });
+    }
+
+    @Override
+    public Reply release(ConsumerCommand.Release command, ApplyContext context) {
+        ConsumerCommand.Checkpoint first = command.checkpoints().get(0);
+        return GroupLeases.withGroup(context.tx(), first.stream(), first.group(), group -> {
+            GroupLeases leases = new GroupLeases(context.tx(), first.stream(), group);
+            List<Long> fenced = new ArrayList<>();
+            for (int i = 0; i < command.checkpoints().size(); i++) {
+                ConsumerCommand.Checkpoint checkpoint = command.checkpoints().get(i);
+                Optional<ShardLease> given = moved(checkpoint, group, context.tx())
+                        .map(moved -> checkpoint.after() == LeaseState.DONE
+                                ? moved.unowned(LeaseState.DONE)
+                                : GroupLeases.released(moved));
+                given.ifPresent(lease -> leases.change(lease.shard(), before -> lease));
+                if (given.isEmpty()) {
+                    fenced.add((long) i);
+                }
+            }
+            leases.store(group.members(), context);
+            return new TabletReply.Accepted(fenced);
+        });
+    }
+
+    /** The lease at the checkpoint's position; empty if the checkpoint is fenced. */
+    private static Optional<ShardLease> moved(ConsumerCommand.Checkpoint command, ConsumerGroup group, View view) {
+        return view.get(StreamTables.LEASES, leaseKey(command, group))
+                .filter(lease -> lease.owner() == command.member() && lease.fencingNumber() == command.fencingNumber())
+                .map(lease ->
+                        lease.withNext(Math.max(lease.next(), command.position().next())));
+    }
+
+    private static Keys.InLine leaseKey(ConsumerCommand.Checkpoint command, ConsumerGroup group) {
+        return new Keys.InLine(command.stream(), group.id(), command.position().shard());
     }
 
     @Override

@@ -6,12 +6,12 @@ import io.sluice.node.command.Bytes;
 import io.sluice.node.command.DeliveryAttempt;
 import io.sluice.node.command.DeliveryItem;
 import io.sluice.node.command.DeliveryKind;
-import io.sluice.node.command.JournalBatch;
 import io.sluice.node.command.OutboundDelivery;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TopicReply;
 import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
@@ -19,15 +19,19 @@ import io.sluice.node.state.topic.BacklogRow;
 import io.sluice.node.state.topic.TopicTables;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Changes the waiting deliveries, the failed ones and the listed attempts of one subscription. */
 final class Backlog {
     private static final int BYTES_MIN = 1024;
+    private static final long DAY_MILLIS = 86_400_000;
+    private static final long AT_ONCE = 1;
 
     private final StoredTopic topic;
     private final long subscription;
     private final ApplyContext context;
     private final Tx tx;
+    private final OutboundPayloads payloads;
     private BacklogRow row;
 
     Backlog(StoredTopic topic, long subscription, ApplyContext context) {
@@ -35,6 +39,7 @@ final class Backlog {
         this.subscription = subscription;
         this.context = context;
         this.tx = context.tx();
+        this.payloads = new OutboundPayloads(topic.id());
         this.row = tx.get(TopicTables.BACKLOGS, topic.key(subscription)).orElse(BacklogRow.EMPTY);
     }
 
@@ -53,7 +58,7 @@ final class Backlog {
         if (fresh.isEmpty() || isFull()) {
             return fresh.isEmpty();
         }
-        fresh.forEach(item -> add(DeliveryKind.NOTIFICATION, item.payload().concat(suffix)));
+        fresh.forEach(item -> add(item, suffix));
         long after = fresh.get(fresh.size() - 1).number() + 1;
         save(replay == 0 ? row.withNextLive(after) : row.withNextReplayed(after));
         return true;
@@ -61,12 +66,25 @@ final class Backlog {
 
     /** Adds a delivery that is due now, and returns its number. */
     long add(DeliveryKind kind, Bytes payload) {
+        long number = addWaiting(kind, payload.size());
+        payloads.store(context, key(number), payload);
+        return number;
+    }
+
+    private void add(DeliveryItem item, Bytes suffix) {
+        if (context.moment().format() >= Format.SIXTH && topic.state().subscriptions() > 1) {
+            long number = addWaiting(DeliveryKind.NOTIFICATION, item.payload().size() + suffix.size());
+            payloads.storeShared(context, key(number), item, suffix);
+        } else {
+            add(DeliveryKind.NOTIFICATION, item.payload().concat(suffix));
+        }
+    }
+
+    private long addWaiting(DeliveryKind kind, int bytes) {
         long number = row.lastNumber() + 1;
-        tx.insert(
-                TopicTables.OUTBOUND_MESSAGES, key(number), new JournalBatch(number, 1, context.nowMillis(), payload));
         row = row.withLastNumber(number);
         OutboundDelivery delivery =
-                new OutboundDelivery(number, kind, context.nowMillis(), 0, Math.max(BYTES_MIN, payload.size()));
+                new OutboundDelivery(number, kind, context.nowMillis(), 0, Math.max(BYTES_MIN, bytes));
         // An inserted row that is delivered soon leaves no tombstone for later reads to skip.
         tx.insert(TopicTables.WAITING, dueKey(delivery), delivery);
         countWaiting(delivery);
@@ -93,7 +111,7 @@ final class Backlog {
                             && waiting.kind() == DeliveryKind.NOTIFICATION) {
                         keepFailed(waiting.scheduled(context.nowMillis(), attempt.attempt()));
                     } else {
-                        tx.delete(TopicTables.OUTBOUND_MESSAGES, key(waiting.number()));
+                        payloads.delete(tx, key(waiting.number()));
                     }
                 });
     }
@@ -118,6 +136,9 @@ final class Backlog {
     void remove() {
         if (!row.equals(BacklogRow.EMPTY)) {
             topic.removeBacklogs(tx, subscription, subscription + 1);
+            if (!payloads.sharing(tx, subscription, row.lastNumber(), 1).isEmpty()) {
+                scheduleCleanup(AT_ONCE, row.lastNumber());
+            }
             topic.update(tx, state -> state.withOutbound(state.outbound() - row.waiting()));
         }
     }
@@ -128,6 +149,35 @@ final class Backlog {
         save(BacklogRow.EMPTY
                 .withLastNumber(row.lastNumber())
                 .withNextLive(topic.journal().next()));
+    }
+
+    /** Does a part of a cleanup that is due, and removes it when nothing is left. Returns the rows that it took. */
+    int cleanUp(Keys.Due cleanup, int rowsMax) {
+        long dropped = tx.get(TopicTables.CLEANUPS, cleanup).orElseThrow();
+        List<Keys.InLine> done;
+        if (dropped > 0) {
+            done = payloads.sharing(tx, subscription, dropped, rowsMax);
+            done.forEach(delivery -> payloads.release(tx, delivery));
+        } else {
+            List<OutboundDelivery> expired = failed(0, rowsMax).stream()
+                    .filter(failed -> failed.dueMillis() + Limits.FAILED_KEPT_MILLIS < context.nowMillis())
+                    .toList();
+            expired.forEach(this::forget);
+            done = expired.stream().map(failed -> key(failed.number())).toList();
+            done.forEach(delivery -> payloads.delete(tx, delivery));
+        }
+        if (done.size() < rowsMax) {
+            tx.delete(TopicTables.CLEANUPS, cleanup);
+        }
+        return done.size();
+    }
+
+    private void scheduleCleanup(long dueMillis, long dropped) {
+        Keys.Due key = new Keys.Due(topic.id(), dueMillis, subscription);
+        if (!tx.get(TopicTables.CLEANUPS, key).equals(Optional.of(dropped))) {
+            tx.put(TopicTables.CLEANUPS, key, dropped);
+            topic.scheduleSweep(context);
+        }
     }
 
     private void reschedule(OutboundDelivery delivery) {
@@ -143,10 +193,14 @@ final class Backlog {
     private void keepFailed(OutboundDelivery delivery) {
         tx.put(TopicTables.FAILED, key(delivery.number()), delivery);
         count(0, 1, delivery);
+        if (context.moment().format() >= Format.SIXTH) {
+            // One cleanup for the failures of a day.
+            scheduleCleanup(((context.nowMillis() + Limits.FAILED_KEPT_MILLIS) / DAY_MILLIS + 1) * DAY_MILLIS, 0);
+        }
         while (row.failedBytes() > Limits.FAILED_BYTES_MAX) {
             OutboundDelivery oldest = failed(0, 1).get(0);
             forget(oldest);
-            tx.delete(TopicTables.OUTBOUND_MESSAGES, key(oldest.number()));
+            payloads.delete(tx, key(oldest.number()));
         }
     }
 

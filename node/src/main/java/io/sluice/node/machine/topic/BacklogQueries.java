@@ -59,8 +59,7 @@ record BacklogQueries(StoredTopic topic, SubscriptionVersion subscription, View 
                 topic.settings(),
                 due,
                 due.stream()
-                        .map(waiting -> view.get(TopicTables.OUTBOUND_MESSAGES, key(waiting.number()))
-                                .orElseThrow())
+                        .map(waiting -> new OutboundPayloads(topic.id()).read(view, key(waiting.number())))
                         .toList(),
                 nextMillis[0]);
     }

@@ -11,12 +11,18 @@ import io.sluice.node.command.SubscriptionVersion;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicReply;
 import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.model.Limits;
+import io.sluice.node.state.Keys;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Passes messages and reports to the backlogs of their subscriptions. Those of ended subscriptions are dropped. */
 record OutboundRules(StoredTopic topic, ApplyContext context) {
+    /** What a cleanup counts for the rows that it only reads. */
+    private static final int CLEANUP_ROWS = 50;
+
     /** Returns the subscriptions whose backlog is full. */
     List<Long> enqueue(TopicCommand.Enqueue command) {
         List<Long> full = new ArrayList<>();
@@ -54,5 +60,17 @@ record OutboundRules(StoredTopic topic, ApplyContext context) {
     void report(AttemptReport report) {
         topic.subscription(context.tx(), report.subscription())
                 .ifPresent(found -> new Backlog(topic, found.id(), context).report(report));
+    }
+
+    /** Deletes expired deliveries and unused payloads, as many as one entry may. */
+    void cleanUp() {
+        for (int left = Limits.SETTLED_PER_ENTRY_MAX; left > 0; ) {
+            Optional<Keys.Due> due =
+                    topic.nextCleanup(context.tx()).filter(next -> next.dueMillis() <= context.nowMillis());
+            if (due.isEmpty()) {
+                return;
+            }
+            left -= CLEANUP_ROWS + new Backlog(topic, due.get().number(), context).cleanUp(due.get(), left);
+        }
     }
 }

@@ -10,6 +10,7 @@ import io.sluice.node.machine.part.Journal;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.state.Keys;
+import io.sluice.node.state.Table;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
 import io.sluice.node.state.topic.TopicRow;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The rows of a topic as a command or query found them. */
 record StoredTopic(ResourceId id, TopicRow row, TopicStateRow state, Journal journal) {
@@ -88,12 +90,16 @@ record StoredTopic(ResourceId id, TopicRow row, TopicStateRow state, Journal jou
 
     /** The unconfirmed subscription that expires first. */
     Optional<Keys.Due> nextExpiry(View view) {
+        return firstDue(view, TopicTables.UNCONFIRMED);
+    }
+
+    Optional<Keys.Due> nextCleanup(View view) {
+        return firstDue(view, TopicTables.CLEANUPS);
+    }
+
+    private Optional<Keys.Due> firstDue(View view, Table<Keys.Due, ?> table) {
         List<Keys.Due> first = new ArrayList<>();
-        view.scan(
-                TopicTables.UNCONFIRMED,
-                new Keys.Due(id, 0, 0),
-                new Keys.Due(id, Long.MAX_VALUE, 0),
-                (key, mark) -> !first.add(key));
+        view.scan(table, new Keys.Due(id, 0, 0), new Keys.Due(id, Long.MAX_VALUE, 0), (key, mark) -> !first.add(key));
         return first.stream().findFirst();
     }
 
@@ -107,9 +113,9 @@ record StoredTopic(ResourceId id, TopicRow row, TopicStateRow state, Journal jou
         long trim = archive.isEmpty()
                 ? Long.MAX_VALUE
                 : archive.oldestMillis() + now.settings().archiveMillis() + TRIM_DELAY_MILLIS;
-        return Math.min(
-                Math.min(forget, trim),
-                nextExpiry(view).map(Keys.Due::dueMillis).orElse(Long.MAX_VALUE));
+        return Stream.concat(nextExpiry(view).stream(), nextCleanup(view).stream())
+                .map(Keys.Due::dueMillis)
+                .reduce(Math.min(forget, trim), Math::min);
     }
 
     void scheduleSweep(ApplyContext context) {
@@ -142,6 +148,14 @@ record StoredTopic(ResourceId id, TopicRow row, TopicStateRow state, Journal jou
         tx.deleteRange(TopicTables.REPLAYS, key(0), key(-1L));
         tx.deleteRange(TopicTables.ENTRIES, key(""), afterAll);
         removeBacklogs(tx, 0, -1L);
+        // Nothing waits any more, so without a cleanup nothing is shared. Earlier formats must not touch these tables.
+        if (nextCleanup(tx).isPresent()) {
+            tx.deleteRange(TopicTables.CLEANUPS, new Keys.Due(id, 0, 0), new Keys.Due(id, Long.MAX_VALUE, 0));
+            for (var table :
+                    List.of(TopicTables.SHARED_PAYLOADS, TopicTables.PAYLOAD_USES, TopicTables.PAYLOAD_REFERENCES)) {
+                tx.deleteRange(table, new Keys.InLine(id, 0, 0), new Keys.InLine(id, -1L, 0));
+            }
+        }
         Journal.drop(tx, id);
     }
 

@@ -228,6 +228,7 @@ public final class TopicMachine implements KindRules, TopicCommand.Rules<ApplyCo
         StoredTopic.find(context.tx(), resource).ifPresent(topic -> {
             new Deduplication(topic, context).forgetExpired();
             new SubscriptionRules(topic, context).expireUnconfirmed();
+            new OutboundRules(topic, context).cleanUp();
             topic.archive(context.tx())
                     .trim(
                             context.tx(),

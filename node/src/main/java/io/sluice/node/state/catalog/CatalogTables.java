@@ -6,6 +6,7 @@ import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
+import io.sluice.node.state.RowCodec;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
 import io.sluice.node.state.View;
@@ -53,6 +54,13 @@ public final class CatalogTables {
     public static final Table<Keys.Only, Membership> MEMBERS =
             new Table<>(TableId.MEMBERS, Keys.ONLY, CatalogRowsCodec.MEMBERS);
 
+    /**
+     * Masks of message ids, by resource and the first sequence that has the mask. Under resource 0 are the masks that
+     * resources begin with, by the first resource that has each.
+     */
+    public static final Table<Keys.InResource, Long> ID_MASKS =
+            new Table<>(TableId.ID_MASKS, Keys.IN_RESOURCE, RowCodec.NUMBER);
+
     public static final List<Table<?, ?>> ALL = List.of(
             CLUSTER,
             NODES,
@@ -65,7 +73,8 @@ public final class CatalogTables {
             BLOCKS,
             ACTIVE_MOVES,
             ACCESS_KEYS,
-            MEMBERS);
+            MEMBERS,
+            ID_MASKS);
 
     private CatalogTables() {}
 

@@ -8,6 +8,7 @@ import io.sluice.node.command.Replay;
 import io.sluice.node.command.SubscriptionVersion;
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
+import io.sluice.node.state.RowCodec;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
 import io.sluice.node.state.journal.JournalTables;
@@ -59,6 +60,22 @@ public final class TopicTables {
     public static final Table<Keys.InLine, JournalBatch> OUTBOUND_MESSAGES =
             new Table<>(TableId.OUTBOUND_MESSAGES, Keys.IN_LINE, JournalTables.BATCHES.rows());
 
+    /** Payloads that the deliveries to several endpoints begin with, by variant and message number. */
+    public static final Table<Keys.InLine, JournalBatch> SHARED_PAYLOADS =
+            new Table<>(TableId.SHARED_PAYLOADS, Keys.IN_LINE, JournalTables.BATCHES.rows());
+
+    /** How many deliveries refer to a shared payload, under its key. */
+    public static final Table<Keys.InLine, Long> PAYLOAD_USES =
+            new Table<>(TableId.PAYLOAD_USES, Keys.IN_LINE, RowCodec.NUMBER);
+
+    /** Which shared payload a delivery has, by subscription and delivery. */
+    public static final Table<Keys.InLine, Long> PAYLOAD_REFERENCES =
+            new Table<>(TableId.PAYLOAD_REFERENCES, Keys.IN_LINE, RowCodec.NUMBER);
+
+    /** Work for sweeps, by time and subscription: the last dropped delivery, or 0 if failed deliveries expire. */
+    public static final Table<Keys.Due, Long> CLEANUPS =
+            new Table<>(TableId.BACKLOG_CLEANUPS, Keys.DUE, RowCodec.NUMBER);
+
     /** By subscription, due time and delivery. */
     public static final Table<Keys.DueInLine, OutboundDelivery> WAITING =
             new Table<>(TableId.WAITING_DELIVERIES, Keys.DUE_IN_LINE, TopicRowsCodec.DELIVERY);
@@ -87,6 +104,10 @@ public final class TopicTables {
             REPLAYS,
             BACKLOGS,
             OUTBOUND_MESSAGES,
+            SHARED_PAYLOADS,
+            PAYLOAD_USES,
+            PAYLOAD_REFERENCES,
+            CLEANUPS,
             WAITING,
             FAILED,
             ATTEMPTS,

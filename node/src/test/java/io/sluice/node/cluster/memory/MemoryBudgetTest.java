@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class MemoryBudgetTest {
@@ -99,5 +100,25 @@ final class MemoryBudgetTest {
             granted++;
         }
         return granted;
+    }
+
+    @Test
+    void aSlowCallerLosesItsMemoryOnlyWhenAnotherNeedsIt() {
+        MemoryBudget small = new MemoryBudget(8 * MIB);
+        Reservation slow = small.open("a");
+        Reservation recent = small.open("a");
+        slow.countAnyway(4 * MIB);
+        recent.countAnyway(MIB);
+        slow.awaitCaller(slow::close);
+        IntStream.range(0, 2 * MemoryBudget.CALLER_TICKS_MAX).forEach(second -> small.tick());
+        assertThat(small.usedBytes()).isEqualTo(5 * MIB);
+
+        recent.awaitCaller(recent::close);
+        CompletableFuture<Void> needed = small.open("a").growTo(2 * MIB, LONG_WAIT);
+        assertThat(needed).isNotDone();
+        small.tick();
+
+        assertThat(needed).isCompleted();
+        assertThat(small.usedBytes()).isEqualTo(3 * MIB);
     }
 }

@@ -2,7 +2,6 @@ package io.sluice.node.edge.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.access.Identity;
@@ -24,15 +23,10 @@ final class AccessTest {
     })
     void aTenantAdministersOnlyIfItsKeySaysSo(String account, String pattern, boolean allowed) {
         Identity identity = new Identity(account, "key", "id", new Scope(List.of(pattern), List.of("*")), false);
-        ApiCall call = new ApiCall(
-                0,
-                new Caller(identity, Optional.empty(), false),
-                Action.ofAdministration("OpenSnapshot"),
-                Optional.empty(),
-                true,
-                MemoryBudget.ofHeap().open(account));
+        Caller caller = new Caller(identity, Optional.empty(), false);
 
-        boolean decided = Access.ofCluster(call, "operator").match(action -> true, denial -> false);
+        boolean decided = Access.ofCluster(caller, Action.ofAdministration("OpenSnapshot"), "operator")
+                .match(action -> true, denial -> false);
 
         assertThat(decided).isEqualTo(allowed);
     }

@@ -18,16 +18,21 @@ import io.netty.util.concurrent.Promise;
 import io.sluice.node.command.NodeAddress;
 import io.sluice.node.edge.out.Answer.Verdict;
 import io.sluice.node.model.NodeId;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -168,6 +173,27 @@ final class HttpPosterTest {
     private static void pour(HttpResponseWriter response) {
         if (response.tryWrite(HttpData.ofAscii("x".repeat(1000)))) {
             var unused = response.whenConsumed().thenRunAsync(() -> pour(response));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/a%40b/c%3Ad//e", "/run?sp=%2Fx&sig=a%2Bb%3D&team=night%20shift"})
+    void theTargetArrivesAsItWasWritten(String target) throws IOException {
+        try (ServerSocket hook = new ServerSocket(0, 1, OPEN);
+                HttpPoster poster = poster(PATIENT)) {
+            CompletableFuture<Boolean> written = new CompletableFuture<>();
+            CompletableFuture<Answer> answer = poster.post(
+                    URI.create("http://127.0.0.1:" + hook.getLocalPort() + target),
+                    Map.of(),
+                    new byte[1],
+                    () -> written.complete(true));
+            try (Socket socket = hook.accept()) {
+                assertThat(new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))
+                                .readLine())
+                        .isEqualTo("POST " + target + " HTTP/1.1");
+                assertThat(written).succeedsWithin(PATIENT);
+                assertThat(answer).isNotDone();
+            }
         }
     }
 

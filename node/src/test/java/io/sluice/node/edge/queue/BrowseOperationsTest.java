@@ -68,7 +68,7 @@ final class BrowseOperationsTest {
         assertThat(message.getBodySize()).isEqualTo(9);
         assertThat(message.getState()).isEqualTo(MessageState.MESSAGE_STATE_IN_FLIGHT);
         assertThat(message.getMessageId())
-                .isEqualTo(MessageIds.of(api.router.placed("jobs").resource(), 5));
+                .isEqualTo(MessageIds.UNMASKED.of(api.router.placed("jobs").resource(), 5));
         assertThat(message.getReceiveCount()).isEqualTo(2);
         assertThat(message.getDueMillis()).isEqualTo(1_000_005);
         assertThat(message.getMessageAttributesOrThrow("color").getStringValue())

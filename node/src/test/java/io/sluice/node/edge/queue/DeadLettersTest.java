@@ -295,7 +295,7 @@ final class DeadLettersTest {
                         .build())
                 .getMessages(0);
 
-        assertThat(message.getMessageId()).isEqualTo(MessageIds.of(source, 5));
+        assertThat(message.getMessageId()).isEqualTo(MessageIds.UNMASKED.of(source, 5));
         assertThat(message.getAttributesMap()).isEqualTo(Map.of("DeadLetterQueueSourceArn", ARN + "jobs"));
         assertThat(message.getDeadLetter())
                 .isEqualTo(DeadLetterStory.newBuilder()
@@ -352,11 +352,11 @@ final class DeadLettersTest {
                         .build())
                 .getMessages(0);
 
-        assertThat(message.getMessageId()).isEqualTo(MessageIds.of(source, 5));
+        assertThat(message.getMessageId()).isEqualTo(MessageIds.UNMASKED.of(source, 5));
         assertThat(message.getAttributesMap())
                 .isEqualTo(Map.of(
                         "MessageDeduplicationId",
-                        MessageIds.of(source, 5),
+                        MessageIds.UNMASKED.of(source, 5),
                         "MessageGroupId",
                         "g",
                         "DeadLetterQueueSourceArn",

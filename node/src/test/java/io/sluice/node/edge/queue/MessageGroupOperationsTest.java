@@ -111,7 +111,7 @@ final class MessageGroupOperationsTest {
                         .setState("parked")
                         .setVisible(2)
                         .setInFlight(1)
-                        .setHeadMessageId(MessageIds.of(queue(), 5))
+                        .setHeadMessageId(MessageIds.UNMASKED.of(queue(), 5))
                         .setHeadReceiveCount(3)
                         .setSinceTimestamp(FakeQueue.NOW_MILLIS)
                         .setBlockedUntilTimestamp(FakeQueue.NOW_MILLIS + 1_000)
@@ -162,7 +162,7 @@ final class MessageGroupOperationsTest {
                 .setMessageGroupId("g")
                 .build());
 
-        assertThat(skipped).isEqualTo(MessageIds.of(queue(), 5));
+        assertThat(skipped).isEqualTo(MessageIds.UNMASKED.of(queue(), 5));
         assertThat(parked).isNotNull();
         assertThat(resumed).isNotNull();
         assertThat(changes())

@@ -88,7 +88,7 @@ public final class QueueApi implements AutoCloseable {
         try {
             server = InProcessServerBuilder.forName(name)
                     .directExecutor()
-                    .addStreamTracerFactory(GrpcAdmission.factory(MemoryBudget.ofHeap()))
+                    .addStreamTracerFactory(GrpcAdmission.factory(MemoryBudget.ofHeap(), Map.of()))
                     .addService(endpoint)
                     .intercept(new ApiMetrics(meters))
                     .build()

@@ -67,14 +67,14 @@ final class RedriveOperationsTest {
                 .setSelection(DeadLetterSelection.newBuilder()
                         .addReasons("broken")
                         .addSourceQueues("orders")
-                        .addMessageIds(MessageIds.of(orders, 5))
+                        .addMessageIds(MessageIds.UNMASKED.of(orders, 5))
                         .setExpression("receives > 2"))
                 .build());
 
         assertThat(page.getGroups(0).getReason()).isEqualTo("broken");
         assertThat(page.getGroups(0).getSourceQueue()).isEqualTo("orders");
         assertThat(page.getGroups(0).getCount()).isEqualTo(17);
-        assertThat(page.getGroups(0).getMessageIds(0)).isEqualTo(MessageIds.of(orders, 5));
+        assertThat(page.getGroups(0).getMessageIds(0)).isEqualTo(MessageIds.UNMASKED.of(orders, 5));
         assertThat(page.getMore()).isTrue();
         assertThat(api.router.browses.get(0).filter().expression()).isEqualTo("receives > 2");
         assertThat(api.router.browses.get(0).filter().selection()).hasValueSatisfying(selection -> {

@@ -70,7 +70,8 @@ final class TraceOperationsTest {
                                 .build());
         QueueQuery.Trace asked = api.router.traces.get(0);
         assertThat(asked.queue()).isEqualTo(api.router.placed("orders").resource());
-        assertThat(MessageIds.of(asked.originQueue(), asked.originSequence())).isEqualTo(id);
+        assertThat(MessageIds.UNMASKED.of(asked.originQueue(), asked.originSequence()))
+                .isEqualTo(id);
     }
 
     @Test

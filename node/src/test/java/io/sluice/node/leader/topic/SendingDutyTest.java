@@ -30,6 +30,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Endpoints with endless backlogs, which answer in the order of the requests. */
 final class SendingDutyTest {
@@ -47,6 +49,8 @@ final class SendingDutyTest {
     private long firstDead = Long.MAX_VALUE;
     private long numbers;
     private int reads;
+    private int messageBytes = 1_024;
+    private boolean takesBodies;
 
     private final SendingDuty duty = new SendingDuty(
             CompletableFuture.completedFuture(new TopicDelivery.Parts(
@@ -106,6 +110,25 @@ final class SendingDutyTest {
         assertThat(requests).hasSize(32);
     }
 
+    @ParameterizedTest
+    @CsvSource({"300, true", "40, false"})
+    void endpointsThatHangOnLargeMessagesDelayNobody(int endpoints, boolean connected) {
+        messageBytes = 250_000;
+        takesBodies = connected;
+        firstDead = 1;
+        wake(endpoints);
+        for (int tick = 0; tick < 10; tick++) {
+            duty.tick();
+            runTasks();
+        }
+
+        duty.notice(new Effect.Outbound(TOPIC, 0));
+        runTasks();
+
+        assertThat(sent).hasSize(endpoints + 1);
+        assertThat(requests).isNotEmpty();
+    }
+
     private void wake(int endpoints) {
         LongStream.rangeClosed(1, endpoints).forEach(id -> duty.notice(new Effect.Outbound(TOPIC, id)));
         runTasks();
@@ -128,7 +151,7 @@ final class SendingDutyTest {
         reads++;
         TopicQuery.DueDeliveries due = (TopicQuery.DueDeliveries) query;
         List<OutboundDelivery> deliveries = LongStream.range(numbers, numbers + due.countMax())
-                .mapToObj(number -> new OutboundDelivery(number, DeliveryKind.NOTIFICATION, 0, 0, 1_024))
+                .mapToObj(number -> new OutboundDelivery(number, DeliveryKind.NOTIFICATION, 0, 0, messageBytes))
                 .toList();
         numbers += deliveries.size();
         return new TopicReply.DueDeliveries(
@@ -156,7 +179,11 @@ final class SendingDutyTest {
                 }
 
                 @Override
-                public CompletableFuture<Sent> send(OutboundDelivery delivery, JournalBatch message, long nowMillis) {
+                public CompletableFuture<Sent> send(
+                        OutboundDelivery delivery, JournalBatch message, long nowMillis, Runnable written) {
+                    if (takesBodies) {
+                        written.run();
+                    }
                     sent.merge(subscription.id(), 1, Integer::sum);
                     CompletableFuture<Sent> answer = new CompletableFuture<>();
                     (subscription.id() < firstDead ? requests : hanging).add(answer);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.node.command.Bytes;
 import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.ClusterMember;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.ConsumerCommand;
@@ -16,6 +18,7 @@ import io.sluice.node.command.MessageOrigin;
 import io.sluice.node.command.MessageSnapshot;
 import io.sluice.node.command.NodeAddress;
 import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.Pipe;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.ShardPosition;
@@ -23,6 +26,7 @@ import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicSettings;
+import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.fixture.MemoryStore;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.machine.part.Journal;
@@ -44,6 +48,7 @@ import io.sluice.node.state.stream.StreamTables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -140,6 +145,35 @@ final class TabletCutsTest {
                         .orElseThrow()
                         .next())
                 .isZero();
+    }
+
+    @Test
+    void restoredMessagesKeepTheirIdsAndNewOnesGetOthers() {
+        MessageIds ids = new MessageIds(resource -> (CatalogReply.IdMasks)
+                catalog.read(view -> catalog.machine.query(view, new CatalogQuery.GetIdMasks(resource), 1)));
+        receiver.apply(new QueueCommand.Send(
+                QUEUE,
+                List.of(
+                        new Outgoing(Bytes.EMPTY, 1, OptionalLong.empty()),
+                        new Outgoing(Bytes.EMPTY, 1, OptionalLong.of(1_000)))));
+        List<Long> sequences = List.of(1L, QueueTables.DELAYED_SPACE + 1, 2L, QueueTables.DELAYED_SPACE + 2);
+        List<String> before =
+                sequences.stream().map(sequence -> ids.of(QUEUE, sequence)).toList();
+        String published = ids.of(TOPIC, 100);
+
+        refound();
+
+        List<String> after =
+                sequences.stream().map(sequence -> ids.of(QUEUE, sequence)).toList();
+        assertThat(before).doesNotContain(MessageIds.UNMASKED.of(QUEUE, 1));
+        assertThat(after).startsWith(before.get(0), before.get(1)).doesNotContain(before.get(2), before.get(3));
+        assertThat(after)
+                .map(id -> ids.read(id).orElseThrow())
+                .isEqualTo(sequences.stream()
+                        .map(sequence -> new MessageIds.Origin(QUEUE, sequence))
+                        .toList());
+        assertThat(ids.read(before.get(2))).as("an id from after the backup").isEmpty();
+        assertThat(ids.of(TOPIC, 100)).isNotEqualTo(published);
     }
 
     private ResourceId createStream() {

@@ -35,7 +35,7 @@ public final class BrowseOperations {
 
     public BrowseOperations(QueueRouting routing, QueueAddresses addresses) {
         this.routing = routing;
-        this.views = new BrowsedMessages(addresses);
+        this.views = new BrowsedMessages(addresses, routing.messageIds());
     }
 
     /** The parameters that both operations share. */
@@ -129,7 +129,7 @@ public final class BrowseOperations {
                 : Validated.bad(QueueErrors.value(value, parameter, "Must be between " + least + " and " + most + "."));
     }
 
-    private static Validated<BrowseFilter> filter(Asked asked) {
+    private Validated<BrowseFilter> filter(Asked asked) {
         io.sluice.api.v1.BrowseFilter given = asked.filter();
         List<BrowsedState> states = new ArrayList<>();
         for (int number : given.getStatesValueList()) {
@@ -145,7 +145,8 @@ public final class BrowseOperations {
                     QueueErrors.value(min, "MinAgeMillis", "Must not be negative, nor greater than MaxAgeMillis."));
         }
         Validated<Optional<Selection>> selection = given.hasDeadLetters()
-                ? Selections.of(given.getDeadLetters()).then(one -> Validated.good(Optional.of(one)))
+                ? Selections.of(routing.messageIds(), given.getDeadLetters())
+                        .then(one -> Validated.good(Optional.of(one)))
                 : Validated.good(Optional.empty());
         return selection.then(dead -> Validated.good(
                 new BrowseFilter(states, given.getMessageGroupId(), min, max, asked.expression(), dead)));

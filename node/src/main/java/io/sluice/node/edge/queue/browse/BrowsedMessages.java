@@ -22,8 +22,10 @@ import io.sluice.record.v1.PayloadRecord;
 /** Converts messages that were read without receiving them into API responses. */
 final class BrowsedMessages {
     private final QueueAddresses addresses;
+    private final MessageIds ids;
 
-    BrowsedMessages(QueueAddresses addresses) {
+    BrowsedMessages(QueueAddresses addresses, MessageIds ids) {
+        this.ids = ids;
         this.addresses = addresses;
     }
 
@@ -64,10 +66,10 @@ final class BrowsedMessages {
     }
 
     /** The message id. A dead letter keeps the id that it got in its first queue. */
-    private static String id(LocatedResource queue, BrowseEntry one) {
+    private String id(LocatedResource queue, BrowseEntry one) {
         return one.origin()
-                .map(origin -> MessageIds.of(origin.queue(), origin.sequence()))
-                .orElseGet(() -> MessageIds.of(queue.id(), one.sequence()));
+                .map(origin -> ids.of(origin.queue(), origin.sequence()))
+                .orElseGet(() -> ids.of(queue.id(), one.sequence()));
     }
 
     /** Truncates UTF-8 text to at most this many bytes without splitting a character. */

@@ -16,7 +16,7 @@ import java.util.Optional;
 public final class Selections {
     private Selections() {}
 
-    static Validated<Selection> of(DeadLetterSelection given) {
+    static Validated<Selection> of(MessageIds messageIds, DeadLetterSelection given) {
         if (given.getReasonsCount() > Limits.SELECTED_MAX
                 || given.getSourceQueuesCount() > Limits.SELECTED_MAX
                 || given.getMessageIdsCount() > Limits.SELECTED_MAX) {
@@ -25,7 +25,7 @@ public final class Selections {
         }
         List<Selection.Id> ids = new ArrayList<>();
         for (String text : given.getMessageIdsList()) {
-            Optional<MessageIds.Origin> id = MessageIds.read(text);
+            Optional<MessageIds.Origin> id = messageIds.read(text);
             if (id.isEmpty()) {
                 return Validated.bad(QueueErrors.value(text, "MessageIds", "It is no message id of this cluster."));
             }
@@ -36,11 +36,12 @@ public final class Selections {
     }
 
     /** A filter for the selected dead letters in these states; an empty list means all states. */
-    public static Validated<BrowseFilter> filter(DeadLetterSelection given, List<BrowsedState> states) {
+    public static Validated<BrowseFilter> filter(
+            MessageIds messageIds, DeadLetterSelection given, List<BrowsedState> states) {
         Validated<String> expression = given.getExpression().isEmpty()
                 ? Validated.good("")
                 : MessageExpression.of(given.getExpression()).then(made -> Validated.good(given.getExpression()));
-        return expression.then(text -> of(given)
+        return expression.then(text -> of(messageIds, given)
                 .then(selection ->
                         Validated.good(new BrowseFilter(states, "", 0, Long.MAX_VALUE, text, Optional.of(selection)))));
     }

@@ -30,7 +30,6 @@ import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.queue.routing.QueuePages;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.LocatedResource;
-import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.edge.resource.PageTokens;
 import io.sluice.node.model.Limits;
 import java.util.Locale;
@@ -87,7 +86,7 @@ public final class MessageGroupOperations {
                                 .then(group -> Validated.good(new GroupChange.Skip(group, request.getDiscard()))))
                 .thenApply(reply -> SkipMessageGroupHeadResponse.newBuilder()
                         .setMessageId(reply.skipped()
-                                .map(origin -> MessageIds.of(origin.queue(), origin.sequence()))
+                                .map(origin -> routing.messageIds().of(origin.queue(), origin.sequence()))
                                 .orElse(""))
                         .build());
     }
@@ -193,7 +192,7 @@ public final class MessageGroupOperations {
         return token.matches("[0-9]{1,18}") ? Validated.good(Long.parseLong(token)) : QueuePages.foreign();
     }
 
-    private static ListMessageGroupsResponse page(QueueReply.Groups groups) {
+    private ListMessageGroupsResponse page(QueueReply.Groups groups) {
         ListMessageGroupsResponse.Builder page = ListMessageGroupsResponse.newBuilder()
                 .setOnPoison(text(groups.policy().action()))
                 .setMaxReceiveCount(groups.policy().receivesMax())
@@ -206,7 +205,7 @@ public final class MessageGroupOperations {
                     .setInFlight(group.inFlight())
                     .setDelayed(group.delayed())
                     .setHeadMessageId(group.head()
-                            .map(origin -> MessageIds.of(origin.queue(), origin.sequence()))
+                            .map(origin -> routing.messageIds().of(origin.queue(), origin.sequence()))
                             .orElse(""))
                     .setHeadReceiveCount(group.headReceives())
                     .setSinceTimestamp(group.sinceMillis())

@@ -20,6 +20,7 @@ import java.util.List;
 /** Converts received messages into API responses, with the attributes that one receiver has requested. */
 public final class MessageView {
     private final Receipts receipts;
+    private final MessageIds ids;
     private final Digests digests;
     private final SystemAttributes system;
     private final AttributeFilter filter;
@@ -29,12 +30,13 @@ public final class MessageView {
         this.receipts = maker.receipts();
         this.digests = maker.digests();
         this.addresses = maker.addresses();
+        this.ids = maker.ids();
         this.system = system;
         this.filter = filter;
     }
 
     /** Creates views from services that all views of this node share. */
-    public record Maker(Receipts receipts, Digests digests, QueueAddresses addresses) {
+    public record Maker(Receipts receipts, Digests digests, QueueAddresses addresses, MessageIds ids) {
         /** Creates the view for a receiver that requests these attributes. */
         public Validated<MessageView> view(List<String> system, List<String> formerSystem, List<String> user) {
             return SystemAttributes.of(system, formerSystem)
@@ -47,8 +49,8 @@ public final class MessageView {
         PayloadRecord payload = Payloads.open(received.payload());
         Message.Builder message = Message.newBuilder()
                 .setMessageId(received.origin()
-                        .map(origin -> MessageIds.of(origin.queue(), origin.sequence()))
-                        .orElseGet(() -> MessageIds.of(queue, received.sequence())))
+                        .map(origin -> ids.of(origin.queue(), origin.sequence()))
+                        .orElseGet(() -> ids.of(queue, received.sequence())))
                 .setReceiptHandle(receipts.seal(queue, received.sequence(), received.lease()))
                 .setMd5OfBody(Digests.hex(payload.getBodyMd5().toByteArray()))
                 .setBodyBytes(payload.getBody());

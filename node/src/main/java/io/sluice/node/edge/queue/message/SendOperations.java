@@ -22,7 +22,6 @@ import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.BatchRules;
 import io.sluice.node.edge.resource.LocatedResource;
-import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.edge.resource.SequenceNumbers;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +57,7 @@ public final class SendOperations {
             QueueReply.SentOne one = QueueRouting.expect(
                     QueueReply.SentOne.class, sent.messages().get(0), queue.name());
             return SendMessageResponse.newBuilder()
-                    .setMessageId(MessageIds.of(queue.id(), one.sequence()))
+                    .setMessageId(routing.messageIds().of(queue.id(), one.sequence()))
                     .setMd5OfMessageBody(message.bodyMd5())
                     .setMd5OfMessageAttributes(message.attributesMd5())
                     .setMd5OfMessageSystemAttributes(message.systemMd5())
@@ -130,7 +129,7 @@ public final class SendOperations {
                 });
     }
 
-    private static void write(
+    private void write(
             SendMessageBatchResponse.Builder response,
             LocatedResource queue,
             String name,
@@ -146,7 +145,7 @@ public final class SendOperations {
         QueueReply.SentOne one = (QueueReply.SentOne) reply;
         response.addSuccessful(SendMessageBatchResultEntry.newBuilder()
                 .setId(name)
-                .setMessageId(MessageIds.of(queue.id(), one.sequence()))
+                .setMessageId(routing.messageIds().of(queue.id(), one.sequence()))
                 .setMd5OfMessageBody(message.bodyMd5())
                 .setMd5OfMessageAttributes(message.attributesMd5())
                 .setMd5OfMessageSystemAttributes(message.systemMd5())

@@ -6,7 +6,6 @@ import io.sluice.node.command.QueueReply.ReceivedOne;
 import io.sluice.node.edge.call.Validated;
 import io.sluice.node.edge.queue.routing.QueueAddresses;
 import io.sluice.node.edge.queue.routing.QueueErrors;
-import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.edge.resource.SequenceNumbers;
 import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.ResourceName;
@@ -121,7 +120,7 @@ final class SystemAttributes {
         }
         boolean fifo = !payload.getDeduplicationId().isEmpty();
         if (deduplication && fifo) {
-            message.putAttributes(DEDUPLICATION_ID, deduplicationId(received, payload));
+            message.putAttributes(DEDUPLICATION_ID, deduplicationId(received, payload, message.getMessageId()));
         }
         if (sequence && fifo) {
             message.putAttributes(SEQUENCE_NUMBER, SequenceNumbers.of(received.sequence()));
@@ -132,10 +131,10 @@ final class SystemAttributes {
      * The deduplication id of a dead letter is its message id, as on AWS, because two dead letters may have had the
      * same deduplication id.
      */
-    private static String deduplicationId(ReceivedOne received, PayloadRecord payload) {
+    private static String deduplicationId(ReceivedOne received, PayloadRecord payload, String messageId) {
         return received.origin()
                 .filter(origin -> !origin.source().equals(MessageOrigin.NO_QUEUE))
-                .map(origin -> MessageIds.of(origin.queue(), origin.sequence()))
+                .map(origin -> messageId)
                 .orElseGet(payload::getDeduplicationId);
     }
 }

@@ -50,8 +50,9 @@ public final class TraceOperations {
                         .thenApply(reply -> shown(QueueRouting.expect(QueueReply.Traced.class, reply, queue.name()))));
     }
 
-    private static Validated<MessageIds.Origin> origin(String messageId) {
-        return MessageIds.read(messageId)
+    private Validated<MessageIds.Origin> origin(String messageId) {
+        return routing.messageIds()
+                .read(messageId)
                 .map(Validated::good)
                 .orElseGet(() -> Validated.bad(QueueErrors.value(
                         messageId, "MessageId", "It is the id that a send or a receive of the message has given.")));

@@ -65,7 +65,7 @@ public final class RedriveOperations {
         }
         return routing.locate(call, request.getQueueUrl())
                 .thenCompose(queue -> BrowseCursors.read(request.getCursor(), queue.id())
-                        .compose(cursor -> Selections.filter(request.getSelection(), List.of())
+                        .compose(cursor -> Selections.filter(routing.messageIds(), request.getSelection(), List.of())
                                 .compose(filter -> routing.query(
                                         call,
                                         queue.tablet(),
@@ -86,7 +86,7 @@ public final class RedriveOperations {
                 scannedMax);
     }
 
-    private static ListDeadLetterGroupsResponse shown(LocatedResource queue, QueueReply.DeadLetterCounts counts) {
+    private ListDeadLetterGroupsResponse shown(LocatedResource queue, QueueReply.DeadLetterCounts counts) {
         ListDeadLetterGroupsResponse.Builder page = ListDeadLetterGroupsResponse.newBuilder()
                 .setCursor(BrowseCursors.of(queue.id(), counts.next()))
                 .setMore(counts.more())
@@ -101,7 +101,7 @@ public final class RedriveOperations {
                     .setFirstTimestamp(count.firstMillis())
                     .setLastTimestamp(count.lastMillis())
                     .addAllMessageIds(count.ids().stream()
-                            .map(id -> MessageIds.of(id.queue(), id.sequence()))
+                            .map(id -> routing.messageIds().of(id.queue(), id.sequence()))
                             .toList()));
         }
         return page.build();
@@ -115,7 +115,7 @@ public final class RedriveOperations {
         }
         return routing.locate(call, request.getQueueUrl())
                 .thenCompose(source -> takes(call, source))
-                .thenCompose(source -> Selections.filter(request.getSelection(), List.of())
+                .thenCompose(source -> Selections.filter(routing.messageIds(), request.getSelection(), List.of())
                         .compose(filter -> destination(call, request.getDestinationQueueUrl(), source)
                                 .thenCompose(destination -> start(call, request, source, filter, destination))));
     }

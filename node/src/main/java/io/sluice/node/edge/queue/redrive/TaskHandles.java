@@ -27,7 +27,7 @@ final class TaskHandles {
     static String of(ResourceId queue, long number, String sourceArn) {
         String document = JsonNodeFactory.instance
                 .objectNode()
-                .put(TASK, MessageIds.of(queue, number))
+                .put(TASK, MessageIds.UNMASKED.of(queue, number))
                 .put(SOURCE, sourceArn)
                 .toString();
         return Base64.getEncoder().encodeToString(document.getBytes(StandardCharsets.UTF_8));
@@ -42,8 +42,8 @@ final class TaskHandles {
             return Validated.bad(QueueErrors.taskHandle());
         }
         return QueueArn.parse(document.path(SOURCE).asText())
-                .map(arn -> Validated.good(
-                        new Read(arn, MessageIds.read(document.path(TASK).asText()))))
+                .map(arn -> Validated.good(new Read(
+                        arn, MessageIds.UNMASKED.read(document.path(TASK).asText()))))
                 .orElseGet(() -> Validated.bad(QueueErrors.taskHandle()));
     }
 

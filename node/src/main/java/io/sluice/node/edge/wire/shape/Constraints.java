@@ -171,6 +171,9 @@ public final class Constraints {
                 before = ", ";
             }
             text.append(given.entries().isEmpty() ? "{}" : "}");
+        } else if (value instanceof Structure given) {
+            // Its members may be users' data, and errors end up in logs.
+            text.append(given.shape().name());
         } else {
             text.append(value);
         }

@@ -94,14 +94,16 @@ final class ReceiptsTest {
         long[] sequences = {0, 1, Long.MAX_VALUE, Long.MIN_VALUE, -1, 0x4000_0000_0000_0000L};
         for (long number : numbers) {
             for (long sequence : sequences) {
-                String id = MessageIds.of(new ResourceId(number), sequence);
+                String id = MessageIds.UNMASKED.of(new ResourceId(number), sequence);
 
                 assertThat(id).matches("[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}");
-                assertThat(MessageIds.read(id)).contains(new MessageIds.Origin(new ResourceId(number), sequence));
+                assertThat(MessageIds.UNMASKED.read(id))
+                        .contains(new MessageIds.Origin(new ResourceId(number), sequence));
             }
         }
-        assertThat(MessageIds.read("not an id")).isEmpty();
-        assertThat(MessageIds.read("7c9e6679-7425-40de-944b-e07fc1f90ae7")).isEmpty();
+        assertThat(MessageIds.UNMASKED.read("not an id")).isEmpty();
+        assertThat(MessageIds.UNMASKED.read("7c9e6679-7425-40de-944b-e07fc1f90ae7"))
+                .isEmpty();
     }
 
     @Test
