@@ -20,9 +20,12 @@
 
   <modules>
     <module>proto</module>
-    <module>client</module>
-    <module>client/aws-bench</module>
+    <module>proto/internal</module>
+    <module>proto/codegen</module>
     <module>node</module>
+    <module>client</module>
+    <module>client/cli</module>
+    <module>client/aws-bench</module>
     <module>cluster-tests/foreign-clients</module>
     <module>cluster-tests</module>
   </modules>
@@ -53,6 +56,7 @@
     <eventstream.version>1.0.1</eventstream.version>
     <angus.mail.version>2.0.5</angus.mail.version>
     <jsmpp.version>3.0.2</jsmpp.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <guava.version>33.8.0-jre</guava.version>
     <jspecify.version>1.0.1</jspecify.version>
 
@@ -151,6 +155,21 @@
       <dependency>
         <groupId>io.sluice</groupId>
         <artifactId>sluice-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sluice</groupId>
+        <artifactId>sluice-proto-internal</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sluice</groupId>
+        <artifactId>sluice-codegen</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sluice</groupId>
+        <artifactId>sluice-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
 
@@ -258,6 +277,11 @@
         <groupId>org.jsmpp</groupId>
         <artifactId>jsmpp</artifactId>
         <version>${jsmpp.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>com.icegreen</groupId>

@@ -17,7 +17,12 @@
   <dependencies>
     <dependency>
       <groupId>io.sluice</groupId>
-      <artifactId>sluice-client</artifactId>
+      <artifactId>sluice-cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.sluice</groupId>
+      <artifactId>sluice-proto-internal</artifactId>
+      <scope>test</scope>
     </dependency>
     <!-- Only the build order: nodes run as processes from node/target, never on this class path. -->
     <dependency>
@@ -50,12 +55,6 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
-    </dependency>
-    <!-- For the command line, which the tests call in their own JVM. -->
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-      <scope>test</scope>
     </dependency>
     <!-- Changes a dead node's rows behind its back. -->
     <dependency>
@@ -175,7 +174,7 @@
           <excludedGroups>${cluster.excluded}</excludedGroups>
           <systemPropertyVariables>
             <sluice.node.jar>${project.basedir}/../node/target/sluice-node.jar</sluice.node.jar>
-            <sluice.cli.jar>${project.basedir}/../client/target/sluice-cli.jar</sluice.cli.jar>
+            <sluice.cli.jar>${project.basedir}/../client/cli/target/sluice-cli.jar</sluice.cli.jar>
           </systemPropertyVariables>
         </configuration>
       </plugin>

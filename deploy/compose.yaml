@@ -12,6 +12,7 @@ x-node: &node
   restart: on-failure
   stop_grace_period: 20s
 x-environment: &environment
+  SLUICE_JVM_OPTS: -Xms640m -Xmx640m # the three share one machine
   SLUICE_CLUSTER_MEMBERS: >-
     [{id: n1, host: n1, grpcPort: 4565, httpPort: 4566, peerPort: 4567, raftPort: 4568},
     {id: n2, host: n2, grpcPort: 4565, httpPort: 4566, peerPort: 4567, raftPort: 4568},

@@ -2,6 +2,7 @@
 version: v2
 modules:
   - path: src/main/proto
+  - path: internal/src/main/proto
 lint:
   use:
     - STANDARD

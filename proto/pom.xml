@@ -12,7 +12,7 @@
 
   <artifactId>sluice-proto</artifactId>
   <name>sluice-proto</name>
-  <description>Three contracts: the public API, node to node, and what is written to log and disk.</description>
+  <description>The public API, and the checks of all three contracts.</description>
 
   <properties>
     <contract.directory>${project.basedir}/src/test/resources</contract.directory>
@@ -76,7 +76,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Travels in the jar: the golden test, documents and dynamic clients read it. Apart from the
+            <!-- Travels in the jar: documents and dynamic clients read it. Apart from the
                  Java above, because a run that writes descriptors cannot be incremental. -->
             <id>descriptors</id>
             <goals>
@@ -87,6 +87,26 @@
               <registerAsCompilationRoot>false</registerAsCompilationRoot>
               <outputDirectory>${project.build.directory}/descriptors</outputDirectory>
               <outputDescriptorFile>${project.build.outputDirectory}/sluice.binpb</outputDescriptorFile>
+              <outputDescriptorIncludeImports>true</outputDescriptorIncludeImports>
+              <outputDescriptorIncludeSourceInfo>true</outputDescriptorIncludeSourceInfo>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- All three contracts, for the golden test and for buf. -->
+            <id>all-descriptors</id>
+            <goals>
+              <goal>generate</goal>
+            </goals>
+            <configuration>
+              <sourceDirectories>
+                <sourceDirectory>${project.basedir}/src/main/proto</sourceDirectory>
+                <sourceDirectory>${project.basedir}/internal/src/main/proto</sourceDirectory>
+              </sourceDirectories>
+              <embedSourcesInClassOutputs>false</embedSourcesInClassOutputs>
+              <javaEnabled>false</javaEnabled>
+              <registerAsCompilationRoot>false</registerAsCompilationRoot>
+              <outputDirectory>${project.build.directory}/descriptors</outputDirectory>
+              <outputDescriptorFile>${project.build.directory}/contracts.binpb</outputDescriptorFile>
               <outputDescriptorIncludeImports>true</outputDescriptorIncludeImports>
               <outputDescriptorIncludeSourceInfo>true</outputDescriptorIncludeSourceInfo>
             </configuration>
@@ -201,6 +221,7 @@
                   <executable>${buf.executable}</executable>
                   <arguments>
                     <argument>breaking</argument>
+                    <argument>${project.build.directory}/contracts.binpb</argument>
                     <argument>--against</argument>
                     <argument>${contract.directory}/contract.binpb</argument>
                   </arguments>

@@ -19,7 +19,7 @@
     <!-- The command line has it on its class path already. -->
     <dependency>
       <groupId>io.sluice</groupId>
-      <artifactId>sluice-client</artifactId>
+      <artifactId>sluice-cli</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -1,89 +1,38 @@
-# shellcheck shell=bash
-# Finds Java, and the options for a node. Read by deploy/sluice and deploy/sluice-node.
+# shellcheck shell=bash disable=SC2034 # each script that reads this file uses some of its variables
+# Finds Java and the jars, in the source tree or in an unpacked release. Read by sluice and sluice-node, which set
+# `root` and `launcher`.
 
-java_bin() {
-    local java=${JAVA_HOME:+$JAVA_HOME/bin/}java
-    command -v "$java" || die "no java on the PATH; Sluice needs Java 17 or newer"
-}
-
-# The feature release of a java: 17, 21, 25.
-java_release() {
-    local release
-    release=$(dirname "$(dirname "$(readlink -f "$1")")")/release
-    if [[ -r $release ]]; then
-        sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$release"
-    else
-        "$1" -version 2>&1 | sed -n '1s/[^"]*"\([0-9]*\).*/\1/p'
-    fi
-}
-
-# Netty takes a stack trace of every 128th buffer to find leaks in its users; ours copy and keep none.
-readonly no_leak_traces=(
-    -Dio.netty.leakDetection.level=disabled
-    -Dorg.apache.ratis.thirdparty.io.netty.leakDetection.level=disabled
-)
-
-# With its defaults the optimizing compiler takes a third of two cores for ten minutes. These make it inline less,
-# and begin sooner with what runs only once for each log entry.
-readonly quick_warmup=(
-    -XX:MaxInlineLevel=5 -XX:FreqInlineSize=70 -XX:InlineSmallCode=600
-    -XX:Tier4InvocationThreshold=1000 -XX:Tier4MinInvocationThreshold=200 -XX:Tier4CompileThreshold=3000
-    -XX:Tier4LoadFeedback=30
-)
-
-# A heap on huge pages where the kernel gives them on request: a virtual machine walks two page tables for each miss.
-huge_pages=()
-if grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then
-    huge_pages=(-XX:+UseTransparentHugePages)
+if [[ $launcher == "$root/lib/launcher" ]]; then
+    node_jar=$root/lib/node/sluice-node.jar
+    cli_jar=$root/lib/client/sluice-cli.jar
+    usual_data=${XDG_DATA_HOME:-${HOME:-}/.local/share}/sluice
+    ((EUID != 0)) || usual_data=/var/lib/sluice
+    archives=$usual_data # the release itself may be read-only
+else
+    node_jar=$root/node/target/sluice-node.jar
+    cli_jar=$root/client/cli/target/sluice-cli.jar
+    usual_data=$root/.sluice
+    archives=$root/node/target
 fi
-readonly huge_pages
 
-readonly heap_megabytes_min=640
-readonly heap_megabytes_max=2048 # a full collection of more can outlast an election timeout
+if ! java=$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java"); then
+    echo "${0##*/}: no java on the PATH; Sluice needs Java 17 or newer" >&2
+    exit 1
+fi
+release=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$(dirname "$(readlink -f "$java")")/../release" 2>/dev/null ||
+    "$java" -version 2>&1 | sed -n '1s/[^"]*"\([0-9]*\).*/\1/p')
 
-# The heap of a node that has its machine or container to itself: a quarter of the memory, within the bounds above.
-heap_megabytes() {
-    local heap=$heap_megabytes_min group bytes
-    if [[ -r /proc/meminfo && ${SLUICE_JVM_OPTS:-} != *-Xm[sx]* ]]; then
-        heap=$(($(sed -n 's/^MemTotal: *\([0-9]*\).*/\1/p' /proc/meminfo) / 4096))
-        group=$(sed -n 's/^0:://p' /proc/self/cgroup)
-        while read -r bytes; do
-            if [[ $bytes != max ]] && ((bytes >> 22 < heap)); then heap=$((bytes >> 22)); fi
-        done < <(cat /sys/fs/cgroup/{"$group/memory.max",memory.max,memory/memory.limit_in_bytes} 2>/dev/null)
-    fi
-    echo $((heap < heap_megabytes_min ? heap_megabytes_min : heap > heap_megabytes_max ? heap_megabytes_max : heap))
-}
+# With an archive of its classes, a JVM starts with half of the work or less.
+node_archive=$archives/classes-java$release.jsa
+cli_archive=$archives/client-classes-java$release.jsa
 
-# Sets the array `jvm` for a node. With an archive of its classes a node starts with a third of the work; the
-# archive is written when a node 1 that was started without one stops in order.
-node_jvm() {
-    local java=$1 number=$2 heap=${3:-$heap_megabytes_min} release archive
-    release=$(java_release "$java")
-    archive=$archives/classes-java$release.jsa
-    jvm=(
-        "-Xms${heap}m" "-Xmx${heap}m"
-        -XX:+AlwaysPreTouch          # or collections pause for the page faults of the heap's first use
-        -XX:MetaspaceSize=128m       # or the start pays for two full collections
-        -Xss512k                     # hundreds of threads, none deep
-        -XX:+ExitOnOutOfMemoryError  # a half-dead node helps nobody: the others take over
-        -XX:-HeapDumpOnOutOfMemoryError
-        -XX:+PerfDisableSharedMem # a slow disk must not stall the JVM at its own statistics
-        ${huge_pages[@]+"${huge_pages[@]}"}
-        "${no_leak_traces[@]}"
-        "${quick_warmup[@]}"
-        -Xshare:auto -Xlog:cds=off -Xlog:cds+dynamic=off
-    )
-    if [[ $archive -nt $node_jar ]]; then
-        jvm+=("-XX:SharedArchiveFile=$archive")
-    elif ((number == 1)) && mkdir -p "$archives" 2>/dev/null; then
-        jvm+=("-XX:ArchiveClassesAtExit=$archive.new")
-    fi
-    if ((release >= 24)); then
-        jvm+=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
-    fi
-    # The cheapest on few cores, its pauses usually far below an election; half of the heap for what is new, or most
-    # of it is copied twice. Another collector sizes that by itself.
-    [[ ${SLUICE_JVM_OPTS:-} == *-XX:+Use@(G1|Parallel|Serial|Shenandoah|Z)GC* ]] || jvm+=(-XX:+UseParallelGC -XX:NewRatio=1)
-    # shellcheck disable=SC2206 # options are separated by blanks on purpose
-    jvm+=(${SLUICE_JVM_OPTS:-})
+jvm=(-Xshare:auto -Xlog:cds=off -Xlog:cds+dynamic=off)
+((release < 24)) || jvm+=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
+
+# Adds the lines of node.options to `jvm`, except those that match a pattern. Takes huge pages where the kernel gives
+# them on request: a virtual machine walks two page tables for each miss.
+add_node_options() {
+    # shellcheck disable=SC2207 # no option contains a blank
+    jvm+=($(grep -Ev "^#|$1" "$launcher/node.options"))
+    if grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then jvm+=(-XX:+UseTransparentHugePages); fi
 }

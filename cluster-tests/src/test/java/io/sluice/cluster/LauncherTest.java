@@ -70,11 +70,12 @@ final class LauncherTest {
                     LAUNCHER.run(verb, "--help"),
                     LAUNCHER.run(verb, "--data", nowhere.toString(), "-h"),
                     LAUNCHER.run("help", verb))) {
-                assertThat(help.output()).startsWith("usage: deploy/sluice ").contains("deploy/sluice " + verb);
+                assertThat(help.output()).startsWith("Usage: sluice " + verb);
                 assertThat(help.exitCode()).isZero();
             }
         }
         assertThat(LAUNCHER.run("kill", "1", "--help").exitCode()).isZero();
+        assertThat(LAUNCHER.run().output()).contains("  up ", "  backup ", "  node ", "  cluster ", "SLUICE_DATA");
         assertThat(nowhere).doesNotExist();
         assertThat(running()).isEqualTo(before).hasSize(NODES);
     }
@@ -84,14 +85,23 @@ final class LauncherTest {
         List<Long> before = running();
 
         for (String verb : VERBS) {
-            assertThat(LAUNCHER.run(verb, "--nonsense"))
-                    .isEqualTo(new Result(
-                            2,
-                            "sluice: " + verb + " does not take '--nonsense'; see: deploy/sluice " + verb
-                                    + " --help\n"));
+            Result refused = List.of("up", "down", "status", "demo").contains(verb)
+                    ? LAUNCHER.run(verb, "--nonsense")
+                    : LAUNCHER.run(verb, "1", "--nonsense");
+            assertThat(refused.exitCode()).isEqualTo(2);
+            assertThat(refused.output())
+                    .startsWith("sluice: unknown option --nonsense")
+                    .endsWith("(see: sluice " + verb + " --help)\n")
+                    .hasLineCount(1);
         }
         for (String[] words : new String[][] {
-            {"down", "now"}, {"kill", "1", "2"}, {"kill"}, {"restart", "x"}, {"up", "--port"}, {"demo", "--secs"}
+            {"down", "now"},
+            {"down", "--endpoints", "127.0.0.1:1"},
+            {"kill", "1", "2"},
+            {"kill"},
+            {"restart", "x"},
+            {"up", "--port"},
+            {"demo", "--secs"}
         }) {
             assertThat(LAUNCHER.run(words).exitCode())
                     .as(String.join(" ", words))
@@ -141,32 +151,13 @@ final class LauncherTest {
     }
 
     @Test
-    void waitsForNodesForAsLongAsTheyGetOn() {
-        Result waited = LAUNCHER.bash("""
-            source "${sluice%/*}/launcher/progress.bash"
-            unset SECONDS # an ordinary variable from here on, which does not advance by itself
-            signs_of_progress() { echo "$sign"; }
-            look() { SECONDS=$1 sign=$2; get_on 1 2 3 && echo "$1 waits" || echo "$1 gives up"; }
-            look 0 'no node answers'
-            look 59 '1 of 3 nodes reachable'
-            look 118 '1 of 3 nodes reachable'
-            look 119 '3 of 3 nodes reachable'
-            look 178 '3 of 3 nodes reachable'
-            look 179 '3 of 3 nodes reachable'
-            """);
-
-        assertThat(waited.output().lines())
-                .containsExactly("0 waits", "59 waits", "118 waits", "119 waits", "178 waits", "179 gives up");
-    }
-
-    @Test
     void bashCompletesItsVerbsBesideTheClients() {
         Result completed = LAUNCHER.bash("""
             source <("$sluice" completion)
             complete -p sluice
             try() {
-                COMP_WORDS=("$@") COMP_CWORD=$(($# - 1))
-                _sluice_launcher 2>/dev/null
+                COMP_WORDS=("$@") COMP_CWORD=$(($# - 1)) COMP_LINE="$*"
+                _complete_sluice 2>/dev/null
                 echo "$*: ${COMPREPLY[*]}"
             }
             try deploy/sluice res
@@ -178,7 +169,7 @@ final class LauncherTest {
 
         assertThat(completed.output().lines())
                 .contains(
-                        "complete -o default -F _sluice_launcher sluice",
+                        "complete -o default -F _complete_sluice sluice",
                         "deploy/sluice res: restart resume",
                         "deploy/sluice que: queue",
                         "deploy/sluice restart : 1 2 3",

@@ -48,9 +48,7 @@ final class DescriptorGoldenTest {
     }
 
     private static FileDescriptorSet descriptorSet() throws IOException {
-        try (InputStream in = DescriptorGoldenTest.class.getResourceAsStream("/sluice.binpb")) {
-            return FileDescriptorSet.parseFrom(Objects.requireNonNull(in, "sluice.binpb is not on the class path"));
-        }
+        return FileDescriptorSet.parseFrom(Files.readAllBytes(Path.of("target/contracts.binpb")));
     }
 
     private static String describe(FileDescriptorSet files) {

@@ -95,8 +95,9 @@ final class TenantsTest {
 
     @Test
     void metricsNeedAKeyAndKeepEqualNamesApart() throws Exception {
-        first.queues().createQueue("twin");
-        second.queues().createQueue("twin");
+        for (SluiceClient client : List.of(first, second)) {
+            client.queues().send(client.queues().createQueue("twin"), OutgoingMessage.of("order"));
+        }
 
         assertThat(scrape(cluster.node(1), key).statusCode()).isEqualTo(403);
         assertThat(scrape(cluster.node(1), new AccessCredentials("root", "wrong"))

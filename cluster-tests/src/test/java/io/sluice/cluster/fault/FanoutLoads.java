@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.client.SluiceClient;
-import io.sluice.client.bench.FanoutLoad;
-import io.sluice.client.bench.FanoutOptions;
-import io.sluice.client.bench.FanoutResult;
-import io.sluice.client.bench.FanoutTarget;
-import io.sluice.client.bench.StreamTarget;
-import io.sluice.client.bench.TopicTarget;
+import io.sluice.client.bench.fanout.FanoutLoad;
+import io.sluice.client.bench.fanout.FanoutOptions;
+import io.sluice.client.bench.fanout.FanoutResult;
+import io.sluice.client.bench.fanout.FanoutTarget;
+import io.sluice.client.bench.fanout.StreamTarget;
+import io.sluice.client.bench.fanout.TopicTarget;
 import io.sluice.cluster.harness.Cluster;
 import java.time.Duration;
 import java.util.function.Function;

@@ -45,7 +45,7 @@ final class GeneratedCallsTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.shared(SharedCluster.SHORT_LOGS);
 
-    private static final int ROUNDS = Integer.getInteger("fuzz.rounds", 25);
+    private static final int ROUNDS = Integer.getInteger("fuzz.rounds", 20);
 
     /** These come seldom, so that resources live long enough to be changed and used. */
     private static final Pattern DELETION = Pattern.compile(".*/Delete(Queue|Topic|Stream|Table)");

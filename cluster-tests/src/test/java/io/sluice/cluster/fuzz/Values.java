@@ -81,7 +81,7 @@ final class Values {
     /** Long polls would only take time. */
     boolean sets(String field, boolean required) {
         return !plain(field).contains("wait")
-                && (required || USUAL.matcher(plain(field)).matches() ? !oneIn(25) : oneIn(4));
+                && ((required || USUAL.matcher(plain(field)).matches()) ? !oneIn(25) : oneIn(4));
     }
 
     int count() {

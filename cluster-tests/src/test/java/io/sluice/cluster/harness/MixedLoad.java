@@ -3,11 +3,11 @@ package io.sluice.cluster.harness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.client.SluiceClient;
-import io.sluice.client.bench.FanoutLoad;
-import io.sluice.client.bench.FanoutOptions;
-import io.sluice.client.bench.FanoutResult;
-import io.sluice.client.bench.StreamTarget;
-import io.sluice.client.bench.TopicTarget;
+import io.sluice.client.bench.fanout.FanoutLoad;
+import io.sluice.client.bench.fanout.FanoutOptions;
+import io.sluice.client.bench.fanout.FanoutResult;
+import io.sluice.client.bench.fanout.StreamTarget;
+import io.sluice.client.bench.fanout.TopicTarget;
 import java.time.Duration;
 import java.util.List;
 

@@ -26,14 +26,9 @@ public final class NodeProcess {
      */
     static final List<String> C1_ONLY = List.of("-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m");
 
-    /** As the launcher starts a node. */
-    private static final List<String> JVM = List.of(
-            "-XX:MetaspaceSize=128m",
-            "-Xss512k",
-            "-XX:+UseParallelGC",
-            "-XX:NewRatio=1",
-            "-XX:+ExitOnOutOfMemoryError",
-            "-XX:+PerfDisableSharedMem");
+    /** As the launcher starts a node, but without the time that it takes to touch the heap. */
+    private static final List<String> JVM =
+            List.of("@" + Path.of("../deploy/launcher/node.options").toAbsolutePath(), "-XX:-AlwaysPreTouch");
 
     private final Member member;
     private final Path directory;

@@ -1,7 +1,7 @@
 package io.sluice.node.app;
 
 import io.sluice.node.model.NodeId;
-import io.sluice.node.storage.SmallFile;
+import io.sluice.node.storage.file.SmallFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

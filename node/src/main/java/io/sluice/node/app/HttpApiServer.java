@@ -19,7 +19,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContext;
 import io.sluice.node.app.config.HttpSettings;
 import io.sluice.node.edge.EdgeTls;
-import io.sluice.node.edge.topic.EnvelopeSigner;
+import io.sluice.node.edge.topic.delivery.EnvelopeSigner;
 import io.sluice.node.edge.wire.WireDates;
 import java.net.InetSocketAddress;
 import java.time.Clock;

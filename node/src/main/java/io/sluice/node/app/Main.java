@@ -4,7 +4,7 @@ import io.sluice.node.app.config.ConfigException;
 import io.sluice.node.app.config.ConfigLoader;
 import io.sluice.node.app.config.NodeConfig;
 import io.sluice.node.app.recovery.LastCopy;
-import io.sluice.node.storage.StoreFailure;
+import io.sluice.node.storage.file.StoreFailure;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;

@@ -11,7 +11,7 @@ import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.AuditLog;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.Failures;
-import io.sluice.node.raft.ProposeFailure;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;

@@ -2,7 +2,7 @@ package io.sluice.node.app;
 
 import io.sluice.node.app.config.ProviderSettings;
 import io.sluice.node.app.tls.TrustedAuthorities;
-import io.sluice.node.cluster.Members;
+import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.edge.file.SavedText;
 import io.sluice.node.edge.out.AddressGuard;
 import io.sluice.node.edge.out.ProviderClients;

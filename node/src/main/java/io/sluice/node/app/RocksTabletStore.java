@@ -1,14 +1,15 @@
 package io.sluice.node.app;
 
 import io.micrometer.core.instrument.Meter;
+import io.sluice.node.app.meters.StoreMeters;
 import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.raft.TabletStore;
+import io.sluice.node.raft.api.TabletStore;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
-import io.sluice.node.storage.EntryLocation;
 import io.sluice.node.storage.RocksStore;
 import io.sluice.node.storage.StoreEngine;
+import io.sluice.node.storage.buffer.EntryLocation;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,10 @@
 package io.sluice.node.cluster;
 
-import io.sluice.node.command.MemberState;
+import io.sluice.node.cluster.replica.Comparison;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.MemberState;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,12 +1,13 @@
 package io.sluice.node.cluster;
 
 import io.sluice.node.cluster.Administration.Refusal;
+import io.sluice.node.cluster.replica.Repairs;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.RaftHost;
 import io.sluice.node.storage.CheckpointVerifier;
 import io.sluice.node.storage.SegmentTransfer;
-import io.sluice.node.storage.StoreFailure;
-import io.sluice.node.storage.StoreFiles;
+import io.sluice.node.storage.file.StoreFailure;
+import io.sluice.node.storage.file.StoreFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

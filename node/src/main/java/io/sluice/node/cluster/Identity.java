@@ -2,7 +2,7 @@ package io.sluice.node.cluster;
 
 import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
-import io.sluice.node.storage.SmallFile;
+import io.sluice.node.storage.file.SmallFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,11 @@
 package io.sluice.node.cluster;
 
+import io.sluice.node.cluster.peer.Members;
+import io.sluice.node.cluster.peer.PeerLinks;
+import io.sluice.node.cluster.peer.UnaryReplies;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.raft.Tablets;
+import io.sluice.node.raft.api.Tablets;
 import io.sluice.peer.v1.TransferLeadRequest;
 import io.sluice.peer.v1.TransferLeadResponse;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,10 @@
 package io.sluice.node.cluster;
 
+import io.sluice.node.cluster.peer.ClusterClock;
+import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.raft.ProposeFailure;
+import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.peer.v1.ReplicaReport;
 import io.sluice.peer.v1.StatusResponse;
 import java.util.ArrayList;

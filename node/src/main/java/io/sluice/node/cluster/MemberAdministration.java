@@ -1,12 +1,12 @@
 package io.sluice.node.cluster;
 
 import io.sluice.node.cluster.Administration.Refusal;
+import io.sluice.node.cluster.peer.Members;
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
-import io.sluice.node.command.KnownTablet;
-import io.sluice.node.command.Membership;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.model.Format;
@@ -14,6 +14,8 @@ import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.KnownTablet;
+import io.sluice.node.model.catalog.Membership;
 import io.sluice.peer.v1.StatusResponse;
 import java.util.List;
 import java.util.Map;

@@ -2,13 +2,13 @@ package io.sluice.node.cluster;
 
 import io.sluice.node.cluster.Administration.Refusal;
 import io.sluice.node.cluster.Administration.Refusal.Reason;
-import io.sluice.node.command.ClusterMember;
-import io.sluice.node.command.MemberState;
-import io.sluice.node.command.Membership;
-import io.sluice.node.command.NodeAddress;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
-import io.sluice.node.raft.Tablets;
+import io.sluice.node.model.catalog.ClusterMember;
+import io.sluice.node.model.catalog.MemberState;
+import io.sluice.node.model.catalog.Membership;
+import io.sluice.node.model.catalog.NodeAddress;
+import io.sluice.node.raft.api.Tablets;
 import io.sluice.peer.v1.ReplicaReport;
 import io.sluice.peer.v1.StatusResponse;
 import java.util.HashMap;

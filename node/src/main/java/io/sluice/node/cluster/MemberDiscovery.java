@@ -1,10 +1,14 @@
 package io.sluice.node.cluster;
 
-import io.sluice.node.command.ClusterMember;
-import io.sluice.node.command.Membership;
-import io.sluice.node.command.NodeAddress;
+import io.sluice.node.cluster.peer.Members;
+import io.sluice.node.cluster.peer.PeerLink;
+import io.sluice.node.cluster.peer.PeerLinks;
+import io.sluice.node.cluster.peer.Reachability;
 import io.sluice.node.command.codec.MembershipCodec;
 import io.sluice.node.model.NodeId;
+import io.sluice.node.model.catalog.ClusterMember;
+import io.sluice.node.model.catalog.Membership;
+import io.sluice.node.model.catalog.NodeAddress;
 import io.sluice.peer.v1.StatusResponse;
 import java.util.Comparator;
 import java.util.Objects;

@@ -4,16 +4,27 @@ import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.sluice.node.command.Membership;
+import io.sluice.node.cluster.peer.ClusterClock;
+import io.sluice.node.cluster.peer.Members;
+import io.sluice.node.cluster.peer.PeerContexts;
+import io.sluice.node.cluster.peer.Reachability;
+import io.sluice.node.cluster.replica.CheckpointSender;
+import io.sluice.node.cluster.replica.CheckpointTransfers;
+import io.sluice.node.cluster.replica.Checkpoints;
+import io.sluice.node.cluster.replica.Repairs;
+import io.sluice.node.cluster.replica.ReplicaDigests;
+import io.sluice.node.cluster.routing.ForwardedCalls;
+import io.sluice.node.cluster.routing.LocalTablets;
 import io.sluice.node.command.codec.MembershipCodec;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.raft.PeerTls;
-import io.sluice.node.raft.Tablets;
+import io.sluice.node.model.catalog.Membership;
+import io.sluice.node.raft.api.PeerTls;
+import io.sluice.node.raft.api.Tablets;
 import io.sluice.node.state.Keys;
 import io.sluice.node.storage.SegmentTransfer;
-import io.sluice.node.storage.StoreFailure;
+import io.sluice.node.storage.file.StoreFailure;
 import io.sluice.peer.v1.FetchCheckpointRequest;
 import io.sluice.peer.v1.FetchCheckpointResponse;
 import io.sluice.peer.v1.ForwardRequest;
@@ -35,7 +46,7 @@ public final class PeerServer implements AutoCloseable {
 
     /**
      * Connections of peers that send keepalive pings more often than this are closed; well below the interval of
-     * {@link PeerLink}.
+     * {@code PeerLink}.
      */
     private static final int PING_SECONDS_MIN = 1;
 

@@ -1,8 +1,12 @@
 package io.sluice.node.cluster;
 
+import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.sluice.node.cluster.peer.Failures;
+import io.sluice.node.cluster.replica.ReplicaDigest;
+import io.sluice.node.cluster.replica.ReplicaDigests;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.MembershipCodec;
@@ -10,7 +14,7 @@ import io.sluice.node.command.codec.QueryCodec;
 import io.sluice.node.command.codec.ReplyCodec;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.raft.Tablets;
+import io.sluice.node.raft.api.Tablets;
 import io.sluice.peer.v1.DigestReplicaRequest;
 import io.sluice.peer.v1.DigestReplicaResponse;
 import io.sluice.peer.v1.FetchCheckpointRequest;
@@ -166,7 +170,7 @@ final class PeerService extends PeerServiceGrpc.PeerServiceImplBase {
                 .queryStale(new TabletId(request.getTablet()), QueryCodec.decode(request.getQuery()))
                 .orElse(new Reply.Rejected(RejectionCode.NOT_READY));
         responses.onNext(QueryReplicaResponse.newBuilder()
-                .setReply(ReplyCodec.toRecord(reply).toByteString())
+                .setReply(UnsafeByteOperations.unsafeWrap(ReplyCodec.encode(reply)))
                 .build());
         responses.onCompleted();
     }

@@ -1,15 +1,18 @@
 package io.sluice.node.cluster;
 
+import io.sluice.node.cluster.peer.Members;
+import io.sluice.node.cluster.routing.CatalogCache;
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogReply;
-import io.sluice.node.command.KnownTablet;
-import io.sluice.node.command.MemberState;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.raft.LostData;
-import io.sluice.node.raft.Tablets;
+import io.sluice.node.model.catalog.KnownTablet;
+import io.sluice.node.model.catalog.MemberState;
+import io.sluice.node.raft.api.LostData;
+import io.sluice.node.raft.api.Tablets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

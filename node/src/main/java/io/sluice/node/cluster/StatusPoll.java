@@ -1,5 +1,7 @@
 package io.sluice.node.cluster;
 
+import io.sluice.node.cluster.peer.Members;
+import io.sluice.node.cluster.peer.PeerLinks;
 import io.sluice.node.model.NodeId;
 import io.sluice.peer.v1.StatusResponse;
 import java.util.ArrayList;

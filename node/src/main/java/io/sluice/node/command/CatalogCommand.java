@@ -1,20 +1,18 @@
 package io.sluice.node.command;
 
+import io.sluice.codegen.Proto;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.AccessKey;
+import io.sluice.node.model.catalog.Membership;
 import java.util.List;
 
 /** Commands of the catalog, tablet 0. */
 public sealed interface CatalogCommand extends Command {
     <T, R> R accept(Rules<T, R> rules, T context);
-
-    @Override
-    default <R> R match(Cases<R> cases) {
-        return cases.catalog(this);
-    }
 
     /** Visitor with one rule per command. */
     interface Rules<T, R> {
@@ -72,7 +70,7 @@ public sealed interface CatalogCommand extends Command {
      *
      * @param early true to reuse a name within 60 seconds of its deletion, which is otherwise rejected (AWS)
      */
-    record Reserve(ResourceName name, boolean early) implements CatalogCommand {
+    record Reserve(@Proto(inline = true) ResourceName name, boolean early) implements CatalogCommand {
         /** Rejects recently deleted names, as AWS does. */
         public Reserve(ResourceName name) {
             this(name, false);
@@ -173,7 +171,7 @@ public sealed interface CatalogCommand extends Command {
     }
 
     /** Stores a new access key. Replies with {@link CatalogReply.Keys} that contains it, or rejects. */
-    record PutKey(AccessKey key) implements CatalogCommand {
+    record PutKey(@Proto(inline = true) AccessKey key) implements CatalogCommand {
         @Override
         public boolean addsData() {
             return true;

@@ -1,5 +1,6 @@
 package io.sluice.node.command;
 
+import io.sluice.codegen.Proto;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
@@ -7,10 +8,6 @@ import io.sluice.node.model.ResourceName;
 
 /** Queries of the catalog. */
 public sealed interface CatalogQuery extends Query {
-    @Override
-    default <R> R match(Cases<R> cases) {
-        return cases.catalog(this);
-    }
 
     <T, R> R accept(Rules<T, R> rules, T read);
 
@@ -58,7 +55,7 @@ public sealed interface CatalogQuery extends Query {
     }
 
     /** Finds an active resource in the catalog by name. Replies with {@link CatalogReply.Placed} or rejects. */
-    record Locate(ResourceName name) implements CatalogQuery {
+    record Locate(@Proto(inline = true) ResourceName name) implements CatalogQuery {
         @Override
         public int formatMin() {
             return name.kind().formatMin();
@@ -113,6 +110,7 @@ public sealed interface CatalogQuery extends Query {
      * Finds the active resource that now has a name, in the catalog. Kind and account are those of {@code neighbour}.
      * Replies with {@link CatalogReply.Placed} or rejects.
      */
+    @Proto("find_heir")
     record FindReplacement(ResourceId neighbour, String name) implements CatalogQuery {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T read) {

@@ -1,51 +1,23 @@
 package io.sluice.node.command;
 
+import io.sluice.codegen.Proto;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.AccessKey;
+import io.sluice.node.model.catalog.KnownTablet;
+import io.sluice.node.model.catalog.Membership;
 import java.util.List;
 
 /** Replies of the catalog. */
 public sealed interface CatalogReply extends Reply {
-    @Override
-    default <R> R match(Cases<R> cases) {
-        return cases.catalog(this);
-    }
-
-    <R> R accept(Visitor<R> visitor);
-
-    /** One method per reply. */
-    interface Visitor<R> {
-        R placed(Placed reply);
-
-        R names(Names reply);
-
-        R keys(Keys reply);
-
-        R cluster(Cluster reply);
-
-        R tabletsAdded(TabletsAdded reply);
-
-        R members(Members reply);
-
-        R idMasks(IdMasks reply);
-    }
 
     /** Number, tablet and state of a resource. */
-    record Placed(ResourceId resource, TabletId tablet, boolean active) implements CatalogReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.placed(this);
-        }
-    }
+    record Placed(ResourceId resource, TabletId tablet, boolean active) implements CatalogReply {}
 
     /** A page of names; {@code more} is true if greater names exist. */
     record Names(List<ResourceName> names, boolean more) implements CatalogReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.names(this);
-        }
 
         public Names {
             names = List.copyOf(names);
@@ -54,10 +26,6 @@ public sealed interface CatalogReply extends Reply {
 
     /** A page of access keys by id; {@code more} is true if greater ids exist. */
     record Keys(List<AccessKey> keys, boolean more) implements CatalogReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.keys(this);
-        }
 
         public Keys {
             keys = List.copyOf(keys);
@@ -68,6 +36,7 @@ public sealed interface CatalogReply extends Reply {
     record Member(NodeId node, boolean draining) {}
 
     /** A retired resource and a tablet that may still have rows of it. All its tablets are listed together. */
+    @Proto(unused = "active")
     record Retired(ResourceId resource, TabletId tablet) {}
 
     /**
@@ -83,10 +52,6 @@ public sealed interface CatalogReply extends Reply {
             List<Retired> retired,
             boolean unblockable)
             implements CatalogReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.cluster(this);
-        }
 
         public Cluster {
             members = List.copyOf(members);
@@ -97,10 +62,6 @@ public sealed interface CatalogReply extends Reply {
 
     /** Numbers of the new tablets. */
     record TabletsAdded(List<TabletId> tablets) implements CatalogReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.tabletsAdded(this);
-        }
 
         public TabletsAdded {
             tablets = List.copyOf(tablets);
@@ -108,13 +69,7 @@ public sealed interface CatalogReply extends Reply {
     }
 
     /** The members. Epoch 0 and none if they have never changed. */
-    record Members(Membership membership) implements CatalogReply {
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.members(this);
-        }
-    }
+    record Members(Membership membership) implements CatalogReply {}
 
     /** Each mask holds from its start to the next start, in unsigned order. Before the first, the mask is 0. */
     record IdMasks(List<Long> starts, List<Long> masks) implements CatalogReply {
@@ -132,11 +87,6 @@ public sealed interface CatalogReply extends Reply {
                 mask = masks.get(i);
             }
             return mask;
-        }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.idMasks(this);
         }
     }
 }

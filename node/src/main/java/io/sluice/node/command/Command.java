@@ -18,7 +18,6 @@ public sealed interface Command
                 ConsumerCommand,
                 ItemCommand,
                 StreamCommand {
-    <R> R match(Cases<R> cases);
 
     /**
      * Lowest format version of a tablet whose log may contain this command. Override it in a command that a later
@@ -65,24 +64,5 @@ public sealed interface Command
     /** The most heap that the rows take which the command reads and writes, where its own size does not tell that. */
     default long rowBytesMax() {
         return 0;
-    }
-
-    /** Visitor with one method per family of commands. */
-    interface Cases<R> {
-        R catalog(CatalogCommand command);
-
-        R queue(QueueCommand command);
-
-        R schedule(ScheduleCommand command);
-
-        R tablet(TabletCommand command);
-
-        R topic(TopicCommand command);
-
-        R stream(StreamCommand command);
-
-        R item(ItemCommand command);
-
-        R consumer(ConsumerCommand command);
     }
 }

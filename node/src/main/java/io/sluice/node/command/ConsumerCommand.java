@@ -1,17 +1,18 @@
 package io.sluice.node.command;
 
+import io.sluice.codegen.Proto;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.stream.GroupMember;
+import io.sluice.node.model.stream.LeaseState;
+import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.model.stream.ShardPosition;
 import java.util.List;
 
 /** Commands of consumer groups. They go to the catalog, which has the shards. */
+@Proto("consumer")
 public sealed interface ConsumerCommand extends Command {
     <T, R> R accept(Rules<T, R> rules, T context);
-
-    @Override
-    default <R> R match(Cases<R> cases) {
-        return cases.consumer(this);
-    }
 
     @Override
     default int formatMin() {

@@ -1,16 +1,13 @@
 package io.sluice.node.command;
 
+import io.sluice.codegen.Proto;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 
 /** Queries of consumer groups. They go to the catalog, which has the shards. */
+@Proto("consumer")
 public sealed interface ConsumerQuery extends Query {
     <T, R> R accept(Rules<T, R> rules, T context);
-
-    @Override
-    default <R> R match(Cases<R> cases) {
-        return cases.consumer(this);
-    }
 
     @Override
     default int formatMin() {

@@ -1,30 +1,15 @@
 package io.sluice.node.command;
 
+import io.sluice.codegen.Proto;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.stream.ConsumerGroup;
+import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.model.stream.ShardLease;
 import java.util.List;
 
 /** Replies of consumer groups. */
+@Proto("consumer")
 public sealed interface ConsumerReply extends Reply {
-    <R> R accept(Visitor<R> visitor);
-
-    @Override
-    default <R> R match(Cases<R> cases) {
-        return cases.consumer(this);
-    }
-
-    /** Visitor with one method per reply. */
-    interface Visitor<R> {
-
-        R described(Described reply);
-
-        R groups(Groups reply);
-
-        R pipes(Pipes reply);
-
-        R versions(Versions reply);
-
-        R streams(Streams reply);
-    }
 
     /**
      * A group and leases.
@@ -35,11 +20,6 @@ public sealed interface ConsumerReply extends Reply {
         public Described {
             leases = List.copyOf(leases);
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.described(this);
-        }
     }
 
     /** Names of groups, in order. */
@@ -47,22 +27,12 @@ public sealed interface ConsumerReply extends Reply {
         public Groups {
             names = List.copyOf(names);
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.groups(this);
-        }
     }
 
     /** Pipes, ordered by stream and name. */
     record Pipes(List<Pipe> pipes) implements ConsumerReply {
         public Pipes {
             pipes = List.copyOf(pipes);
-        }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.pipes(this);
         }
     }
 
@@ -75,22 +45,12 @@ public sealed interface ConsumerReply extends Reply {
         public Versions {
             versions = List.copyOf(versions);
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.versions(this);
-        }
     }
 
     /** Streams that have groups, in order. */
     record Streams(List<ResourceId> streams) implements ConsumerReply {
         public Streams {
             streams = List.copyOf(streams);
-        }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.streams(this);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.sluice.node.command;
 
+import io.sluice.codegen.Proto;
 import io.sluice.node.model.RequestId;
 import java.util.List;
 
@@ -24,5 +25,6 @@ public record Entry(long stampMillis, List<Item> items) {
     }
 
     /** A command and the id of the call that sent it. */
-    public record Item(RequestId requestId, Command command) {}
+    public record Item(
+            @Proto(value = "request_", inline = true) RequestId requestId, Command command) {}
 }

@@ -1,16 +1,17 @@
 package io.sluice.node.command;
 
+import io.sluice.codegen.Proto;
 import io.sluice.node.model.Format;
+import io.sluice.node.model.item.Item;
+import io.sluice.node.model.item.ItemIndex;
+import io.sluice.node.model.item.ItemTable;
+import io.sluice.node.model.item.ItemWrite;
 import java.util.List;
 
 /** Commands of item tables. A table is named account/name; all live on one tablet. */
+@Proto("item")
 public sealed interface ItemCommand extends Command {
     <T, R> R accept(Rules<T, R> rules, T context);
-
-    @Override
-    default <R> R match(Cases<R> cases) {
-        return cases.item(this);
-    }
 
     @Override
     default int formatMin() {

@@ -1,16 +1,15 @@
 package io.sluice.node.command;
 
+import io.sluice.codegen.Proto;
 import io.sluice.node.model.Format;
+import io.sluice.node.model.item.Item;
+import io.sluice.node.model.item.ItemCondition;
 import java.util.List;
 
 /** Queries of item tables. A table is named account/name; all live on one tablet. */
+@Proto("item")
 public sealed interface ItemQuery extends Query {
     <T, R> R accept(Rules<T, R> rules, T context);
-
-    @Override
-    default <R> R match(Cases<R> cases) {
-        return cases.item(this);
-    }
 
     @Override
     default int formatMin() {

@@ -1,48 +1,21 @@
 package io.sluice.node.command;
 
+import io.sluice.codegen.Proto;
+import io.sluice.node.model.item.Item;
+import io.sluice.node.model.item.ItemTable;
 import java.util.List;
 
 /** Replies of item tables. */
+@Proto("item")
 public sealed interface ItemReply extends Reply {
-    <R> R accept(Visitor<R> visitor);
-
-    @Override
-    default <R> R match(Cases<R> cases) {
-        return cases.item(this);
-    }
-
-    /** Visitor with one method per reply. */
-    interface Visitor<R> {
-
-        R described(Described reply);
-
-        R tables(Tables reply);
-
-        R page(Page reply);
-
-        R written(Written reply);
-
-        R conditionFailed(ConditionFailed reply);
-    }
 
     /** A table. */
-    record Described(ItemTable table) implements ItemReply {
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.described(this);
-        }
-    }
+    record Described(ItemTable table) implements ItemReply {}
 
     /** Names of tables, in order. */
     record Tables(List<String> names) implements ItemReply {
         public Tables {
             names = List.copyOf(names);
-        }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.tables(this);
         }
     }
 
@@ -55,11 +28,6 @@ public sealed interface ItemReply extends Reply {
         public Page {
             items = List.copyOf(items);
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.page(this);
-        }
     }
 
     /** An item before and after a write. */
@@ -67,11 +35,6 @@ public sealed interface ItemReply extends Reply {
         @Override
         public int carriedBytes() {
             return before.heapBytes() + after.heapBytes();
-        }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.written(this);
         }
     }
 
@@ -89,11 +52,6 @@ public sealed interface ItemReply extends Reply {
         @Override
         public boolean isKept() {
             return false;
-        }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.conditionFailed(this);
         }
     }
 }

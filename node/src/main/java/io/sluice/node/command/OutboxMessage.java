@@ -1,7 +1,9 @@
 package io.sluice.node.command;
 
+import io.sluice.codegen.Proto;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.MessageSnapshot;
 
 /**
  * Something that one tablet sends to another. It stays in the sender's outbox until the receiver has accepted or
@@ -35,7 +37,7 @@ public sealed interface OutboxMessage {
             String fromName,
             ResourceId to,
             long move,
-            MessageSnapshot snapshot,
+            @Proto("letter") MessageSnapshot snapshot,
             boolean picked,
             String toName)
             implements OutboxMessage {
@@ -73,7 +75,7 @@ public sealed interface OutboxMessage {
         }
     }
 
-    /** Tells the catalog the dead-letter queue of a queue; {@link MessageOrigin#NO_QUEUE} for none. */
+    /** Tells the catalog the dead-letter queue of a queue; {@code MessageOrigin#NO_QUEUE} for none. */
     record Link(ResourceId source, ResourceId target) implements OutboxMessage {
         @Override
         public int bytes() {

@@ -5,7 +5,6 @@ import io.sluice.node.model.Format;
 /** Everything that a tablet can be asked without a change. A reply reflects a single applied index. */
 public sealed interface Query
         permits CatalogQuery, TabletQuery, QueueQuery, TopicQuery, ConsumerQuery, ItemQuery, StreamQuery {
-    <R> R match(Cases<R> cases);
 
     /**
      * Lowest format version of a tablet that may be asked this query. Override it in a query that a later format
@@ -21,22 +20,5 @@ public sealed interface Query
      */
     default boolean scans() {
         return false;
-    }
-
-    /** Visitor with one method per family. */
-    interface Cases<R> {
-        R catalog(CatalogQuery query);
-
-        R tablet(TabletQuery query);
-
-        R queue(QueueQuery query);
-
-        R topic(TopicQuery query);
-
-        R stream(StreamQuery query);
-
-        R item(ItemQuery query);
-
-        R consumer(ConsumerQuery query);
     }
 }

@@ -1,8 +1,16 @@
 package io.sluice.node.command;
 
+import io.sluice.codegen.Proto;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.queue.DeliveryLimits;
+import io.sluice.node.model.queue.GroupChange;
+import io.sluice.node.model.queue.Outgoing;
+import io.sluice.node.model.queue.Receipt;
+import io.sluice.node.model.queue.WaitMode;
+import io.sluice.node.model.queue.browse.BrowseCursor;
+import io.sluice.node.model.queue.browse.BrowseFilter;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -15,11 +23,6 @@ public sealed interface QueueCommand extends Command {
     ResourceId queue();
 
     <T, R> R accept(Rules<T, R> rules, T context);
-
-    @Override
-    default <R> R match(Cases<R> cases) {
-        return cases.queue(this);
-    }
 
     /** Visitor with one rule per command. */
     interface Rules<T, R> {
@@ -71,6 +74,7 @@ public sealed interface QueueCommand extends Command {
      *
      * @param redrive present if the attributes contain a RedrivePolicy
      */
+    @Proto("queue_create")
     record Create(
             ResourceId queue,
             String name,
@@ -104,6 +108,7 @@ public sealed interface QueueCommand extends Command {
      *
      * @param redrive present if the attributes contain a RedrivePolicy that is not empty
      */
+    @Proto("queue_configure")
     record Configure(ResourceId queue, SortedMap<String, String> attributes, Optional<Redrive> redrive)
             implements QueueCommand {
         public Configure {
@@ -121,6 +126,7 @@ public sealed interface QueueCommand extends Command {
     }
 
     /** Sends messages. Replies with {@link QueueReply.Sent}, which has one result per message. */
+    @Proto("queue_send")
     record Send(ResourceId queue, List<Outgoing> messages) implements QueueCommand {
         public Send {
             messages = List.copyOf(messages);
@@ -156,11 +162,12 @@ public sealed interface QueueCommand extends Command {
      *     empty for none
      * @param consumer name that the consumer gave, for traces; may be empty
      */
+    @Proto("queue_receive")
     record Receive(
             ResourceId queue,
             int messagesMax,
             OptionalLong visibilityMillis,
-            WaitMode waitMode,
+            @Proto(custom = {"patient", "as_the_queue"}) WaitMode waitMode,
             String attemptId,
             String consumer)
             implements QueueCommand {
@@ -208,6 +215,7 @@ public sealed interface QueueCommand extends Command {
      *
      * @param strict true to delete only messages that are still leased under these receipts
      */
+    @Proto("queue_delete")
     record Delete(ResourceId queue, List<Receipt> receipts, boolean strict) implements QueueCommand {
         public Delete {
             receipts = List.copyOf(receipts);
@@ -241,7 +249,9 @@ public sealed interface QueueCommand extends Command {
      * @param strict true to change only messages that are still leased under these receipts
      * @param reason reason that the consumer gave, for traces; may be empty
      */
-    record ChangeVisibility(ResourceId queue, List<VisibilityChange> changes, boolean strict, String reason)
+    @Proto("queue_hide")
+    record ChangeVisibility(
+            ResourceId queue, @Proto("hidings") List<VisibilityChange> changes, boolean strict, String reason)
             implements QueueCommand {
         public ChangeVisibility {
             changes = List.copyOf(changes);
@@ -263,6 +273,7 @@ public sealed interface QueueCommand extends Command {
      *
      * @param early true to purge within 60 seconds of the last purge, which is otherwise rejected (AWS)
      */
+    @Proto(custom = {"queue_purge", "queue_purge_early"})
     record Purge(ResourceId queue, boolean early) implements QueueCommand {
         /** Rejects a purge within 60 seconds of the last one, as AWS does. */
         public Purge(ResourceId queue) {
@@ -291,7 +302,11 @@ public sealed interface QueueCommand extends Command {
      * @param perSecond 1 to 500 messages per second, or 0 for the highest rate
      * @param picks which messages to move; absent for all, as in AWS
      */
-    record StartMove(ResourceId queue, Optional<Destination> destination, int perSecond, Optional<BrowseFilter> picks)
+    record StartMove(
+            ResourceId queue,
+            Optional<Destination> destination,
+            int perSecond,
+            @Proto(custom = "picking") Optional<BrowseFilter> picks)
             implements QueueCommand {
         /** Moves all messages. */
         public StartMove(ResourceId queue, Optional<Destination> destination, int perSecond) {
@@ -320,6 +335,7 @@ public sealed interface QueueCommand extends Command {
      * @param more true if messages are left after {@code next}
      * @param scanned how many messages it scanned
      */
+    @Proto("move_picked")
     record MoveSelected(
             ResourceId queue,
             long number,
@@ -362,7 +378,9 @@ public sealed interface QueueCommand extends Command {
     }
 
     /** Applies a manual change to message groups. Replies with {@link QueueReply.GroupChanged}. */
-    record ChangeGroups(ResourceId queue, GroupChange change) implements QueueCommand {
+    @Proto("group_change")
+    record ChangeGroups(
+            ResourceId queue, @Proto(inline = true) GroupChange change) implements QueueCommand {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.changeGroups(this, context);
@@ -370,6 +388,7 @@ public sealed interface QueueCommand extends Command {
     }
 
     /** Adds tags or replaces their values. Rejects if the queue would exceed its maximum number of tags. */
+    @Proto("queue_tag")
     record Tag(ResourceId queue, SortedMap<String, String> tags) implements QueueCommand {
         public Tag {
             tags = new TreeMap<>(tags);
@@ -382,6 +401,7 @@ public sealed interface QueueCommand extends Command {
     }
 
     /** Removes tags. Unknown keys are ignored. */
+    @Proto("queue_untag")
     record Untag(ResourceId queue, List<String> keys) implements QueueCommand {
         public Untag {
             keys = List.copyOf(keys);
@@ -402,6 +422,7 @@ public sealed interface QueueCommand extends Command {
      * @param expected the policy that the caller has read; empty for none
      * @param replacement the new policy; empty for none
      */
+    @Proto("queue_policy")
     record ReplacePolicy(ResourceId queue, String expected, String replacement) implements QueueCommand {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -410,6 +431,7 @@ public sealed interface QueueCommand extends Command {
     }
 
     /** Continues the move task of a queue, up to its rate and the limits per command. */
+    @Proto("move_on")
     record ContinueMove(ResourceId queue) implements QueueCommand {
         @Override
         public boolean addsData() {

@@ -1,16 +1,16 @@
 package io.sluice.node.command;
 
+import io.sluice.codegen.Proto;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.GroupState;
+import io.sluice.node.model.queue.browse.BrowseCursor;
+import io.sluice.node.model.queue.browse.BrowseFilter;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Queries of queues. */
 public sealed interface QueueQuery extends Query {
-    @Override
-    default <R> R match(Cases<R> cases) {
-        return cases.queue(this);
-    }
 
     <T, R> R accept(Rules<T, R> rules, T read);
 
@@ -97,7 +97,9 @@ public sealed interface QueueQuery extends Query {
      * @param state only groups in this state; absent for all
      * @param after only groups with a greater number; 0 to start at the first
      */
-    record ListGroups(ResourceId queue, Optional<GroupState> state, long after, int groupsMax) implements QueueQuery {
+    record ListGroups(
+            ResourceId queue, @Proto(custom = "state") Optional<GroupState> state, long after, int groupsMax)
+            implements QueueQuery {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T read) {
             return rules.listGroups(this, read);
@@ -165,7 +167,7 @@ public sealed interface QueueQuery extends Query {
      */
     record Browse(
             ResourceId queue,
-            BrowseFilter filter,
+            @Proto(inline = true) BrowseFilter filter,
             BrowseCursor from,
             OptionalLong newest,
             int messagesMax,
@@ -188,6 +190,7 @@ public sealed interface QueueQuery extends Query {
      *
      * @param read which messages to count and where to start; its limits on messages and bytes are ignored
      */
+    @Proto("graves")
     record CountDeadLetters(Browse read) implements QueueQuery {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T view) {

@@ -1,5 +1,20 @@
 package io.sluice.node.command;
 
+import io.sluice.codegen.Proto;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.queue.DeliverySettings;
+import io.sluice.node.model.queue.GroupEntry;
+import io.sluice.node.model.queue.GroupPolicy;
+import io.sluice.node.model.queue.MessageOrigin;
+import io.sluice.node.model.queue.Receipt;
+import io.sluice.node.model.queue.ScheduleEntry;
+import io.sluice.node.model.queue.ThrottleReason;
+import io.sluice.node.model.queue.TraceEvent;
+import io.sluice.node.model.queue.browse.BrowseCursor;
+import io.sluice.node.model.queue.browse.BrowseEntry;
+import io.sluice.node.model.queue.browse.DeadLetterCount;
+import io.sluice.node.model.queue.browse.MoveEntry;
+import io.sluice.node.model.queue.browse.SelectiveMove;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -8,53 +23,6 @@ import java.util.stream.Stream;
 
 /** Replies of queues. */
 public sealed interface QueueReply extends Reply {
-    @Override
-    default <R> R match(Cases<R> cases) {
-        return cases.queue(this);
-    }
-
-    <R> R accept(Visitor<R> visitor);
-
-    /** One method per reply. */
-    interface Visitor<R> {
-        R sentOne(SentOne reply);
-
-        R sent(Sent reply);
-
-        R counts(DeadLetterCounts reply);
-
-        R pick(SelectiveMoveStep reply);
-
-        R received(Received reply);
-
-        R settled(Settled reply);
-
-        R queueDescribed(QueueDescribed reply);
-
-        R readiness(Readiness reply);
-
-        R moveStarted(MoveStarted reply);
-
-        R moveCancelled(MoveCancelled reply);
-
-        R groupChanged(GroupChanged reply);
-
-        R deliveryDescribed(DeliveryDescribed reply);
-
-        R groups(Groups reply);
-
-        R moves(Moves reply);
-
-        R scheduled(Scheduled reply);
-
-        R schedules(Schedules reply);
-
-        R ran(Ran reply);
-
-        R traced(Traced reply);
-
-        R browsed(Browsed reply);
-    }
 
     /**
      * Result of sending one message.
@@ -65,19 +33,10 @@ public sealed interface QueueReply extends Reply {
         public SentOne(long sequence) {
             this(sequence, false);
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.sentOne(this);
-        }
     }
 
     /** One result per message, in order: {@link SentOne} or {@link Rejected}. */
     record Sent(List<Reply> messages) implements QueueReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.sent(this);
-        }
 
         public Sent {
             messages = List.copyOf(messages);
@@ -85,13 +44,15 @@ public sealed interface QueueReply extends Reply {
     }
 
     /** Dead letters counted by reason and source queue, largest count first. */
+    @Proto("graves")
     record DeadLetterCounts(
-            List<DeadLetterCount> counts, BrowseCursor next, boolean more, long scanned, long failed, long atMillis)
+            @Proto("graves") List<DeadLetterCount> counts,
+            BrowseCursor next,
+            boolean more,
+            long scanned,
+            long failed,
+            long atMillis)
             implements QueueReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.counts(this);
-        }
 
         public DeadLetterCounts {
             counts = List.copyOf(counts);
@@ -103,12 +64,8 @@ public sealed interface QueueReply extends Reply {
      *
      * @param most how many messages may be moved now
      */
-    record SelectiveMoveStep(long number, SelectiveMove selection, int most) implements QueueReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.pick(this);
-        }
-    }
+    @Proto("pick")
+    record SelectiveMoveStep(long number, @Proto("picking") SelectiveMove selection, int most) implements QueueReply {}
 
     /**
      * A received message.
@@ -123,7 +80,7 @@ public sealed interface QueueReply extends Reply {
             long lease,
             long firstReceivedMillis,
             long sentMillis,
-            Bytes payload,
+            @Proto(readBy = "slice") Bytes payload,
             Optional<MessageOrigin> origin) {
         /** A message that was sent to the queue from which it is received. */
         public ReceivedOne(long sequence, long lease, long firstReceivedMillis, long sentMillis, Bytes payload) {
@@ -137,7 +94,11 @@ public sealed interface QueueReply extends Reply {
      * @param omitted further leased messages, whose payloads did not fit; {@link QueueQuery.ReadLeased} reads them
      * @param nextReadBytes the payloads that such a read of all omitted messages returns; 0 from earlier releases
      */
-    record Received(List<ReceivedOne> messages, ThrottleReason reason, List<ReceivedOne> omitted, long nextReadBytes)
+    record Received(
+            List<ReceivedOne> messages,
+            @Proto("withheld") ThrottleReason reason,
+            List<ReceivedOne> omitted,
+            long nextReadBytes)
             implements QueueReply {
         public Received(List<ReceivedOne> messages, ThrottleReason reason) {
             this(messages, reason, List.of(), 0);
@@ -155,11 +116,6 @@ public sealed interface QueueReply extends Reply {
         @Override
         public boolean isUndoable() {
             return true;
-        }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.received(this);
         }
 
         public Received {
@@ -182,10 +138,6 @@ public sealed interface QueueReply extends Reply {
 
     /** One result per receipt, in order: {@link Done} or {@link Rejected}. */
     record Settled(List<Reply> receipts) implements QueueReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.settled(this);
-        }
 
         public Settled {
             receipts = List.copyOf(receipts);
@@ -210,10 +162,6 @@ public sealed interface QueueReply extends Reply {
             long keys,
             long withheld)
             implements QueueReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.queueDescribed(this);
-        }
 
         public QueueDescribed {
             attributes = new TreeMap<>(attributes);
@@ -228,28 +176,13 @@ public sealed interface QueueReply extends Reply {
      * @param nextDueMillis log time at which a message next becomes visible; {@link Long#MAX_VALUE} for never
      * @param waitMillis default wait time of long polls on this resource
      */
-    record Readiness(boolean exists, boolean ready, long nextDueMillis, long waitMillis) implements QueueReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.readiness(this);
-        }
-    }
+    record Readiness(boolean exists, boolean ready, long nextDueMillis, long waitMillis) implements QueueReply {}
 
     /** A move task has started. Its number counts the tasks of the queue from 1. */
-    record MoveStarted(long number) implements QueueReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.moveStarted(this);
-        }
-    }
+    record MoveStarted(long number) implements QueueReply {}
 
     /** A move task was cancelled after this many messages had arrived. */
-    record MoveCancelled(long moved) implements QueueReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.moveCancelled(this);
-        }
-    }
+    record MoveCancelled(long moved) implements QueueReply {}
 
     /**
      * Message groups were changed manually.
@@ -257,12 +190,7 @@ public sealed interface QueueReply extends Reply {
      * @param messages how many messages were affected
      * @param skipped the message that was removed from its group, if any
      */
-    record GroupChanged(long messages, Optional<MessageOrigin> skipped) implements QueueReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.groupChanged(this);
-        }
-    }
+    record GroupChanged(long messages, Optional<MessageOrigin> skipped) implements QueueReply {}
 
     /**
      * Delivery settings of a queue.
@@ -270,12 +198,9 @@ public sealed interface QueueReply extends Reply {
      * @param reason what would throttle a receive now
      * @param nextMillis log time at which the rate allows the next message; 0 if the rate does not throttle
      */
-    record DeliveryDescribed(DeliverySettings delivery, ThrottleReason reason, long nextMillis) implements QueueReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.deliveryDescribed(this);
-        }
-    }
+    record DeliveryDescribed(
+            DeliverySettings delivery, @Proto("withheld") ThrottleReason reason, long nextMillis)
+            implements QueueReply {}
 
     /**
      * A page of message groups.
@@ -287,19 +212,10 @@ public sealed interface QueueReply extends Reply {
         public Groups {
             groups = List.copyOf(groups);
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.groups(this);
-        }
     }
 
     /** Move tasks of a queue, newest first. */
     record Moves(List<MoveEntry> moves) implements QueueReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.moves(this);
-        }
 
         public Moves {
             moves = List.copyOf(moves);
@@ -307,19 +223,10 @@ public sealed interface QueueReply extends Reply {
     }
 
     /** A schedule was created or changed. It next sends at {@code dueMillis}. */
-    record Scheduled(String id, long dueMillis) implements QueueReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.scheduled(this);
-        }
-    }
+    record Scheduled(String id, long dueMillis) implements QueueReply {}
 
     /** A page of schedules by due time; {@code more} is true if later ones exist, {@code total} counts all. */
     record Schedules(List<ScheduleEntry> entries, boolean more, long total) implements QueueReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.schedules(this);
-        }
 
         public Schedules {
             entries = List.copyOf(entries);
@@ -327,19 +234,10 @@ public sealed interface QueueReply extends Reply {
     }
 
     /** How many due runs were processed. */
-    record Ran(long runs) implements QueueReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.ran(this);
-        }
-    }
+    record Ran(long runs) implements QueueReply {}
 
     /** Events of a message in order; {@code kept} is false if its queue keeps no traces. */
     record Traced(boolean kept, List<TraceEvent> events) implements QueueReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.traced(this);
-        }
 
         public Traced {
             events = List.copyOf(events);
@@ -358,10 +256,6 @@ public sealed interface QueueReply extends Reply {
     record Browsed(
             List<BrowseEntry> messages, BrowseCursor next, boolean more, long scanned, long failed, long atMillis)
             implements QueueReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.browsed(this);
-        }
 
         public Browsed {
             messages = List.copyOf(messages);

@@ -15,7 +15,6 @@ public sealed interface Reply
                 ConsumerReply,
                 ItemReply,
                 StreamReply {
-    <R> R match(Cases<R> cases);
 
     /** Whether a retry must get this reply again. False if the command changed nothing, so that it may run again. */
     default boolean isKept() {
@@ -32,37 +31,9 @@ public sealed interface Reply
         return 0;
     }
 
-    /** Visitor with one method per general reply and per family. */
-    interface Cases<R> {
-        R done(Done reply);
-
-        R rejected(Rejected reply);
-
-        R tags(Tags reply);
-
-        R catalog(CatalogReply reply);
-
-        R tablet(TabletReply reply);
-
-        R queue(QueueReply reply);
-
-        R topic(TopicReply reply);
-
-        R stream(StreamReply reply);
-
-        R item(ItemReply reply);
-
-        R consumer(ConsumerReply reply);
-    }
-
     /** The command succeeded and has no result. */
     record Done() implements Reply {
         public static final Done DONE = new Done();
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.done(this);
-        }
     }
 
     /**
@@ -79,19 +50,10 @@ public sealed interface Reply
         public boolean isKept() {
             return false;
         }
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.rejected(this);
-        }
     }
 
     /** The tags of a resource by key. */
     record Tags(SortedMap<String, String> tags) implements Reply {
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.tags(this);
-        }
 
         public Tags {
             tags = new TreeMap<>(tags);

@@ -1,6 +1,9 @@
 package io.sluice.node.command;
 
+import io.sluice.codegen.Proto;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.Outgoing;
+import io.sluice.node.model.queue.Recurrence;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -10,11 +13,6 @@ public sealed interface ScheduleCommand extends Command {
     ResourceId queue();
 
     <T, R> R accept(Rules<T, R> rules, T context);
-
-    @Override
-    default <R> R match(Cases<R> cases) {
-        return cases.schedule(this);
-    }
 
     /** Visitor with one rule per command. */
     interface Rules<T, R> {
@@ -49,6 +47,7 @@ public sealed interface ScheduleCommand extends Command {
     }
 
     /** Deletes a schedule. Replies with {@link Reply.Done}. */
+    @Proto("schedule_cancel")
     record Cancel(ResourceId queue, String id) implements ScheduleCommand {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -84,6 +83,7 @@ public sealed interface ScheduleCommand extends Command {
      *
      * @param asOfMillis clock of the proposing leader when it computed {@code following}; decides which runs are missed
      */
+    @Proto("schedule_run")
     record Run(ResourceId queue, long asOfMillis, List<Following> following) implements ScheduleCommand {
         public Run {
             following = List.copyOf(following);

@@ -1,5 +1,8 @@
 package io.sluice.node.command;
 
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.DeliveryItem;
+import io.sluice.node.model.stream.ShardPlacement;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Collection;

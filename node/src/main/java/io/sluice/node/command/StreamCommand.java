@@ -1,21 +1,21 @@
 package io.sluice.node.command;
 
+import io.sluice.codegen.Proto;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.RateLimit;
+import io.sluice.node.model.stream.ShardBatch;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Commands of streams. Open, Put, Stage and Claim go to the tablets of shards, all others to the catalog. */
+@Proto("stream")
 public sealed interface StreamCommand extends Command {
     ResourceId stream();
 
     <T, R> R accept(Rules<T, R> rules, T context);
-
-    @Override
-    default <R> R match(Cases<R> cases) {
-        return cases.stream(this);
-    }
 
     @Override
     default int formatMin() {

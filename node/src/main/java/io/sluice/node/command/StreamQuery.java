@@ -1,17 +1,14 @@
 package io.sluice.node.command;
 
+import io.sluice.codegen.Proto;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import java.util.List;
 
 /** Queries of streams. Describe, Consumers and Inventory go to the catalog, all others to the tablets of shards. */
+@Proto("stream")
 public sealed interface StreamQuery extends Query {
     <T, R> R accept(Rules<T, R> rules, T context);
-
-    @Override
-    default <R> R match(Cases<R> cases) {
-        return cases.stream(this);
-    }
 
     @Override
     default int formatMin() {

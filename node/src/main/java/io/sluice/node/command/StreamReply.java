@@ -1,55 +1,24 @@
 package io.sluice.node.command;
 
+import io.sluice.codegen.Proto;
+import io.sluice.node.model.JournalBatch;
+import io.sluice.node.model.JournalSummary;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.stream.RegisteredConsumer;
+import io.sluice.node.model.stream.ShardPlacement;
+import io.sluice.node.model.stream.StreamDefinition;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Replies of streams. */
+@Proto("stream")
 public sealed interface StreamReply extends Reply {
-    <R> R accept(Visitor<R> visitor);
-
-    @Override
-    default <R> R match(Cases<R> cases) {
-        return cases.stream(this);
-    }
-
-    /** Visitor with one method per reply. */
-    interface Visitor<R> {
-        R described(Described reply);
-
-        R appended(Appended reply);
-
-        R position(Position reply);
-
-        R batches(Batches reply);
-
-        R statistics(Statistics reply);
-
-        R consumers(Consumers reply);
-
-        R inventory(Inventory reply);
-
-        R inspected(Inspected reply);
-
-        R delivered(Delivered reply);
-
-        R resharding(Resharding reply);
-
-        R configured(Configured reply);
-
-        R lag(Lag reply);
-    }
 
     /** The definition of a stream. */
     record Described(StreamDefinition definition, List<ShardPlacement> shards) implements StreamReply {
         public Described {
             shards = List.copyOf(shards);
-        }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.described(this);
         }
     }
 
@@ -62,11 +31,6 @@ public sealed interface StreamReply extends Reply {
         public Appended {
             numbers = List.copyOf(numbers);
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.appended(this);
-        }
     }
 
     /**
@@ -74,12 +38,7 @@ public sealed interface StreamReply extends Reply {
      *
      * @param number the record that was sought, or the next number if there is none
      */
-    record Position(long number, long nowMillis) implements StreamReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.position(this);
-        }
-    }
+    record Position(long number, long nowMillis) implements StreamReply {}
 
     /**
      * Records of a shard.
@@ -91,22 +50,12 @@ public sealed interface StreamReply extends Reply {
         public Batches {
             batches = List.copyOf(batches);
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.batches(this);
-        }
     }
 
     /** The figures of a tablet's shards. */
     record Statistics(List<JournalSummary> journals) implements StreamReply {
         public Statistics {
             journals = List.copyOf(journals);
-        }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.statistics(this);
         }
     }
 
@@ -115,11 +64,6 @@ public sealed interface StreamReply extends Reply {
         public Consumers {
             consumers = List.copyOf(consumers);
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.consumers(this);
-        }
     }
 
     /** The streams of an account. */
@@ -127,22 +71,12 @@ public sealed interface StreamReply extends Reply {
         public Inventory {
             onDemand = List.copyOf(onDemand);
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.inventory(this);
-        }
     }
 
     /** The layout of a tablet and the subscriptions of a shard. */
     record Inspected(int layout, List<Long> subscriptions) implements StreamReply {
         public Inspected {
             subscriptions = List.copyOf(subscriptions);
-        }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.inspected(this);
         }
     }
 
@@ -155,11 +89,6 @@ public sealed interface StreamReply extends Reply {
         public Delivered {
             next = List.copyOf(next);
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.delivered(this);
-        }
     }
 
     /**
@@ -167,13 +96,7 @@ public sealed interface StreamReply extends Reply {
      *
      * @param shardsBefore open shards
      */
-    record Resharding(int shardsBefore) implements StreamReply {
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.resharding(this);
-        }
-    }
+    record Resharding(int shardsBefore) implements StreamReply {}
 
     /**
      * Settings have changed.
@@ -184,11 +107,6 @@ public sealed interface StreamReply extends Reply {
         public Configured {
             before = new TreeMap<>(before);
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.configured(this);
-        }
     }
 
     /**
@@ -197,11 +115,5 @@ public sealed interface StreamReply extends Reply {
      * @param first the number of the first; without any, the next number of the shard
      * @param ageMillis of the first; 0 without any
      */
-    record Lag(long first, long records, long ageMillis) implements StreamReply {
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.lag(this);
-        }
-    }
+    record Lag(long first, long records, long ageMillis) implements StreamReply {}
 }

@@ -1,5 +1,7 @@
 package io.sluice.node.command;
 
+import io.sluice.codegen.Proto;
+import io.sluice.node.model.DeliveryBatch;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
@@ -9,11 +11,6 @@ import java.util.function.ObjIntConsumer;
 /** Commands that every tablet supports, whatever it stores. */
 public sealed interface TabletCommand extends Command {
     <T, R> R accept(Rules<T, R> rules, T context);
-
-    @Override
-    default <R> R match(Cases<R> cases) {
-        return cases.tablet(this);
-    }
 
     /** Visitor with one rule per command. */
     interface Rules<T, R> {
@@ -55,7 +52,8 @@ public sealed interface TabletCommand extends Command {
      * @param from tablet whose outbox contains the messages
      * @param first sequence of the first message in that outbox; all earlier ones are settled there
      */
-    record Accept(TabletId from, long first, List<OutboxMessage> messages) implements TabletCommand {
+    record Accept(
+            TabletId from, long first, @Proto("parcels") List<OutboxMessage> messages) implements TabletCommand {
         public Accept {
             messages = List.copyOf(messages);
         }
@@ -79,8 +77,12 @@ public sealed interface TabletCommand extends Command {
      * @param refused sequences of the refused messages
      * @param replacements new destinations for some of the refused messages
      */
-    record Settle(TabletId to, long first, int count, List<Long> refused, List<Replacement> replacements)
-            implements TabletCommand {
+    record Settle(
+            TabletId to,
+            long first,
+            int count,
+            List<Long> refused,
+            @Proto("heirs") List<Replacement> replacements) implements TabletCommand {
         public Settle {
             refused = List.copyOf(refused);
             replacements = List.copyOf(replacements);
@@ -102,9 +104,10 @@ public sealed interface TabletCommand extends Command {
      *
      * @param sequence sequence of the message in the outbox
      */
-    record Replacement(long sequence, ResourceId resource, TabletId tablet) {}
+    record Replacement(long sequence, @Proto("queue") ResourceId resource, TabletId tablet) {}
 
     /** Changes nothing. Its entry lets a replica notice that it misses earlier entries. */
+    @Proto("pass")
     record NoOp() implements TabletCommand {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
@@ -128,7 +131,7 @@ public sealed interface TabletCommand extends Command {
      * Delivers records of a journal. Idempotent: each cursor takes each number once. Replies {@link
      * TabletReply.Accepted} with the ids of the targets that this tablet does not have.
      */
-    record Deliver(DeliveryBatch batch) implements TabletCommand {
+    record Deliver(@Proto(inline = true) DeliveryBatch batch) implements TabletCommand {
         @Override
         public int formatMin() {
             return Format.THIRD;

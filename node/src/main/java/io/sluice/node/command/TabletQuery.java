@@ -1,13 +1,10 @@
 package io.sluice.node.command;
 
+import io.sluice.codegen.Proto;
 import io.sluice.node.model.TabletId;
 
 /** Queries of every tablet, whatever it stores. */
 public sealed interface TabletQuery extends Query {
-    @Override
-    default <R> R match(Cases<R> cases) {
-        return cases.tablet(this);
-    }
 
     <T, R> R accept(Rules<T, R> rules, T read);
 
@@ -31,7 +28,7 @@ public sealed interface TabletQuery extends Query {
      *
      * @param bytesMax total payload in bytes; the first message is returned whatever its size
      */
-    record Outbox(TabletId to, int messagesMax, int bytesMax) implements TabletQuery {
+    record Outbox(TabletId to, @Proto("parcels_max") int messagesMax, int bytesMax) implements TabletQuery {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T read) {
             return rules.outbox(this, read);

@@ -1,36 +1,18 @@
 package io.sluice.node.command;
 
+import io.sluice.codegen.Proto;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import java.util.List;
 
 /** Replies of every tablet, whatever it stores. */
 public sealed interface TabletReply extends Reply {
-    @Override
-    default <R> R match(Cases<R> cases) {
-        return cases.tablet(this);
-    }
-
-    <R> R accept(Visitor<R> visitor);
-
-    /** One method per reply. */
-    interface Visitor<R> {
-        R accepted(Accepted reply);
-
-        R unfinished(Unfinished reply);
-
-        R messages(OutboxBatch reply);
-    }
 
     /**
      * What was refused: sequences of outbox messages, or ids of the targets of a delivery. The others have been
      * accepted, now or earlier.
      */
     record Accepted(List<Long> refused) implements TabletReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.accepted(this);
-        }
 
         public Accepted {
             refused = List.copyOf(refused);
@@ -43,10 +25,6 @@ public sealed interface TabletReply extends Reply {
     /** Work that a new leader continues: tablets with waiting outbox messages, move tasks, and schedules. */
     record Unfinished(List<TabletId> destinations, List<PendingWork> moving, List<PendingWork> scheduled)
             implements TabletReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.unfinished(this);
-        }
 
         public Unfinished {
             destinations = List.copyOf(destinations);
@@ -56,11 +34,8 @@ public sealed interface TabletReply extends Reply {
     }
 
     /** Outbox messages for one tablet. Their sequences are consecutive, starting at {@code first}. */
-    record OutboxBatch(long first, List<OutboxMessage> messages) implements TabletReply {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.messages(this);
-        }
+    @Proto("parcels")
+    record OutboxBatch(long first, @Proto("parcels") List<OutboxMessage> messages) implements TabletReply {
 
         public OutboxBatch {
             messages = List.copyOf(messages);

@@ -1,7 +1,15 @@
 package io.sluice.node.command;
 
+import io.sluice.codegen.Proto;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.DeliveryBatch;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.topic.AccountEntry;
+import io.sluice.node.model.topic.AttemptReport;
+import io.sluice.node.model.topic.Publication;
+import io.sluice.node.model.topic.Subscriber;
+import io.sluice.node.model.topic.TopicSettings;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -10,15 +18,11 @@ import java.util.TreeMap;
  * Commands of topics. Create and Subscribe pass on a nearly full disk, because consumers begin with them; a new name is
  * refused by the catalog.
  */
+@Proto("topic")
 public sealed interface TopicCommand extends Command {
     ResourceId topic();
 
     <T, R> R accept(Rules<T, R> rules, T context);
-
-    @Override
-    default <R> R match(Cases<R> cases) {
-        return cases.topic(this);
-    }
 
     @Override
     default int formatMin() {

@@ -1,17 +1,14 @@
 package io.sluice.node.command;
 
+import io.sluice.codegen.Proto;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import java.util.List;
 
 /** Queries of topics. */
+@Proto("topic")
 public sealed interface TopicQuery extends Query {
     <T, R> R accept(Rules<T, R> rules, T context);
-
-    @Override
-    default <R> R match(Cases<R> cases) {
-        return cases.topic(this);
-    }
 
     @Override
     default int formatMin() {

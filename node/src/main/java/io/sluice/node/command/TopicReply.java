@@ -1,44 +1,21 @@
 package io.sluice.node.command;
 
+import io.sluice.codegen.Proto;
+import io.sluice.node.model.JournalBatch;
+import io.sluice.node.model.JournalSummary;
+import io.sluice.node.model.topic.AccountEntry;
+import io.sluice.node.model.topic.DeliveryAttempt;
+import io.sluice.node.model.topic.OutboundDelivery;
+import io.sluice.node.model.topic.Replay;
+import io.sluice.node.model.topic.SubscriptionVersion;
+import io.sluice.node.model.topic.TopicSettings;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Replies of topics. */
+@Proto("topic")
 public sealed interface TopicReply extends Reply {
-    <R> R accept(Visitor<R> visitor);
-
-    @Override
-    default <R> R match(Cases<R> cases) {
-        return cases.topic(this);
-    }
-
-    /** Visitor with one method per reply. */
-    interface Visitor<R> {
-        R described(Described reply);
-
-        R subscribed(Subscribed reply);
-
-        R subscriptions(Subscriptions reply);
-
-        R published(Published reply);
-
-        R undelivered(Undelivered reply);
-
-        R routes(Routes reply);
-
-        R statistics(Statistics reply);
-
-        R subscriptionStatus(SubscriptionStatus reply);
-
-        R dueDeliveries(DueDeliveries reply);
-
-        R attempts(Attempts reply);
-
-        R redelivered(Redelivered reply);
-
-        R entries(Entries reply);
-    }
 
     /**
      * Attributes, tags and counters of a topic.
@@ -59,31 +36,15 @@ public sealed interface TopicReply extends Reply {
         public Described {
             tags = new TreeMap<>(tags);
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.described(this);
-        }
     }
 
     /** The subscription that was made, or existed. */
-    record Subscribed(SubscriptionVersion subscription) implements TopicReply {
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.subscribed(this);
-        }
-    }
+    record Subscribed(SubscriptionVersion subscription) implements TopicReply {}
 
     /** Subscriptions in the order of their ids. */
     record Subscriptions(List<SubscriptionVersion> subscriptions, boolean more) implements TopicReply {
         public Subscriptions {
             subscriptions = List.copyOf(subscriptions);
-        }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.subscriptions(this);
         }
     }
 
@@ -95,11 +56,6 @@ public sealed interface TopicReply extends Reply {
     record Published(List<Long> numbers) implements TopicReply {
         public Published {
             numbers = List.copyOf(numbers);
-        }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.published(this);
         }
     }
 
@@ -114,11 +70,6 @@ public sealed interface TopicReply extends Reply {
             messages = List.copyOf(messages);
             replays = List.copyOf(replays);
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.undelivered(this);
-        }
     }
 
     /** Where the messages of a topic go. */
@@ -126,11 +77,6 @@ public sealed interface TopicReply extends Reply {
             implements TopicReply {
         public Routes {
             subscriptions = List.copyOf(subscriptions);
-        }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.routes(this);
         }
     }
 
@@ -142,11 +88,6 @@ public sealed interface TopicReply extends Reply {
     record Statistics(List<JournalSummary> journals, long outbound) implements TopicReply {
         public Statistics {
             journals = List.copyOf(journals);
-        }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.statistics(this);
         }
     }
 
@@ -169,11 +110,6 @@ public sealed interface TopicReply extends Reply {
         public SubscriptionStatus {
             lastAttempt = List.copyOf(lastAttempt);
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.subscriptionStatus(this);
-        }
     }
 
     /**
@@ -193,11 +129,6 @@ public sealed interface TopicReply extends Reply {
             deliveries = List.copyOf(deliveries);
             messages = List.copyOf(messages);
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.dueDeliveries(this);
-        }
     }
 
     /**
@@ -209,11 +140,6 @@ public sealed interface TopicReply extends Reply {
         public Attempts {
             attempts = List.copyOf(attempts);
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.attempts(this);
-        }
     }
 
     /**
@@ -221,13 +147,7 @@ public sealed interface TopicReply extends Reply {
      *
      * @param next where the next page begins; 0 after the last
      */
-    record Redelivered(int count, long next) implements TopicReply {
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.redelivered(this);
-        }
-    }
+    record Redelivered(int count, long next) implements TopicReply {}
 
     /**
      * Entries of an account.
@@ -237,11 +157,6 @@ public sealed interface TopicReply extends Reply {
     record Entries(List<AccountEntry> entries, boolean more) implements TopicReply {
         public Entries {
             entries = List.copyOf(entries);
-        }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.entries(this);
         }
     }
 }

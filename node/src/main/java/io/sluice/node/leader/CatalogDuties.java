@@ -1,14 +1,13 @@
 package io.sluice.node.leader;
 
 import io.sluice.node.cluster.LeaderTransfers;
-import io.sluice.node.cluster.Members;
-import io.sluice.node.cluster.Router;
 import io.sluice.node.cluster.StatusPoll;
+import io.sluice.node.cluster.peer.Members;
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
-import io.sluice.node.command.MemberState;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.model.NodeId;
@@ -16,7 +15,8 @@ import io.sluice.node.model.PeerId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.raft.Tablets;
+import io.sluice.node.model.catalog.MemberState;
+import io.sluice.node.raft.api.Tablets;
 import io.sluice.peer.v1.ReplicaReport;
 import io.sluice.peer.v1.StatusResponse;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.sluice.node.leader;
 
-import io.sluice.node.command.Bytes;
-import io.sluice.node.command.DeliveryBatch;
-import io.sluice.node.command.DeliveryItem;
-import io.sluice.node.command.DeliveryTarget;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.DeliveryBatch;
+import io.sluice.node.model.DeliveryItem;
+import io.sluice.node.model.DeliveryTarget;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package io.sluice.node.leader;
 
-import io.sluice.node.cluster.Members;
-import io.sluice.node.cluster.Router;
 import io.sluice.node.cluster.StatusPoll;
+import io.sluice.node.cluster.peer.Members;
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.raft.Tablets;
+import io.sluice.node.raft.api.Tablets;
 import io.sluice.peer.v1.StatusResponse;
 import java.util.Collection;
 import java.util.List;

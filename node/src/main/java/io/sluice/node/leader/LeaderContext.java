@@ -1,15 +1,15 @@
 package io.sluice.node.leader;
 
 import io.netty.util.Timer;
-import io.sluice.node.cluster.ForwardedCommand;
-import io.sluice.node.cluster.Router;
+import io.sluice.node.cluster.peer.ForwardedCommand;
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.raft.Tablets;
+import io.sluice.node.raft.api.Tablets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;

@@ -1,19 +1,19 @@
 package io.sluice.node.leader;
 
 import io.netty.util.Timer;
-import io.sluice.node.cluster.CatalogCache;
-import io.sluice.node.cluster.ForwardedCommand;
-import io.sluice.node.cluster.LocalTablets;
-import io.sluice.node.cluster.Router;
+import io.sluice.node.cluster.peer.ForwardedCommand;
+import io.sluice.node.cluster.routing.CatalogCache;
+import io.sluice.node.cluster.routing.LocalTablets;
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.raft.PiggybackedReceive;
-import io.sluice.node.raft.ProposeFailure;
-import io.sluice.node.raft.TabletListener;
-import io.sluice.node.raft.Tablets;
+import io.sluice.node.raft.api.PiggybackedReceive;
+import io.sluice.node.raft.api.ProposeFailure;
+import io.sluice.node.raft.api.TabletListener;
+import io.sluice.node.raft.api.Tablets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

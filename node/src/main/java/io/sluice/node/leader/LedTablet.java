@@ -1,11 +1,11 @@
 package io.sluice.node.leader;
 
-import io.sluice.node.cluster.ForwardedCommand;
+import io.sluice.node.cluster.peer.ForwardedCommand;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.ResourceId;
-import io.sluice.node.raft.PiggybackedReceive;
+import io.sluice.node.raft.api.PiggybackedReceive;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

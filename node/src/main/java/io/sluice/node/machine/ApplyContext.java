@@ -1,13 +1,13 @@
 package io.sluice.node.machine;
 
-import io.sluice.node.command.ConsumerGroup;
-import io.sluice.node.command.MessageOrigin;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.machine.part.Outbox;
 import io.sluice.node.model.Moment;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.queue.MessageOrigin;
+import io.sluice.node.model.stream.ConsumerGroup;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.sluice.node.machine;
 
-import io.sluice.node.command.ConsumerGroup;
-import io.sluice.node.command.ThrottleReason;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.queue.ThrottleReason;
+import io.sluice.node.model.stream.ConsumerGroup;
 import java.util.List;
 
 /** A hint from the machine to the tablet's leader. Losing one costs time, never correctness: the rows tell the same. */

@@ -1,9 +1,9 @@
 package io.sluice.node.machine;
 
 import io.sluice.node.command.Command;
-import io.sluice.node.command.DeliveryItem;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
+import io.sluice.node.model.DeliveryItem;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.state.View;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.sluice.node.machine;
 
-import io.sluice.node.command.BrowseEntry;
-import io.sluice.node.command.BrowseFilter;
+import io.sluice.node.model.queue.browse.BrowseEntry;
+import io.sluice.node.model.queue.browse.BrowseFilter;
 import java.util.Optional;
 
 /**

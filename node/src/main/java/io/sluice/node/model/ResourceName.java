@@ -1,5 +1,6 @@
 package io.sluice.node.model;
 
+import io.sluice.codegen.Proto;
 import java.util.Comparator;
 
 /**
@@ -8,6 +9,7 @@ import java.util.Comparator;
  * @param account 12 digits, as in AWS
  * @param name validated by the {@code edge} layer by the rules of its kind
  */
+@Proto(unused = "early")
 public record ResourceName(ResourceKind kind, String account, String name) implements Comparable<ResourceName> {
     private static final Comparator<ResourceName> ORDER = Comparator.comparing(ResourceName::kind)
             .thenComparing(ResourceName::account)

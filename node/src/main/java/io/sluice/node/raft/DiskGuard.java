@@ -10,6 +10,7 @@ import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.RequestId;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;

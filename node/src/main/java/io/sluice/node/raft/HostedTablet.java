@@ -10,6 +10,24 @@ import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.api.CheckpointSource;
+import io.sluice.node.raft.api.CopyReader;
+import io.sluice.node.raft.api.LogPosition;
+import io.sluice.node.raft.api.PiggybackedReceive;
+import io.sluice.node.raft.api.ProposeFailure;
+import io.sluice.node.raft.api.RaftConfig;
+import io.sluice.node.raft.api.RaftParts;
+import io.sluice.node.raft.api.TabletStore;
+import io.sluice.node.raft.api.Tablets;
+import io.sluice.node.raft.log.LogEviction;
+import io.sluice.node.raft.log.LogRetention;
+import io.sluice.node.raft.log.LogStall;
+import io.sluice.node.raft.propose.Batch;
+import io.sluice.node.raft.propose.Failures;
+import io.sluice.node.raft.propose.LogClock;
+import io.sluice.node.raft.propose.LogSubmit;
+import io.sluice.node.raft.propose.Proposer;
+import io.sluice.node.raft.propose.TabletMeters;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +51,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A replica on this node with all its components. */
-final class HostedTablet implements Proposer.ProposalTarget, TabletStateMachine.Hooks {
+public final class HostedTablet implements Proposer.ProposalTarget, TabletStateMachine.Hooks {
     private static final Logger LOG = LoggerFactory.getLogger(HostedTablet.class);
 
     private final TabletId tablet;
@@ -88,7 +106,7 @@ final class HostedTablet implements Proposer.ProposalTarget, TabletStateMachine.
         measure();
     }
 
-    TabletStateMachine stateMachine() {
+    public TabletStateMachine stateMachine() {
         return stateMachine;
     }
 

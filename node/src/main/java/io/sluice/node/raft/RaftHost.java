@@ -9,6 +9,19 @@ import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.api.ProposeFailure;
+import io.sluice.node.raft.api.RaftConfig;
+import io.sluice.node.raft.api.RaftParts;
+import io.sluice.node.raft.api.RaftPeers;
+import io.sluice.node.raft.api.Tablets;
+import io.sluice.node.raft.propose.Failures;
+import io.sluice.node.raft.propose.LogSubmit;
+import io.sluice.node.raft.ratis.GroupIds;
+import io.sluice.node.raft.ratis.PeerConnections;
+import io.sluice.node.raft.ratis.PeerResolver;
+import io.sluice.node.raft.ratis.RaftSettings;
+import io.sluice.node.raft.ratis.RatisMeters;
+import io.sluice.node.raft.ratis.RatisReplacements;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -124,6 +137,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
      * @throws IOException if the port is in use or a replica is damaged; the message says which
      */
     public static RaftHost start(RaftConfig config, RaftParts parts) throws IOException {
+        RatisReplacements.requireLoadedBy(RaftServer.class.getClassLoader());
         Files.createDirectories(config.directory());
         checkPort(config);
         ReplicaFolders.repairAll(config);
@@ -330,7 +344,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
     }
 
     /** This node's replica of a tablet, if it holds one. */
-    Optional<HostedTablet> hosted(TabletId tablet) {
+    public Optional<HostedTablet> hosted(TabletId tablet) {
         return Optional.ofNullable(hosted.get(tablet));
     }
 

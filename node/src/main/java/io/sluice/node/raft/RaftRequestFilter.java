@@ -1,6 +1,8 @@
 package io.sluice.node.raft;
 
 import io.sluice.node.model.PeerId;
+import io.sluice.node.raft.ratis.GroupIds;
+import io.sluice.node.raft.ratis.VotersRecord;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;

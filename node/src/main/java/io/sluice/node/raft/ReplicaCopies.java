@@ -2,7 +2,10 @@ package io.sluice.node.raft;
 
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.storage.StoreFiles;
+import io.sluice.node.raft.api.CheckpointSource;
+import io.sluice.node.raft.api.CopyReader;
+import io.sluice.node.raft.log.LoggedEntry;
+import io.sluice.node.storage.file.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,12 @@
 package io.sluice.node.raft;
 
 import io.sluice.node.model.TabletId;
-import io.sluice.node.storage.SmallFile;
+import io.sluice.node.raft.api.RaftConfig;
+import io.sluice.node.raft.api.RaftPeers;
+import io.sluice.node.raft.ratis.GroupIds;
+import io.sluice.node.raft.ratis.VoteRecord;
+import io.sluice.node.raft.ratis.VotersRecord;
+import io.sluice.node.storage.file.SmallFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,10 @@
 package io.sluice.node.raft;
 
 import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.api.TabletStore;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
-import io.sluice.node.storage.EntryLocation;
+import io.sluice.node.storage.buffer.EntryLocation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

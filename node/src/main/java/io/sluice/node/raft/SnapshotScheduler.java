@@ -1,5 +1,11 @@
 package io.sluice.node.raft;
 
+import io.sluice.node.raft.api.RaftConfig;
+import io.sluice.node.raft.api.RaftLimits;
+import io.sluice.node.raft.api.RaftParts;
+import io.sluice.node.raft.propose.Failures;
+import io.sluice.node.raft.propose.LogSubmit;
+import io.sluice.node.raft.propose.TabletMeters;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;

@@ -1,7 +1,8 @@
 package io.sluice.node.raft;
 
-import io.sluice.node.storage.SmallFile;
-import io.sluice.node.storage.StoreFiles;
+import io.sluice.node.raft.api.LogPosition;
+import io.sluice.node.storage.file.SmallFile;
+import io.sluice.node.storage.file.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,12 @@ package io.sluice.node.raft;
 
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.storage.StoreFiles;
+import io.sluice.node.raft.api.LogPosition;
+import io.sluice.node.raft.log.LoggedEntry;
+import io.sluice.node.raft.ratis.GroupIds;
+import io.sluice.node.raft.ratis.RaftSettings;
+import io.sluice.node.raft.ratis.VoteRecord;
+import io.sluice.node.storage.file.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

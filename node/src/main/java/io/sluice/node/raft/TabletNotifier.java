@@ -2,6 +2,7 @@ package io.sluice.node.raft;
 
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.api.TabletListener;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -7,8 +7,16 @@ import io.sluice.node.machine.ApplyResult;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.model.LaterFormatException;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.api.LogPosition;
+import io.sluice.node.raft.log.EntrySlice;
+import io.sluice.node.raft.log.LogFile;
+import io.sluice.node.raft.log.LogGuard;
+import io.sluice.node.raft.log.LogPurge;
+import io.sluice.node.raft.log.LogRetention;
+import io.sluice.node.raft.propose.Batch;
+import io.sluice.node.raft.propose.LogClock;
 import io.sluice.node.state.Tx;
-import io.sluice.node.storage.EntryLocation;
+import io.sluice.node.storage.buffer.EntryLocation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  * applied when the call returns; replies are sent on the tablet's callback thread. Every exception here is fatal,
  * because Ratis itself would continue with a replica that no longer applies entries.
  */
-final class TabletStateMachine extends BaseStateMachine {
+public final class TabletStateMachine extends BaseStateMachine {
     private final TabletId tablet;
     private final Machine machine;
     private final ReplicaStore store;
@@ -335,7 +343,7 @@ final class TabletStateMachine extends BaseStateMachine {
     }
 
     /** The running replica; null before it has started and after it has stopped. */
-    RaftServer.@Nullable Division division() {
+    public RaftServer.@Nullable Division division() {
         RaftServer server = getServer().getNow(null);
         try {
             return server == null ? null : server.getDivision(getGroupId());

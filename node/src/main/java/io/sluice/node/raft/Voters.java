@@ -1,6 +1,11 @@
 package io.sluice.node.raft;
 
 import io.sluice.node.model.PeerId;
+import io.sluice.node.raft.api.ProposeFailure;
+import io.sluice.node.raft.api.RaftConfig;
+import io.sluice.node.raft.propose.Failures;
+import io.sluice.node.raft.propose.LogSubmit;
+import io.sluice.node.raft.ratis.GroupIds;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

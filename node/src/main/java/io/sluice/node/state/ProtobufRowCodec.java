@@ -1,41 +1,41 @@
 package io.sluice.node.state;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.MessageLite;
-import java.util.function.Function;
+import io.sluice.node.command.codec.MessageCodec;
+import io.sluice.node.model.Bytes;
+import java.util.SortedMap;
 import java.util.function.ToIntFunction;
 
 /** Stores rows as protobuf messages. */
 public final class ProtobufRowCodec {
     private static final int SMALL_ROW_BYTES = 64;
+    private static final int ENTRY_BYTES = 128;
 
     private ProtobufRowCodec() {}
 
-    /** Reads a row from the bytes of its message. */
-    public interface RowParser<V> {
-        V parse(byte[] bytes) throws InvalidProtocolBufferException;
+    /** Approximate size of attributes or tags on the heap, in bytes. */
+    public static int weight(SortedMap<String, String> values) {
+        return values.entrySet().stream()
+                .mapToInt(entry ->
+                        ENTRY_BYTES + entry.getKey().length() + entry.getValue().length())
+                .sum();
     }
 
     /** The codec of rows that hold only a few numbers. */
-    public static <V> RowCodec<V> of(Function<V, MessageLite> encode, RowParser<V> parser) {
-        return of(encode, parser, row -> SMALL_ROW_BYTES);
+    public static <V> RowCodec<V> of(MessageCodec<V, ?> codec) {
+        return of(codec, row -> SMALL_ROW_BYTES);
     }
 
     /** The codec of rows whose size on the heap is {@code weight} bytes. */
-    public static <V> RowCodec<V> of(Function<V, MessageLite> encode, RowParser<V> parser, ToIntFunction<V> weight) {
+    public static <V> RowCodec<V> of(MessageCodec<V, ?> codec, ToIntFunction<V> weight) {
         return new RowCodec<>() {
             @Override
             public byte[] encode(V row) {
-                return encode.apply(row).toByteArray();
+                return codec.encode(row);
             }
 
             @Override
             public V decode(byte[] bytes) {
-                try {
-                    return parser.parse(bytes);
-                } catch (InvalidProtocolBufferException e) {
-                    throw new IllegalStateException("unreadable row", e);
-                }
+                return codec.decode(new Bytes(bytes));
             }
 
             @Override

@@ -1,6 +1,6 @@
 package io.sluice.node.state;
 
-import io.sluice.node.command.Bytes;
+import io.sluice.node.model.Bytes;
 import java.nio.ByteBuffer;
 
 /** Encodes rows deterministically: equal rows have equal bytes on every replica. */

@@ -2,6 +2,10 @@ package io.sluice.node.storage;
 
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Table;
+import io.sluice.node.storage.file.RocksFiles;
+import io.sluice.node.storage.file.StoreFailure;
+import io.sluice.node.storage.segment.SegmentFiles;
+import io.sluice.node.storage.segment.SegmentScrubber;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

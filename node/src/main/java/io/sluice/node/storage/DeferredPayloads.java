@@ -1,6 +1,6 @@
 package io.sluice.node.storage;
 
-import io.sluice.node.command.Bytes;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.state.DamagedRowException;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Table;

@@ -1,6 +1,13 @@
 package io.sluice.node.storage;
 
 import io.sluice.node.state.Table;
+import io.sluice.node.storage.buffer.Layer;
+import io.sluice.node.storage.buffer.LayerEntry;
+import io.sluice.node.storage.buffer.LayerIterator;
+import io.sluice.node.storage.buffer.RowCache;
+import io.sluice.node.storage.buffer.RowIterator;
+import io.sluice.node.storage.buffer.WriteBuffer;
+import io.sluice.node.storage.pack.PackCache;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

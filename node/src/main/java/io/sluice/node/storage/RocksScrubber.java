@@ -1,5 +1,8 @@
 package io.sluice.node.storage;
 
+import java.util.List;
+import io.sluice.node.storage.file.RocksFiles;
+import io.sluice.node.storage.segment.SegmentScrubber;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -32,7 +35,7 @@ final class RocksScrubber {
         if (suspects.isEmpty() && nowNanos - routineNanos >= 0) {
             suspectNext(nowNanos);
         }
-        for (Path file : suspects) {
+        for (Path file : List.copyOf(suspects)) {
             // In this order, because a compaction may delete the file meanwhile.
             if (RocksFiles.isDamaged(file) && RocksFiles.live(db).contains(file)) {
                 return Optional.of(file);

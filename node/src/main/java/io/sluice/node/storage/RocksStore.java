@@ -1,11 +1,14 @@
 package io.sluice.node.storage;
 
-import io.sluice.node.command.Bytes;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
 import io.sluice.node.state.journal.JournalTables;
+import io.sluice.node.storage.buffer.EntryLocation;
+import io.sluice.node.storage.buffer.WriteBuffer;
+import io.sluice.node.storage.file.StoreFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -194,7 +197,7 @@ public final class RocksStore implements AutoCloseable {
     }
 
     /** Frees the space of deleted rows if no traffic does. Entries can be applied meanwhile; closing cancels it. */
-    void reclaim() {
+    public void reclaim() {
         alive(disk::reclaim);
     }
 

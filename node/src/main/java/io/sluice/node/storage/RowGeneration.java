@@ -1,10 +1,15 @@
 package io.sluice.node.storage;
 
-import io.sluice.node.command.Bytes;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
 import io.sluice.node.state.Tx;
+import io.sluice.node.storage.buffer.Layer;
+import io.sluice.node.storage.buffer.LayerEntry;
+import io.sluice.node.storage.buffer.LayerIterator;
+import io.sluice.node.storage.buffer.RowIterator;
+import io.sluice.node.storage.buffer.WriteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

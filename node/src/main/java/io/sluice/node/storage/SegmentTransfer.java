@@ -1,8 +1,14 @@
 package io.sluice.node.storage;
 
-import io.sluice.node.command.Bytes;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Table;
+import io.sluice.node.storage.buffer.RowIterator;
+import io.sluice.node.storage.buffer.Segment;
+import io.sluice.node.storage.buffer.SegmentPointer;
+import io.sluice.node.storage.file.StoreFailure;
+import io.sluice.node.storage.segment.SegmentFiles;
+import io.sluice.node.storage.segment.SegmentIndex;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,10 @@ package io.sluice.node.storage;
 
 import io.sluice.node.state.Table;
 import io.sluice.node.state.View;
+import io.sluice.node.storage.buffer.LayerEntry;
+import io.sluice.node.storage.buffer.LayerIterator;
+import io.sluice.node.storage.buffer.RowIterator;
+import io.sluice.node.storage.buffer.WriteBuffer;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

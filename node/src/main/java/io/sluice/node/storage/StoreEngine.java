@@ -1,6 +1,11 @@
 package io.sluice.node.storage;
 
 import io.sluice.node.model.Invariant;
+import io.sluice.node.storage.file.StoreFailure;
+import io.sluice.node.storage.rocks.NativeLibrary;
+import io.sluice.node.storage.rocks.RocksSettings;
+import io.sluice.node.storage.rocks.StoreConfig;
+import io.sluice.node.storage.segment.SegmentFiles;
 import java.nio.file.Path;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;

@@ -1,5 +1,6 @@
 package io.sluice.node.storage;
 
+import io.sluice.node.storage.file.StoreFailure;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;

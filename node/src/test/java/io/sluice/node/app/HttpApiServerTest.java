@@ -3,6 +3,8 @@ package io.sluice.node.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.node.app.meters.Histograms;
+import io.sluice.node.app.meters.ProcessMeters;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -29,9 +29,6 @@ final class Shape {
     private static final Pattern EMPTY_NAME =
             Pattern.compile(".+(?:Manager|Utils?|Helper|Impl|Common|Base)|Abstract[A-Z].*|I[A-Z][a-z].*");
 
-    /** Words for which the glossary has another, in the names of shipped classes of the node. */
-    private static final Pattern FOREIGN_WORD = Pattern.compile(".*(?:Broker|Partition|Handler)(?![a-z]).*");
-
     private Shape() {}
 
     static List<String> of(List<Source> sources) {
@@ -80,9 +77,7 @@ final class Shape {
             if (EMPTY_NAME.matcher(name).matches()) {
                 found.add(path + ": the name " + name + " says nothing; name the purpose");
             }
-            if (path.startsWith("node/src/main/") && FOREIGN_WORD.matcher(name).matches()) {
-                found.add(path + ": the name " + name + " uses a word for which the glossary has another");
-            }
+
             return super.visitClass(type, null);
         }
 

@@ -3,6 +3,7 @@ package io.sluice.node.arch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 
 /** What is untidy in source text, in words that say where. */
 final class SourceRules {
+    static final int PACKAGE_CLASSES_MAX = 30;
     static final int FILE_LINES_MAX = 500;
     static final int FILE_LINES_USUAL = 300;
     static final int LINE_CHARACTERS_MAX = 120;
@@ -95,6 +97,18 @@ final class SourceRules {
                             .filter(index -> isUntidy.test(lines.get(index)))
                             .mapToObj(index -> source.path() + ":" + (index + 1) + ": " + complaint);
                 })
+                .toList();
+    }
+
+    static List<String> crowdedPackages(List<Source> sources) {
+        return sources.stream()
+                .filter(source -> source.path().contains("/src/main/java/")
+                        && !source.path().endsWith("package-info.java"))
+                .collect(Collectors.groupingBy(Source::folder, TreeMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .filter(folder -> folder.getValue() > PACKAGE_CLASSES_MAX)
+                .map(Map.Entry::getKey)
                 .toList();
     }
 }

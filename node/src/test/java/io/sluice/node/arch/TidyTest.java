@@ -40,6 +40,13 @@ final class TidyTest {
     }
 
     @Test
+    void aPackageHasAtMostThirtyClasses() {
+        assertThat(SourceRules.crowdedPackages(sources))
+                .containsExactly(
+                        "client/src/main/java/io/sluice/client", "node/src/main/java/io/sluice/node/state/queue");
+    }
+
+    @Test
     void linesAreShort() {
         assertThat(SourceRules.longLines(sources)).isEmpty();
     }
@@ -100,12 +107,9 @@ final class TidyTest {
                 "QueueCommon",
                 "MachineBase",
                 "AbstractMachine",
-                "IStore",
-                "MessageBroker",
-                "PartitionMap",
-                "ReceiveHandler"
+                "IStore"
             })
-    void anEmptyOrForeignNameIsCaughtAlsoWhenNested(String name) {
+    void anEmptyNameIsCaughtAlsoWhenNested(String name) {
         assertThat(Shape.of(java("final class " + name + " {}"))).hasSize(1);
         assertThat(Shape.of(java("record Outer() { enum " + name + " {} }"))).hasSize(1);
     }

@@ -2,11 +2,8 @@ package io.sluice.node.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
-import io.sluice.node.command.GroupChange;
-import io.sluice.node.command.MoveState;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
@@ -17,11 +14,14 @@ import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.command.codec.QueryCodec;
 import io.sluice.node.command.codec.ReplyCodec;
 import io.sluice.node.machine.assembly.Machines;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.queue.GroupChange;
+import io.sluice.node.model.queue.browse.MoveState;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.catalog.CatalogTables;
 import io.sluice.node.state.catalog.ResourceRow;

@@ -1,12 +1,12 @@
 package io.sluice.node.golden;
 
 import io.sluice.node.command.Command;
-import io.sluice.node.command.DeliveryLimits;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueQuery;
-import io.sluice.node.command.Rate;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.DeliveryLimits;
+import io.sluice.node.model.queue.Rate;
 import java.util.Optional;
 import java.util.function.Function;
 

@@ -1,8 +1,8 @@
 package io.sluice.node.golden;
 
-import io.sluice.node.command.GroupMember;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.stream.GroupMember;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 

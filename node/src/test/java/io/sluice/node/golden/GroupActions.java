@@ -1,13 +1,13 @@
 package io.sluice.node.golden;
 
 import io.sluice.node.command.Command;
-import io.sluice.node.command.GroupChange;
-import io.sluice.node.command.GroupPolicy;
-import io.sluice.node.command.GroupState;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.GroupChange;
+import io.sluice.node.model.queue.GroupPolicy;
+import io.sluice.node.model.queue.GroupState;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,24 +1,22 @@
 package io.sluice.node.golden;
 
-import io.sluice.node.command.JournalBatch;
-import io.sluice.node.command.RegisteredConsumer;
-import io.sluice.node.command.StreamDefinition;
 import io.sluice.node.command.StreamReply;
-import io.sluice.node.command.SubscriptionVersion;
 import io.sluice.node.command.TopicReply;
+import io.sluice.node.model.JournalBatch;
+import io.sluice.node.model.stream.RegisteredConsumer;
+import io.sluice.node.model.stream.StreamDefinition;
+import io.sluice.node.model.topic.SubscriptionVersion;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
 /** Replies of topics and streams as scripts show them. */
-record JournalResults(LongFunction<String> time) implements TopicReply.Visitor<String>, StreamReply.Visitor<String> {
-    @Override
+record JournalResults(LongFunction<String> time) {
     public String described(TopicReply.Described reply) {
         return reply.subscriptions() + " subscribed, " + reply.undelivered() + " undelivered";
     }
 
-    @Override
     public String described(StreamReply.Described reply) {
         StreamDefinition stream = reply.definition();
         return "revision " + stream.revision().number() + (stream.revision().confirmed() ? "" : " unconfirmed") + ", "
@@ -30,22 +28,18 @@ record JournalResults(LongFunction<String> time) implements TopicReply.Visitor<S
                                 + (shard.isOpenIn(stream.revision().layout()) ? "" : ", not open"));
     }
 
-    @Override
     public String subscribed(TopicReply.Subscribed reply) {
         return "subscription " + reply.subscription().id();
     }
 
-    @Override
     public String subscriptions(TopicReply.Subscriptions reply) {
         return "subscriptions" + lines(reply.subscriptions(), JournalResults::version);
     }
 
-    @Override
     public String published(TopicReply.Published reply) {
         return "published " + reply.numbers();
     }
 
-    @Override
     public String undelivered(TopicReply.Undelivered reply) {
         return "revision " + reply.revision() + lines(reply.messages(), this::batch)
                 + lines(
@@ -54,37 +48,30 @@ record JournalResults(LongFunction<String> time) implements TopicReply.Visitor<S
                                 + (replay.end() == Long.MAX_VALUE ? "" : " until " + replay.end()));
     }
 
-    @Override
     public String routes(TopicReply.Routes reply) {
         return "revision " + reply.revision() + lines(reply.subscriptions(), JournalResults::version);
     }
 
-    @Override
     public String statistics(TopicReply.Statistics reply) {
         return reply.toString();
     }
 
-    @Override
     public String statistics(StreamReply.Statistics reply) {
         return reply.toString();
     }
 
-    @Override
     public String appended(StreamReply.Appended reply) {
         return "appended at " + reply.numbers();
     }
 
-    @Override
     public String position(StreamReply.Position reply) {
         return "record " + reply.number();
     }
 
-    @Override
     public String batches(StreamReply.Batches reply) {
         return "next is " + reply.next() + (reply.closed() ? ", closed" : "") + lines(reply.batches(), this::batch);
     }
 
-    @Override
     public String subscriptionStatus(TopicReply.SubscriptionStatus reply) {
         return (reply.subscription().from() == Long.MAX_VALUE
                         ? "not live"
@@ -92,7 +79,6 @@ record JournalResults(LongFunction<String> time) implements TopicReply.Visitor<S
                 + reply.waiting() + " waiting, " + reply.failed() + " failed";
     }
 
-    @Override
     public String dueDeliveries(TopicReply.DueDeliveries reply) {
         return "next at " + time.apply(reply.nextMillis())
                 + lines(
@@ -100,49 +86,40 @@ record JournalResults(LongFunction<String> time) implements TopicReply.Visitor<S
                         one -> one.number() + " " + one.kind() + " after " + one.attempts() + " attempts");
     }
 
-    @Override
     public String attempts(TopicReply.Attempts reply) {
         return "attempts"
                 + lines(reply.attempts(), one -> one.messageId() + " #" + one.attempt() + " " + one.outcome());
     }
 
-    @Override
     public String redelivered(TopicReply.Redelivered reply) {
         return reply.count() + " wait again";
     }
 
-    @Override
     public String entries(TopicReply.Entries reply) {
         return reply.toString();
     }
 
-    @Override
     public String consumers(StreamReply.Consumers reply) {
         return "consumers "
                 + reply.consumers().stream().map(RegisteredConsumer::name).toList();
     }
 
-    @Override
     public String inventory(StreamReply.Inventory reply) {
         return reply.toString();
     }
 
-    @Override
     public String inspected(StreamReply.Inspected reply) {
         return "subscriptions " + reply.subscriptions();
     }
 
-    @Override
     public String delivered(StreamReply.Delivered reply) {
         return reply.toString();
     }
 
-    @Override
     public String resharding(StreamReply.Resharding reply) {
         return "resharding " + reply.shardsBefore();
     }
 
-    @Override
     public String configured(StreamReply.Configured reply) {
         return "before: " + reply.before();
     }
@@ -161,7 +138,6 @@ record JournalResults(LongFunction<String> time) implements TopicReply.Visitor<S
         return items.stream().map(item -> "\n  " + show.apply(item)).collect(Collectors.joining());
     }
 
-    @Override
     public String lag(StreamReply.Lag reply) {
         return "%d records from %d, %s old"
                 .formatted(reply.records(), reply.first(), ScriptLine.seconds(reply.ageMillis()));

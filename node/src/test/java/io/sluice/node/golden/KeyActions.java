@@ -1,10 +1,10 @@
 package io.sluice.node.golden;
 
-import io.sluice.node.command.AccessKey;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Query;
+import io.sluice.node.model.catalog.AccessKey;
 import java.util.Optional;
 
 /** The lines of a script about access keys. */

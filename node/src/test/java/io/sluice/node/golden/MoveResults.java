@@ -1,12 +1,12 @@
 package io.sluice.node.golden;
 
-import io.sluice.node.command.DeadLetterInfo;
-import io.sluice.node.command.MessageOrigin;
-import io.sluice.node.command.MoveEntry;
 import io.sluice.node.command.OutboxMessage;
-import io.sluice.node.command.SelectiveMove;
-import io.sluice.node.command.SelectivePass;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.DeadLetterInfo;
+import io.sluice.node.model.queue.MessageOrigin;
+import io.sluice.node.model.queue.browse.MoveEntry;
+import io.sluice.node.model.queue.browse.SelectiveMove;
+import io.sluice.node.model.queue.browse.SelectivePass;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 

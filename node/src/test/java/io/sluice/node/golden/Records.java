@@ -1,15 +1,15 @@
 package io.sluice.node.golden;
 
-import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
-import io.sluice.node.command.GroupChange;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.Rate;
 import io.sluice.node.command.Reply;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.queue.GroupChange;
+import io.sluice.node.model.queue.Rate;
 import io.sluice.node.state.Keys;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;

@@ -1,33 +1,28 @@
 package io.sluice.node.golden;
 
-import io.sluice.node.command.BrowseEntry;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.ConsumerReply;
-import io.sluice.node.command.DeadLetterInfo;
-import io.sluice.node.command.DeliverySettings;
 import io.sluice.node.command.ItemReply;
-import io.sluice.node.command.MessageOrigin;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.ReceiveFailure;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.ScheduleEntry;
-import io.sluice.node.command.StreamReply;
 import io.sluice.node.command.TabletReply;
-import io.sluice.node.command.ThrottleReason;
-import io.sluice.node.command.TopicReply;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.DeadLetterInfo;
+import io.sluice.node.model.queue.DeliverySettings;
+import io.sluice.node.model.queue.MessageOrigin;
+import io.sluice.node.model.queue.ReceiveFailure;
+import io.sluice.node.model.queue.ScheduleEntry;
+import io.sluice.node.model.queue.ThrottleReason;
+import io.sluice.node.model.queue.browse.BrowseEntry;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Replies and effects in the words of a script; times count from the script's beginning. */
-final class Results
-        implements Reply.Cases<String>,
-                CatalogReply.Visitor<String>,
-                TabletReply.Visitor<String>,
-                QueueReply.Visitor<String> {
+final class Results {
     private static final int LISTED_MAX = 10;
 
     private final long beginMillis;
@@ -40,27 +35,22 @@ final class Results
         this.moving = new MoveResults(names, this::time, this::deadLetter);
     }
 
-    @Override
     public String done(Reply.Done reply) {
         return "done";
     }
 
-    @Override
     public String rejected(Reply.Rejected reply) {
         return "rejected " + reply.code() + (reply.detail().isEmpty() ? "" : " '" + reply.detail() + "'");
     }
 
-    @Override
     public String placed(CatalogReply.Placed reply) {
         return reply.resource() + " on " + reply.tablet() + (reply.active() ? ", active" : ", not active");
     }
 
-    @Override
     public String names(CatalogReply.Names reply) {
         return reply.names() + (reply.more() ? " and more" : "");
     }
 
-    @Override
     public String cluster(CatalogReply.Cluster reply) {
         return "cluster '%s' secret '%s', nodes %s%n%s  retired: %s%s"
                 .formatted(
@@ -83,7 +73,6 @@ final class Results
                         reply.unblockable() ? ", names to unblock" : "");
     }
 
-    @Override
     public String keys(CatalogReply.Keys reply) {
         return reply.keys().stream()
                         .map(key -> "%s '%s' of %s secret '%s', %s on %s, made %s, used %s"
@@ -100,27 +89,22 @@ final class Results
                 + (reply.more() ? " and more" : "");
     }
 
-    @Override
     public String tabletsAdded(CatalogReply.TabletsAdded reply) {
         return "added " + reply.tablets();
     }
 
-    @Override
     public String members(CatalogReply.Members reply) {
         return reply.membership().toString();
     }
 
-    @Override
     public String sentOne(QueueReply.SentOne reply) {
         return ScriptLine.sequence(reply.sequence()) + (reply.replayed() ? " again" : "");
     }
 
-    @Override
     public String sent(QueueReply.Sent reply) {
         return "sent " + all(reply.messages());
     }
 
-    @Override
     public String received(QueueReply.Received reply) {
         List<QueueReply.ReceivedOne> messages = reply.messages();
         if (messages.size() > LISTED_MAX) {
@@ -136,7 +120,6 @@ final class Results
         return reason == ThrottleReason.NOTHING ? "" : ", withheld by " + reason;
     }
 
-    @Override
     public String deliveryDescribed(QueueReply.DeliveryDescribed reply) {
         DeliverySettings delivery = reply.delivery();
         return "%s, rate %s, in flight %d%s%s%s"
@@ -180,22 +163,18 @@ final class Results
         return " once " + names.apply(origin.queue()) + "/" + ScriptLine.sequence(origin.sequence()) + source;
     }
 
-    @Override
     public String accepted(TabletReply.Accepted reply) {
         return "accepted" + (reply.refused().isEmpty() ? "" : ", refused " + reply.refused());
     }
 
-    @Override
     public String moveStarted(QueueReply.MoveStarted reply) {
         return "move " + reply.number() + " started";
     }
 
-    @Override
     public String moveCancelled(QueueReply.MoveCancelled reply) {
         return "cancelled after " + reply.moved();
     }
 
-    @Override
     public String groupChanged(QueueReply.GroupChanged reply) {
         return "changed" + (reply.messages() == 0 ? "" : ", messages " + reply.messages())
                 + reply.skipped()
@@ -204,7 +183,6 @@ final class Results
                         .orElse("");
     }
 
-    @Override
     public String groups(QueueReply.Groups reply) {
         String head = "%s:%d, parked %d%s"
                 .formatted(
@@ -232,17 +210,14 @@ final class Results
         return names.apply(origin.queue()) + "/" + ScriptLine.sequence(origin.sequence());
     }
 
-    @Override
     public String moves(QueueReply.Moves reply) {
         return reply.moves().stream().map(moving::move).collect(Collectors.joining());
     }
 
-    @Override
     public String pick(QueueReply.SelectiveMoveStep reply) {
         return "move %d may pick %d%s".formatted(reply.number(), reply.most(), moving.picking(reply.selection()));
     }
 
-    @Override
     public String counts(QueueReply.DeadLetterCounts reply) {
         return reply.counts().stream()
                 .map(count -> "%n  %d of %s: %s, from %s to %s, such as %s"
@@ -267,7 +242,6 @@ final class Results
                         ""));
     }
 
-    @Override
     public String unfinished(TabletReply.Unfinished reply) {
         return "parcels wait for %s, moves %s%s"
                 .formatted(
@@ -282,7 +256,6 @@ final class Results
                 .toList();
     }
 
-    @Override
     public String messages(TabletReply.OutboxBatch reply) {
         return "from %d: %s"
                 .formatted(
@@ -290,12 +263,10 @@ final class Results
                         reply.messages().stream().map(moving::message).toList());
     }
 
-    @Override
     public String settled(QueueReply.Settled reply) {
         return "settled " + all(reply.receipts());
     }
 
-    @Override
     public String queueDescribed(QueueReply.QueueDescribed reply) {
         return "%s visible %d%s, in flight %d, delayed %d, oldest %s%s%n  created %s, modified %s, attributes %s"
                 .formatted(
@@ -311,7 +282,6 @@ final class Results
                         reply.attributes());
     }
 
-    @Override
     public String readiness(QueueReply.Readiness reply) {
         return reply.exists()
                 ? "%s, next due at %s, polls wait %s"
@@ -322,19 +292,16 @@ final class Results
                 : "no such queue";
     }
 
-    @Override
     public String tags(Reply.Tags reply) {
         return reply.tags().size() > LISTED_MAX
                 ? reply.tags().size() + " tags"
                 : reply.tags().toString();
     }
 
-    @Override
     public String scheduled(QueueReply.Scheduled reply) {
         return "%s is due at %s".formatted(reply.id(), time(reply.dueMillis()));
     }
 
-    @Override
     public String schedules(QueueReply.Schedules reply) {
         return "%s%s of %d"
                 .formatted(
@@ -354,12 +321,10 @@ final class Results
                         entry.payload().size() == 0 ? "" : " '" + ScriptLine.text(entry.payload()) + "'");
     }
 
-    @Override
     public String ran(QueueReply.Ran reply) {
         return "ran " + reply.runs();
     }
 
-    @Override
     public String traced(QueueReply.Traced reply) {
         return reply.events().stream()
                 .map(event -> "%s %s%s%s%s%n"
@@ -372,7 +337,6 @@ final class Results
                 .collect(Collectors.joining("", reply.kept() ? "" : "not kept\n", ""));
     }
 
-    @Override
     public String browsed(QueueReply.Browsed reply) {
         String seen = "browsed %d of %d%s, next %d/%d/%d%s%n"
                 .formatted(
@@ -430,54 +394,40 @@ final class Results
     }
 
     private String all(List<Reply> replies) {
-        return replies.stream().map(reply -> reply.match(this)).toList().toString();
+        return replies.stream().map(this::show).toList().toString();
     }
 
     private String time(long millis) {
         return millis == 0 ? "none" : millis == Long.MAX_VALUE ? "never" : ScriptLine.seconds(millis - beginMillis);
     }
 
-    @Override
-    public String catalog(CatalogReply reply) {
-        return reply.accept(this);
-    }
-
-    @Override
-    public String tablet(TabletReply reply) {
-        return reply.accept(this);
-    }
-
-    @Override
-    public String queue(QueueReply reply) {
-        return reply.accept(this);
-    }
-
-    @Override
-    public String topic(TopicReply reply) {
-        return reply.accept(new JournalResults(this::time));
-    }
-
-    @Override
-    public String stream(StreamReply reply) {
-        return reply.accept(new JournalResults(this::time));
+    /** Uses the public method that takes this type of reply, here or in {@link JournalResults}, if there is one. */
+    String show(Reply reply) {
+        for (Object owner : List.of(this, new JournalResults(this::time))) {
+            for (Method method : owner.getClass().getMethods()) {
+                if (method.getReturnType() == String.class
+                        && method.getParameterCount() == 1
+                        && method.getParameterTypes()[0].isInstance(reply)) {
+                    try {
+                        return (String) method.invoke(owner, reply);
+                    } catch (ReflectiveOperationException e) {
+                        throw new IllegalStateException("cannot show " + reply, e);
+                    }
+                }
+            }
+        }
+        return reply.toString();
     }
 
     String of(Effect effect) {
         return new EffectResults(names, this::time).of(effect);
     }
 
-    @Override
     public String consumer(ConsumerReply reply) {
         return LeaseActions.shown(reply);
     }
 
-    @Override
     public String item(ItemReply reply) {
         return reply.toString().replaceAll("Item\\[attributes=(.*?)]", "$1");
-    }
-
-    @Override
-    public String idMasks(CatalogReply.IdMasks reply) {
-        return reply.toString();
     }
 }

@@ -1,12 +1,12 @@
 package io.sluice.node.golden;
 
 import io.sluice.node.command.Command;
-import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueQuery;
-import io.sluice.node.command.Recurrence;
 import io.sluice.node.command.ScheduleCommand;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.Outgoing;
+import io.sluice.node.model.queue.Recurrence;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,7 +1,7 @@
 package io.sluice.node.golden;
 
-import io.sluice.node.command.Bytes;
-import io.sluice.node.command.Receipt;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.queue.Receipt;
 import io.sluice.node.state.queue.QueueTables;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,5 @@
 package io.sluice.node.golden;
 
-import io.sluice.node.command.BrowseFilter;
-import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.Query;
@@ -14,10 +12,12 @@ import io.sluice.node.machine.Effect;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.machine.PayloadFilter;
 import io.sluice.node.machine.assembly.Machines;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Invariant;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.browse.BrowseFilter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -115,7 +115,7 @@ final class Stage {
         Optional<Query> query = actions.query(scriptLine);
         query.ifPresent(one -> {
             Reply reply = store.read(view -> machine.query(view, one, atMillis));
-            result.addAll(reply.match(results).lines().toList());
+            result.addAll(results.show(reply).lines().toList());
         });
         return query.isPresent();
     }
@@ -141,7 +141,7 @@ final class Stage {
             Command command = decoded.items().get(i).command();
             Reply reply = applyResult.replies().get(i);
             Reply filled = store.read(view -> machine.fill(view, command, reply));
-            result.addAll(filled.match(results).lines().toList());
+            result.addAll(results.show(filled).lines().toList());
         }
         applyResult.effects().forEach(effect -> result.add(results.of(effect)));
     }

@@ -2,8 +2,8 @@ package io.sluice.node.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.node.command.Bytes;
-import io.sluice.node.command.DeliveryItem;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.DeliveryItem;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import java.util.List;

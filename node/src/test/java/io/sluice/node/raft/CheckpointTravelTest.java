@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.node.model.NodeId;
+import io.sluice.node.raft.api.CheckpointSource;
+import io.sluice.node.raft.api.LogPosition;
+import io.sluice.node.raft.api.RaftLimits;
+import io.sluice.node.raft.api.RaftParts;
+import io.sluice.node.raft.ratis.RecoveryTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,10 @@ package io.sluice.node.raft;
 
 import io.sluice.node.fixture.MemoryStore;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.api.TabletStore;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
-import io.sluice.node.storage.EntryLocation;
+import io.sluice.node.storage.buffer.EntryLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,15 +22,15 @@ import java.util.function.Function;
  * Stores in memory with a disk that remembers what was flushed: a directory has one file with the
  * name of an image. What was not flushed is lost when a store closes.
  */
-final class ImageStores implements TabletStore.Opener {
+public final class ImageStores implements TabletStore.Opener {
     private final Map<String, MemoryStore> images = new ConcurrentHashMap<>();
     private final AtomicLong names = new AtomicLong();
 
     /** While set, flushes do nothing, as if the process died before them. */
-    final AtomicBoolean losing = new AtomicBoolean();
+    public final AtomicBoolean losing = new AtomicBoolean();
 
     /** Where the logs of all nodes have the entries with records. */
-    final List<EntryLocation> locations = new CopyOnWriteArrayList<>();
+    public final List<EntryLocation> locations = new CopyOnWriteArrayList<>();
 
     @Override
     public TabletStore open(TabletId tablet, Path directory) throws IOException {

@@ -14,6 +14,8 @@ import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.api.LogPosition;
+import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
 import java.io.IOException;
@@ -27,7 +29,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class RaftHostTest {
+public class RaftHostTest {
     private static final Query COUNT = new QueueQuery.Peek(new ResourceId(1));
 
     @TempDir
@@ -157,7 +159,7 @@ class RaftHostTest {
         return rows.get(TallyMachine.TALLY, new Keys.Only()).orElseThrow().commands();
     }
 
-    static void assertKind(CompletableFuture<Reply> future, ProposeFailure.Kind... kinds) {
+    public static void assertKind(CompletableFuture<Reply> future, ProposeFailure.Kind... kinds) {
         assertThat(future.handle((reply, thrown) -> thrown))
                 .succeedsWithin(Duration.ofSeconds(10))
                 .isInstanceOfSatisfying(

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.node.model.NodeId;
+import io.sluice.node.raft.api.RaftConfig;
+import io.sluice.node.raft.api.RaftLimits;
+import io.sluice.node.raft.propose.LogSubmit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,7 +2,8 @@ package io.sluice.node.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.node.storage.StoreFiles;
+import io.sluice.node.raft.api.LogPosition;
+import io.sluice.node.storage.file.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,20 +3,26 @@ package io.sluice.node.raft;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
-import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.fixture.Ports;
 import io.sluice.node.machine.Effect;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.queue.Outgoing;
+import io.sluice.node.raft.api.LogPosition;
+import io.sluice.node.raft.api.PiggybackedReceive;
+import io.sluice.node.raft.api.RaftConfig;
+import io.sluice.node.raft.api.RaftLimits;
+import io.sluice.node.raft.api.RaftParts;
+import io.sluice.node.raft.api.TabletListener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -39,9 +45,9 @@ import java.util.stream.Stream;
 import org.apache.ratis.util.ExitUtils;
 
 /** Three nodes on loopback in one JVM. */
-final class TestCluster implements AutoCloseable {
-    static final TabletId TABLET = new TabletId(1);
-    static final RaftLimits LIMITS = new RaftLimits(
+public final class TestCluster implements AutoCloseable {
+    public static final TabletId TABLET = new TabletId(1);
+    public static final RaftLimits LIMITS = new RaftLimits(
             4L << 20,
             2,
             Duration.ofSeconds(10),
@@ -53,25 +59,25 @@ final class TestCluster implements AutoCloseable {
             1,
             Duration.ofMillis(500));
 
-    final SortedMap<NodeId, String> peers = new TreeMap<>();
-    final Map<NodeId, RaftHost> hosts = new ConcurrentHashMap<>();
+    public final SortedMap<NodeId, String> peers = new TreeMap<>();
+    public final Map<NodeId, RaftHost> hosts = new ConcurrentHashMap<>();
     private final Map<NodeId, AtomicLong> entriesApplied = new ConcurrentHashMap<>();
-    final List<Throwable> fatal = new CopyOnWriteArrayList<>();
-    final List<String> heard = new CopyOnWriteArrayList<>();
+    public final List<Throwable> fatal = new CopyOnWriteArrayList<>();
+    public final List<String> heard = new CopyOnWriteArrayList<>();
     final Applying applying = new Applying();
     /** By how much the clocks of all nodes are ahead. */
     final AtomicLong clocksAheadMillis = new AtomicLong();
 
-    final ImageStores images = new ImageStores();
+    public final ImageStores images = new ImageStores();
     private final AtomicLong calls = new AtomicLong();
     private final Path root;
     private final UnaryOperator<RaftConfig> adjust;
 
-    TestCluster(Path root) {
+    public TestCluster(Path root) {
         this(root, UnaryOperator.identity());
     }
 
-    TestCluster(Path root, UnaryOperator<RaftConfig> adjust) {
+    public TestCluster(Path root, UnaryOperator<RaftConfig> adjust) {
         ExitUtils.disableSystemExit();
         this.adjust = adjust;
         this.root = root;
@@ -82,7 +88,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** Closes the cluster if it fails, because the caller does not hold it yet. */
-    TestCluster startAll(RaftLimits limits) throws IOException {
+    public TestCluster startAll(RaftLimits limits) throws IOException {
         try {
             for (NodeId node : peers.keySet()) {
                 start(node, limits);
@@ -97,7 +103,7 @@ final class TestCluster implements AutoCloseable {
         }
     }
 
-    void start(NodeId node, RaftLimits limits) throws IOException {
+    public void start(NodeId node, RaftLimits limits) throws IOException {
         start(node, limits, parts(node));
     }
 
@@ -119,22 +125,22 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** How many entries a node has applied in this test, those it applied again included. */
-    AtomicLong entriesApplied(NodeId node) {
+    public AtomicLong entriesApplied(NodeId node) {
         return entriesApplied.computeIfAbsent(node, unused -> new AtomicLong());
     }
 
-    Path directory(NodeId node) {
+    public Path directory(NodeId node) {
         return root.resolve(node.value());
     }
 
-    void stop(NodeId node) {
+    public void stop(NodeId node) {
         RaftHost host = hosts.remove(node);
         if (host != null) {
             host.close();
         }
     }
 
-    RaftHost host(NodeId node) {
+    public RaftHost host(NodeId node) {
         RaftHost host = hosts.get(node);
         if (host == null) {
             throw new IllegalStateException(node + " is down");
@@ -142,7 +148,7 @@ final class TestCluster implements AutoCloseable {
         return host;
     }
 
-    NodeId leader() {
+    public NodeId leader() {
         return await().pollDelay(Duration.ZERO)
                 .pollInterval(10, TimeUnit.MILLISECONDS)
                 .pollInSameThread()
@@ -155,22 +161,22 @@ final class TestCluster implements AutoCloseable {
                 .orElseThrow();
     }
 
-    List<NodeId> followers() {
+    public List<NodeId> followers() {
         NodeId leader = leader();
         return hosts.keySet().stream().filter(node -> !node.equals(leader)).toList();
     }
 
-    CompletableFuture<Reply> propose(NodeId node, int payloadBytes) {
+    public CompletableFuture<Reply> propose(NodeId node, int payloadBytes) {
         return propose(node, command(payloadBytes));
     }
 
-    CompletableFuture<Reply> propose(NodeId node, Command command) {
+    public CompletableFuture<Reply> propose(NodeId node, Command command) {
         RequestId id = new RequestId(7, calls.incrementAndGet());
         return host(node).propose(TABLET, id, command, EntryCodec.encodeItem(id, command));
     }
 
     /** Proposes to whoever leads until it succeeds. */
-    long proposeAnywhere() {
+    public long proposeAnywhere() {
         return proposeAnywhere(1, 10).get(0);
     }
 
@@ -178,7 +184,7 @@ final class TestCluster implements AutoCloseable {
      * Proposes to whoever leads until all succeed, so some may be applied twice. For tests that only need a long log:
      * on a busy machine a stall of one second costs the leader its lead.
      */
-    List<Long> proposeAnywhere(int count, int payloadBytes) {
+    public List<Long> proposeAnywhere(int count, int payloadBytes) {
         return await().pollDelay(Duration.ZERO)
                 .pollInterval(10, TimeUnit.MILLISECONDS)
                 .pollInSameThread()
@@ -187,7 +193,7 @@ final class TestCluster implements AutoCloseable {
                 .until(() -> proposeMany(leader(), count, payloadBytes), any -> true);
     }
 
-    List<Long> proposeMany(NodeId node, int count, int payloadBytes) {
+    public List<Long> proposeMany(NodeId node, int count, int payloadBytes) {
         List<CompletableFuture<Reply>> replies = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             replies.add(propose(node, payloadBytes));
@@ -197,13 +203,13 @@ final class TestCluster implements AutoCloseable {
                 .toList();
     }
 
-    static Command command(int payloadBytes) {
+    public static Command command(int payloadBytes) {
         return new QueueCommand.Send(
                 new ResourceId(1),
                 List.of(new Outgoing(new Bytes(new byte[payloadBytes]), payloadBytes, OptionalLong.empty())));
     }
 
-    long appliedIndex(NodeId node) {
+    public long appliedIndex(NodeId node) {
         return host(node).replica(TABLET).orElseThrow().appliedIndex();
     }
 

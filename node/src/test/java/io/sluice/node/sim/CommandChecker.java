@@ -1,12 +1,12 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.GroupChange;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.Receipt;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.GroupChange;
+import io.sluice.node.model.queue.Receipt;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

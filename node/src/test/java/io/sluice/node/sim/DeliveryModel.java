@@ -1,10 +1,10 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.DeliveryLimits;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.Rate;
-import io.sluice.node.command.ThrottleReason;
+import io.sluice.node.model.queue.DeliveryLimits;
+import io.sluice.node.model.queue.Rate;
+import io.sluice.node.model.queue.ThrottleReason;
 import io.sluice.node.sim.QueueModel.Range;
 
 /** How one queue gives its messages: what its owner has set, and a bucket of time that fills up and is paid from. */

@@ -2,13 +2,13 @@ package io.sluice.node.sim;
 
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
-import io.sluice.node.command.GroupChange;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.Receipt;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyResult;
+import io.sluice.node.model.queue.GroupChange;
+import io.sluice.node.model.queue.Receipt;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.queue.MessageStateRow;

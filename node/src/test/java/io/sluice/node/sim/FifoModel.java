@@ -1,7 +1,7 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.Outgoing;
-import io.sluice.node.command.Receipt;
+import io.sluice.node.model.queue.Outgoing;
+import io.sluice.node.model.queue.Receipt;
 import io.sluice.node.sim.GroupModel.Parked;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -12,12 +12,12 @@ import static io.sluice.node.sim.SendFaultInjection.eachOutgoing;
 import static io.sluice.node.sim.SendFaultInjection.with;
 
 import io.sluice.node.command.Command;
-import io.sluice.node.command.GroupChange;
-import io.sluice.node.command.GroupPolicy;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.Effect;
+import io.sluice.node.model.queue.GroupChange;
+import io.sluice.node.model.queue.GroupPolicy;
 import io.sluice.node.state.Tx;
 import java.util.List;
 

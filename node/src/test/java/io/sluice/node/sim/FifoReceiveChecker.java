@@ -2,9 +2,9 @@ package io.sluice.node.sim;
 
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.Receipt;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.ThrottleReason;
+import io.sluice.node.model.queue.Receipt;
+import io.sluice.node.model.queue.ThrottleReason;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

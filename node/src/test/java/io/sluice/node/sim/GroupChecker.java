@@ -1,12 +1,12 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.GroupChange;
-import io.sluice.node.command.GroupPolicy;
-import io.sluice.node.command.MessageOrigin;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.Receipt;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
+import io.sluice.node.model.queue.GroupChange;
+import io.sluice.node.model.queue.GroupPolicy;
+import io.sluice.node.model.queue.MessageOrigin;
+import io.sluice.node.model.queue.Receipt;
 import io.sluice.node.sim.GroupModel.Parked;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.DeliveryLimits;
-import io.sluice.node.command.Rate;
+import io.sluice.node.model.queue.DeliveryLimits;
+import io.sluice.node.model.queue.Rate;
 import io.sluice.node.sim.QueueModel.Range;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.GroupPolicy;
+import io.sluice.node.model.queue.GroupPolicy;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

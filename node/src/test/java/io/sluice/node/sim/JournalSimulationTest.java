@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.sluice.node.machine.assembly.Machines;
-import io.sluice.node.storage.StoreConfig;
 import io.sluice.node.storage.StoreEngine;
+import io.sluice.node.storage.rocks.StoreConfig;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,10 +1,10 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.Bytes;
-import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.queue.Outgoing;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.Receipt;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
+import io.sluice.node.model.queue.Receipt;
 
 /** Judges what sessions do: it counts only while the message is leased by the very receipt. */
 final class LeaseChecker {

@@ -1,7 +1,7 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.MessageHistory;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.MessageHistory;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
 import io.sluice.node.state.queue.LifetimesCount;

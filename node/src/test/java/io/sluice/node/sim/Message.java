@@ -1,7 +1,7 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.Bytes;
 import io.sluice.node.command.QueueReply;
+import io.sluice.node.model.Bytes;
 
 /** One message of a queue as its model has it. */
 final class Message {

@@ -11,13 +11,13 @@ import static io.sluice.node.sim.RowFaultInjection.enlarge;
 import static io.sluice.node.sim.RowFaultInjection.returnBySequence;
 import static io.sluice.node.sim.RowFaultInjection.shorten;
 
-import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyResult;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.state.Tx;
 import java.util.List;
 import java.util.OptionalLong;

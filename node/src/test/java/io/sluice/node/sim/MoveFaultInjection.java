@@ -1,12 +1,12 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.BrowseFilter;
 import io.sluice.node.command.Command;
-import io.sluice.node.command.MessageSnapshot;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.QueueCommand;
-import io.sluice.node.command.Selection;
 import io.sluice.node.command.TabletCommand;
+import io.sluice.node.model.queue.MessageSnapshot;
+import io.sluice.node.model.queue.browse.BrowseFilter;
+import io.sluice.node.model.queue.browse.Selection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;

@@ -5,12 +5,12 @@ import static io.sluice.node.sim.MoveFaultInjection.withSequences;
 import static io.sluice.node.sim.SendFaultInjection.withLifetimes;
 
 import io.sluice.node.command.Command;
-import io.sluice.node.command.GroupChange;
-import io.sluice.node.command.GroupPolicy;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.GroupChange;
+import io.sluice.node.model.queue.GroupPolicy;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.queue.QueueTables;

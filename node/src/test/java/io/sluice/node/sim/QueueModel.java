@@ -1,9 +1,9 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
+import io.sluice.node.model.queue.Outgoing;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

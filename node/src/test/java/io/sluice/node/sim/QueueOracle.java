@@ -1,7 +1,6 @@
 package io.sluice.node.sim;
 
 import io.sluice.node.command.Entry;
-import io.sluice.node.command.GroupChange;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueQuery;
@@ -12,6 +11,7 @@ import io.sluice.node.machine.ApplyResult;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.GroupChange;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.BrowseCursor;
-import io.sluice.node.command.BrowseFilter;
-import io.sluice.node.command.BrowsedState;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueQuery;
-import io.sluice.node.command.Selection;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.browse.BrowseCursor;
+import io.sluice.node.model.queue.browse.BrowseFilter;
+import io.sluice.node.model.queue.browse.BrowsedState;
+import io.sluice.node.model.queue.browse.Selection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -4,7 +4,7 @@ import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.ThrottleReason;
+import io.sluice.node.model.queue.ThrottleReason;
 import io.sluice.node.sim.QueueModel.Range;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,13 +1,13 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.MessageOrigin;
-import io.sluice.node.command.MessageSnapshot;
-import io.sluice.node.command.MoveState;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.QueueCommand;
-import io.sluice.node.command.RedriveId;
-import io.sluice.node.command.RedriveSource;
-import io.sluice.node.command.Selection;
+import io.sluice.node.model.queue.MessageOrigin;
+import io.sluice.node.model.queue.MessageSnapshot;
+import io.sluice.node.model.queue.RedriveId;
+import io.sluice.node.model.queue.RedriveSource;
+import io.sluice.node.model.queue.browse.MoveState;
+import io.sluice.node.model.queue.browse.Selection;
 import io.sluice.node.sim.TabletRows.Placed;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.queue.MoveRow;

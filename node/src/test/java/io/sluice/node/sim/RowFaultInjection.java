@@ -1,7 +1,7 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.DeliverySettings;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.DeliverySettings;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.queue.MessageStateRow;

@@ -1,9 +1,9 @@
 package io.sluice.node.sim;
 
 import io.sluice.node.command.Command;
-import io.sluice.node.command.Recurrence;
 import io.sluice.node.command.ScheduleCommand;
 import io.sluice.node.command.ScheduleCommand.Following;
+import io.sluice.node.model.queue.Recurrence;
 import io.sluice.node.state.Tx;
 import java.util.List;
 import java.util.Optional;

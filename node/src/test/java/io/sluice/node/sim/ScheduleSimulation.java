@@ -1,21 +1,21 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
-import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.Recurrence;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.ScheduleCommand;
 import io.sluice.node.command.ScheduleCommand.Following;
 import io.sluice.node.fixture.StateDigest;
 import io.sluice.node.leader.queue.Recurrences;
 import io.sluice.node.machine.Machine;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.Outgoing;
+import io.sluice.node.model.queue.Recurrence;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.sluice.node.sim;
 
 import io.sluice.node.command.Command;
-import io.sluice.node.command.IdempotencyKey;
-import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.model.queue.IdempotencyKey;
+import io.sluice.node.model.queue.Outgoing;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;

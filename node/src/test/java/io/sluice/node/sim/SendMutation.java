@@ -4,12 +4,12 @@ import static io.sluice.node.sim.SendFaultInjection.withDelays;
 import static io.sluice.node.sim.SendFaultInjection.withKeys;
 import static io.sluice.node.sim.SendFaultInjection.withLifetimes;
 
-import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
-import io.sluice.node.command.IdempotencyKey;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.queue.IdempotencyKey;
 import io.sluice.node.state.Tx;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
-import io.sluice.node.command.IdempotencyKey;
-import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.IdempotencyKey;
+import io.sluice.node.model.queue.Outgoing;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

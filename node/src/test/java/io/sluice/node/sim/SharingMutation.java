@@ -8,8 +8,8 @@ import static io.sluice.node.sim.SendFaultInjection.eachPlain;
 import static io.sluice.node.sim.SendFaultInjection.with;
 
 import io.sluice.node.command.Command;
-import io.sluice.node.command.DeliveryLimits;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.model.queue.DeliveryLimits;
 import io.sluice.node.state.Tx;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.fixture.StateDigest;
 import io.sluice.node.machine.ApplyResult;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.sim.SimulatedLog.Slot;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.Bytes;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Invariant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.BrowseEntry;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
@@ -9,6 +8,7 @@ import io.sluice.node.command.QueueReply;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.browse.BrowseEntry;
 import java.util.OptionalLong;
 
 /**

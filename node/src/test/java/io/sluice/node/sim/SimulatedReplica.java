@@ -1,6 +1,5 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
@@ -8,6 +7,7 @@ import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.machine.ApplyResult;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.machine.Machine;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.sim.SimulatedLog.Slot;
 import java.util.ArrayList;

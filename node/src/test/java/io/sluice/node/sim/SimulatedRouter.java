@@ -2,7 +2,7 @@ package io.sluice.node.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.node.cluster.Router;
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;

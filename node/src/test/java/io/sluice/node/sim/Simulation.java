@@ -1,18 +1,18 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.DeliveryLimits;
 import io.sluice.node.command.Entry;
-import io.sluice.node.command.GroupChange;
-import io.sluice.node.command.GroupPolicy;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.Receipt;
 import io.sluice.node.command.Reply;
 import io.sluice.node.fixture.StateDigest;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.DeliveryLimits;
+import io.sluice.node.model.queue.GroupChange;
+import io.sluice.node.model.queue.GroupPolicy;
+import io.sluice.node.model.queue.Receipt;
 import io.sluice.node.sim.SimulatedLog.Slot;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.Receipt;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
+import io.sluice.node.model.queue.Outgoing;
+import io.sluice.node.model.queue.Receipt;
 import java.util.List;
 
 /** Judges what a standard queue answers, but for receives. */

@@ -16,7 +16,7 @@ import io.sluice.api.v1.StreamServiceGrpc;
 import io.sluice.api.v1.SubscribeToShardRequest;
 import io.sluice.api.v1.SubscribeToShardResponse;
 import io.sluice.api.v1.UpdateStreamOptionsRequest;
-import io.sluice.node.cluster.Futures;
+import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.edge.call.EventSource;
 import io.sluice.node.edge.stream.ShardScaler;
 import io.sluice.node.machine.assembly.Machines;

@@ -1,11 +1,11 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.MessageHistory;
-import io.sluice.node.command.MessageOrigin;
 import io.sluice.node.command.OutboxMessage;
-import io.sluice.node.command.RedriveSource;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.queue.MessageHistory;
+import io.sluice.node.model.queue.MessageOrigin;
+import io.sluice.node.model.queue.RedriveSource;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
 import io.sluice.node.state.queue.FifoEntryRow;

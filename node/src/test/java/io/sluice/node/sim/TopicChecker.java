@@ -1,8 +1,6 @@
 package io.sluice.node.sim;
 
-import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
-import io.sluice.node.command.Publication;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
@@ -10,7 +8,9 @@ import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicReply;
 import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.resource.Payloads;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.topic.Publication;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
 import io.sluice.node.state.queue.QueueTables;

@@ -1,19 +1,19 @@
 package io.sluice.node.sim;
 
 import io.sluice.node.command.Command;
-import io.sluice.node.command.DeliveryLimits;
-import io.sluice.node.command.GroupChange;
-import io.sluice.node.command.GroupPolicy;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueCommand.VisibilityChange;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.Rate;
-import io.sluice.node.command.Receipt;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
-import io.sluice.node.command.WaitMode;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.DeliveryLimits;
+import io.sluice.node.model.queue.GroupChange;
+import io.sluice.node.model.queue.GroupPolicy;
+import io.sluice.node.model.queue.Rate;
+import io.sluice.node.model.queue.Receipt;
+import io.sluice.node.model.queue.WaitMode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

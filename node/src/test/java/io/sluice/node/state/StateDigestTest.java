@@ -2,9 +2,9 @@ package io.sluice.node.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.node.command.Bytes;
 import io.sluice.node.fixture.MemoryStore;
 import io.sluice.node.machine.assembly.Machines;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.state.catalog.CatalogTables;
 import io.sluice.node.state.catalog.NameRow;

@@ -2,8 +2,12 @@ package io.sluice.node.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.node.command.Bytes;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.state.journal.JournalTables;
+import io.sluice.node.storage.file.RocksFiles;
+import io.sluice.node.storage.file.StoreFiles;
+import io.sluice.node.storage.rocks.StoreConfig;
+import io.sluice.node.storage.segment.PayloadRows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

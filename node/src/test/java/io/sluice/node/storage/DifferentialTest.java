@@ -13,6 +13,7 @@ import io.sluice.node.state.Table;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
 import io.sluice.node.storage.Samples.Row;
+import io.sluice.node.storage.rocks.StoreConfig;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,8 @@
 package io.sluice.node.storage;
 
-import io.sluice.node.command.Bytes;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.state.Keys;
+import io.sluice.node.storage.buffer.EntryLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,14 +13,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Files of entries with bytes around their rows, as the Raft log has them. */
-final class FakeLog {
+public final class FakeLog {
     private static final Bytes HEADER = new Bytes(new byte[13]);
 
     private final Path directory;
     private int open;
 
     /** An entry and its rows, which are slices of it. */
-    record Logged(EntryLocation location, Map<Keys.InLine, Bytes> rows) {}
+    public record Logged(EntryLocation location, Map<Keys.InLine, Bytes> rows) {}
 
     private record File(FakeLog log, int number) implements EntryLocation.LogFile {
         @Override
@@ -33,19 +34,19 @@ final class FakeLog {
         }
     }
 
-    FakeLog(Path directory) throws IOException {
+    public FakeLog(Path directory) throws IOException {
         this.directory = Files.createDirectories(directory);
     }
 
-    Path path(int number) {
+    public Path path(int number) {
         return directory.resolve("log" + number);
     }
 
-    Logged append(Keys.InLine key, Bytes row) throws IOException {
+    public Logged append(Keys.InLine key, Bytes row) throws IOException {
         return append(Map.of(key, row));
     }
 
-    Logged append(Map<Keys.InLine, Bytes> rows) throws IOException {
+    public Logged append(Map<Keys.InLine, Bytes> rows) throws IOException {
         Bytes whole = Bytes.join(List.of(HEADER, HEADER, Bytes.join(List.copyOf(rows.values())), HEADER));
         int offset = write(whole) + HEADER.size();
         Map<Keys.InLine, Bytes> slices = new LinkedHashMap<>();
@@ -59,13 +60,13 @@ final class FakeLog {
     }
 
     /** Appends bytes of which the store learns nothing, and returns their offset. */
-    int write(Bytes bytes) throws IOException {
+    public int write(Bytes bytes) throws IOException {
         int offset = (int) path(open).toFile().length();
         Files.write(path(open), bytes.array(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         return offset;
     }
 
-    void roll() {
+    public void roll() {
         open++;
     }
 }

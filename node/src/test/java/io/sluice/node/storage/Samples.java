@@ -5,13 +5,14 @@ import io.sluice.node.state.Keys;
 import io.sluice.node.state.RowCodec;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
+import io.sluice.node.storage.rocks.StoreConfig;
 import java.nio.ByteBuffer;
 import java.util.List;
 
 /** Tables with rows that are easily made and compared. */
-final class Samples {
+public final class Samples {
     /** A row: a number, and as many bytes as it says, each made from the number. */
-    record Row(long number, int size) {}
+    public record Row(long number, int size) {}
 
     static final RowCodec<Row> ROWS = new RowCodec<>() {
         @Override
@@ -43,16 +44,16 @@ final class Samples {
 
     static final Table<Keys.Only, Row> APPLIED = new Table<>(TableId.APPLIED, Keys.ONLY, ROWS);
     static final Table<Keys.Text, Row> NAMES = new Table<>(TableId.NAMES, Keys.TEXT, ROWS);
-    static final Table<Keys.InResource, Row> LARGE = new Table<>(TableId.QUEUE_MESSAGES, Keys.IN_RESOURCE, ROWS);
+    public static final Table<Keys.InResource, Row> LARGE = new Table<>(TableId.QUEUE_MESSAGES, Keys.IN_RESOURCE, ROWS);
     static final Table<Keys.InResource, Row> HELD = new Table<>(TableId.QUEUE_HELD, Keys.IN_RESOURCE, ROWS);
     static final Table<Keys.Due, Row> DUE = new Table<>(TableId.QUEUE_DUE, Keys.DUE, ROWS);
-    static final List<Table<?, ?>> ALL = List.of(APPLIED, NAMES, LARGE, HELD, DUE);
+    public static final List<Table<?, ?>> ALL = List.of(APPLIED, NAMES, LARGE, HELD, DUE);
 
     static final Keys.Only ONLY = new Keys.Only();
 
     private Samples() {}
 
-    static Keys.InResource key(long resource, long number) {
+    public static Keys.InResource key(long resource, long number) {
         return new Keys.InResource(new ResourceId(resource), number);
     }
 
@@ -61,7 +62,7 @@ final class Samples {
     }
 
     /** Small bounds, so that a test spills often. */
-    static StoreConfig small() {
+    public static StoreConfig small() {
         return new StoreConfig(16 << 10, 8 << 20, 4 << 20, 2, 1L << 30, 1, 128);
     }
 }

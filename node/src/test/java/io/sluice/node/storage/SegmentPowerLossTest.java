@@ -3,10 +3,16 @@ package io.sluice.node.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sluice.node.command.Bytes;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.state.DamagedRowException;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.journal.JournalTables;
+import io.sluice.node.storage.buffer.Layer;
+import io.sluice.node.storage.buffer.WriteBuffer;
+import io.sluice.node.storage.file.StoreFiles;
+import io.sluice.node.storage.rocks.StoreConfig;
+import io.sluice.node.storage.segment.PayloadRows;
+import io.sluice.node.storage.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -170,20 +176,20 @@ final class SegmentPowerLossTest {
         }
 
         @Override
-        void append(long file, long offset, List<Bytes> rows) throws IOException {
+        public void append(long file, long offset, List<Bytes> rows) throws IOException {
             super.append(file, offset, rows);
             cut(live);
         }
 
         @Override
-        void linkLog(long file, Path log) throws IOException {
+        public void linkLog(long file, Path log) throws IOException {
             super.linkLog(file, log);
             linked++;
             cut(live);
         }
 
         @Override
-        void sync(long file) throws IOException {
+        public void sync(long file) throws IOException {
             if (!bug.equals("no fsync of files")) {
                 syncedBytes.put(file, Files.size(path(file)));
             }
@@ -191,7 +197,7 @@ final class SegmentPowerLossTest {
         }
 
         @Override
-        void syncDirectory() throws IOException {
+        public void syncDirectory() throws IOException {
             if (!bug.equals("no fsync of the directory")) {
                 syncedNames.addAll(list());
             }
@@ -199,7 +205,7 @@ final class SegmentPowerLossTest {
         }
 
         @Override
-        void delete(long file) throws IOException {
+        public void delete(long file) throws IOException {
             super.delete(file);
             cut(live);
         }

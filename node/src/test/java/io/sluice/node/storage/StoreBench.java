@@ -1,6 +1,6 @@
 package io.sluice.node.storage;
 
-import io.sluice.node.command.Bytes;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
@@ -11,6 +11,7 @@ import io.sluice.node.state.queue.MessageStateRow;
 import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.state.tablet.AppliedRow;
 import io.sluice.node.state.tablet.TabletTables;
+import io.sluice.node.storage.rocks.StoreConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -15,6 +15,8 @@ import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
 import io.sluice.node.state.View;
 import io.sluice.node.storage.Samples.Row;
+import io.sluice.node.storage.file.StoreFailure;
+import io.sluice.node.storage.rocks.StoreConfig;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

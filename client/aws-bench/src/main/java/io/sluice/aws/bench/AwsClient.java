@@ -12,7 +12,7 @@ import io.sluice.api.v1.SendMessageBatchRequest;
 import io.sluice.api.v1.SendMessageBatchRequestEntry;
 import io.sluice.api.v1.SendMessageBatchResponse;
 import io.sluice.api.v1.SendMessageBatchResultEntry;
-import io.sluice.client.bench.ForeignClient;
+import io.sluice.client.bench.queue.ForeignClient;
 import io.sluice.client.transport.CallSpec;
 import java.util.ArrayList;
 import java.util.List;

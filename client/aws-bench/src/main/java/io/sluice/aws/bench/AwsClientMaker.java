@@ -1,6 +1,6 @@
 package io.sluice.aws.bench;
 
-import io.sluice.client.bench.ForeignClient;
+import io.sluice.client.bench.queue.ForeignClient;
 import java.net.URI;
 import java.util.List;
 

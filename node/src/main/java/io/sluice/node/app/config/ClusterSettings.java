@@ -1,8 +1,8 @@
 package io.sluice.node.app.config;
 
-import io.sluice.node.command.Membership;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
+import io.sluice.node.model.catalog.Membership;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

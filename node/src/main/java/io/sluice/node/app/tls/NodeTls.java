@@ -4,7 +4,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.node.app.config.TlsSettings;
 import io.sluice.node.edge.EdgeTls;
-import io.sluice.node.raft.PeerTls;
+import io.sluice.node.raft.api.PeerTls;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

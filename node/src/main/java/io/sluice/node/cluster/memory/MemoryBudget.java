@@ -1,6 +1,6 @@
 package io.sluice.node.cluster.memory;
 
-import io.sluice.node.raft.ProposeFailure;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

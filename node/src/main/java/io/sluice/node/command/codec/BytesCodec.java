@@ -6,7 +6,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
-import io.sluice.node.command.Bytes;
+import io.sluice.node.model.Bytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 

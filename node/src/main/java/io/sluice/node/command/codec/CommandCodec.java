@@ -1,116 +1,91 @@
 package io.sluice.node.command.codec;
 
-import io.sluice.node.command.CatalogCommand;
-import io.sluice.node.command.Command;
-import io.sluice.node.command.ConsumerCommand;
-import io.sluice.node.command.ItemCommand;
+import io.sluice.codegen.GenerateCodec;
+import io.sluice.node.command.Entry;
+import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
-import io.sluice.node.command.ScheduleCommand;
-import io.sluice.node.command.StreamCommand;
-import io.sluice.node.command.TabletCommand;
-import io.sluice.node.command.TopicCommand;
-import io.sluice.node.model.LaterFormatException;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.Reply;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.catalog.Membership;
+import io.sluice.node.model.catalog.NodeAddress;
+import io.sluice.node.model.item.ItemWrite;
+import io.sluice.node.model.queue.GroupState;
+import io.sluice.node.model.queue.WaitMode;
+import io.sluice.node.model.queue.browse.BrowseCursor;
+import io.sluice.node.model.queue.browse.BrowseFilter;
+import io.sluice.node.model.queue.browse.SelectiveMove;
 import io.sluice.record.v1.CommandRecord;
+import io.sluice.record.v1.EntryRecord;
+import io.sluice.record.v1.ItemRecord;
+import io.sluice.record.v1.ItemWriteRecord;
+import io.sluice.record.v1.ListGroupsQuery;
+import io.sluice.record.v1.MembershipRecord;
+import io.sluice.record.v1.NodeAddressRecord;
+import io.sluice.record.v1.PickingRecord;
+import io.sluice.record.v1.QueryRecord;
+import io.sluice.record.v1.QueueReceiveRecord;
+import io.sluice.record.v1.ReplyRecord;
+import io.sluice.record.v1.StartMoveRecord;
+import java.util.Optional;
 
-/** Passes each command to the codec of its family. */
-final class CommandCodec {
-    private static final Command.Cases<CommandRecord> TO_RECORD = new Command.Cases<>() {
-        @Override
-        public CommandRecord catalog(CatalogCommand command) {
-            return CatalogCommandCodec.toRecord(command);
-        }
+/** The messages of the log and between nodes. A new command, query or reply needs nothing here. */
+@GenerateCodec
+interface CommandCodec extends QueueValueCodec {
+    MessageCodec<Entry, EntryRecord> entry();
 
-        @Override
-        public CommandRecord queue(QueueCommand command) {
-            return QueueCommandCodec.toRecord(command);
-        }
+    MessageCodec<Entry.Item, ItemRecord> item();
 
-        @Override
-        public CommandRecord schedule(ScheduleCommand command) {
-            return ScheduleCodec.toRecord(command);
-        }
+    MessageCodec<ItemWrite, ItemWriteRecord> itemWrite();
 
-        @Override
-        public CommandRecord topic(TopicCommand command) {
-            return CommandRecord.newBuilder()
-                    .setTopic(TopicCommandCodec.toRecord(command))
-                    .build();
-        }
+    MessageCodec<Query, QueryRecord> query();
 
-        @Override
-        public CommandRecord consumer(ConsumerCommand command) {
-            return CommandRecord.newBuilder()
-                    .setConsumer(ConsumerCommandCodec.toRecord(command))
-                    .build();
-        }
+    MessageCodec<Reply, ReplyRecord> reply();
 
-        @Override
-        public CommandRecord item(ItemCommand command) {
-            return CommandRecord.newBuilder()
-                    .setItem(ItemCommandCodec.toRecord(command))
-                    .build();
-        }
+    MessageCodec<Membership, MembershipRecord> membership();
 
-        @Override
-        public CommandRecord stream(StreamCommand command) {
-            return CommandRecord.newBuilder()
-                    .setStream(StreamCommandCodec.toRecord(command))
-                    .build();
-        }
+    MessageCodec<NodeAddress, NodeAddressRecord> address();
 
-        @Override
-        public CommandRecord tablet(TabletCommand command) {
-            return TabletCommandCodec.toRecord(command);
-        }
-    };
+    MessageCodec<SelectiveMove, PickingRecord> selectiveMove();
 
-    private CommandCodec() {}
-
-    static CommandRecord toRecord(Command command) {
-        return command.match(TO_RECORD);
+    default void writePurge(QueueCommand.Purge purge, CommandRecord.Builder record) {
+        (purge.early() ? record.getQueuePurgeEarlyBuilder() : record.getQueuePurgeBuilder())
+                .setResource(purge.queue().value());
     }
 
-    static Command fromRecord(CommandRecord record) {
-        return switch (record.getCommandCase()) {
-            case FORM,
-                    RESERVE,
-                    ACTIVATE,
-                    RETIRE,
-                    FORGET,
-                    ADD_TABLETS,
-                    CONFIRM_REPLICA,
-                    SET_DRAINING,
-                    SET_MEMBERS,
-                    RESERVE_MOVE,
-                    UNBLOCK,
-                    PUT_KEY,
-                    DROP_KEY,
-                    NOTE_KEY_USES -> CatalogCommandCodec.fromRecord(record);
-            case DROP_RESOURCE, SWEEP, ACCEPT, SETTLE, DELIVER, PASS, RAISE_FORMAT ->
-                TabletCommandCodec.fromRecord(record);
-            case QUEUE_CREATE,
-                    QUEUE_CONFIGURE,
-                    QUEUE_SEND,
-                    QUEUE_RECEIVE,
-                    QUEUE_DELETE,
-                    QUEUE_HIDE,
-                    QUEUE_PURGE,
-                    QUEUE_PURGE_EARLY,
-                    START_MOVE,
-                    GROUP_CHANGE,
-                    SET_DELIVERY,
-                    CANCEL_MOVE,
-                    MOVE_ON,
-                    MOVE_PICKED,
-                    QUEUE_TAG,
-                    QUEUE_UNTAG,
-                    QUEUE_POLICY -> QueueCommandCodec.fromRecord(record);
-            case SCHEDULE, SCHEDULE_CANCEL, RESCHEDULE, SCHEDULE_RUN -> ScheduleCodec.fromRecord(record);
-            case TOPIC -> TopicCommandCodec.fromRecord(record.getTopic());
-            case CONSUMER -> ConsumerCommandCodec.fromRecord(record.getConsumer());
-            case ITEM -> ItemCommandCodec.fromRecord(record.getItem());
-            case STREAM -> StreamCommandCodec.fromRecord(record.getStream());
-            case COMMAND_NOT_SET -> throw new LaterFormatException("a command is unknown here");
-        };
+    default QueueCommand.Purge readPurge(CommandRecord record) {
+        boolean early = record.hasQueuePurgeEarly();
+        return new QueueCommand.Purge(
+                new ResourceId((early ? record.getQueuePurgeEarly() : record.getQueuePurge()).getResource()), early);
+    }
+
+    default void writeWaitMode(QueueCommand.Receive receive, QueueReceiveRecord.Builder record) {
+        record.setPatient(receive.waitMode() == WaitMode.LONG)
+                .setAsTheQueue(receive.waitMode() == WaitMode.AS_THE_QUEUE);
+    }
+
+    default WaitMode readWaitMode(QueueReceiveRecord record) {
+        if (record.getAsTheQueue()) {
+            return WaitMode.AS_THE_QUEUE;
+        }
+        return record.getPatient() ? WaitMode.LONG : WaitMode.SHORT;
+    }
+
+    default void writePicks(QueueCommand.StartMove start, StartMoveRecord.Builder record) {
+        start.picks()
+                .ifPresent(filter ->
+                        record.setPicking(selectiveMove().toRecord(SelectiveMove.begin(filter, BrowseCursor.END, 0))));
+    }
+
+    default Optional<BrowseFilter> readPicks(StartMoveRecord record) {
+        return record.hasPicking() ? Optional.of(readFilter(record.getPicking())) : Optional.empty();
+    }
+
+    default void writeState(QueueQuery.ListGroups query, ListGroupsQuery.Builder record) {
+        record.setState(query.state().map(GroupState::number).orElse(0));
+    }
+
+    default Optional<GroupState> readState(ListGroupsQuery record) {
+        return record.getState() == 0 ? Optional.empty() : Optional.of(GroupState.of(record.getState()));
     }
 }

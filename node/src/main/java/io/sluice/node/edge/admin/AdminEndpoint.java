@@ -21,7 +21,7 @@ import io.sluice.api.v1.TabletStatus;
 import io.sluice.api.v1.TransferLeaderRequest;
 import io.sluice.api.v1.TransferLeaderResponse;
 import io.sluice.node.cluster.Administration;
-import io.sluice.node.cluster.Comparison;
+import io.sluice.node.cluster.replica.Comparison;
 import io.sluice.node.edge.AccessMode;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;

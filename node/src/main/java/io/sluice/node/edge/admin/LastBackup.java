@@ -6,7 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.api.v1.RecordBackupRequest;
 import io.sluice.api.v1.RecordBackupResponse;
 import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.storage.SmallFile;
+import io.sluice.node.storage.file.SmallFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.sluice.node.edge.call;
 
-import io.sluice.node.raft.ProposeFailure;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;

@@ -1,8 +1,8 @@
 package io.sluice.node.edge.item;
 
-import io.sluice.node.command.Item;
-import io.sluice.node.command.ItemCondition;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.item.Item;
+import io.sluice.node.model.item.ItemCondition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

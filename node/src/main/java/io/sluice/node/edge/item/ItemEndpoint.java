@@ -2,11 +2,11 @@ package io.sluice.node.edge.item;
 
 import io.grpc.ServerServiceDefinition;
 import io.sluice.api.v1.ItemServiceGrpc;
-import io.sluice.node.command.ItemAction;
 import io.sluice.node.edge.resource.ServiceBinder;
 import io.sluice.node.edge.resource.ServiceEndpoint;
 import io.sluice.node.edge.resource.ServiceParts;
 import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.item.ItemAction;
 
 /** Serves {@code ItemService}. Never blocks. */
 public record ItemEndpoint(ServiceParts parts) implements ServiceEndpoint {

@@ -7,15 +7,11 @@ import io.sluice.api.v1.TransactWriteItemsResponse;
 import io.sluice.api.v1.TransactionWrite;
 import io.sluice.api.v1.WriteItemRequest;
 import io.sluice.api.v1.WriteItemResponse;
-import io.sluice.node.cluster.Futures;
+import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.Command;
-import io.sluice.node.command.Item;
-import io.sluice.node.command.ItemAction;
 import io.sluice.node.command.ItemCommand;
-import io.sluice.node.command.ItemCondition;
 import io.sluice.node.command.ItemReply;
-import io.sluice.node.command.ItemWrite;
-import io.sluice.node.command.codec.ItemCodec;
+import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiError;
@@ -24,6 +20,10 @@ import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.item.Item;
+import io.sluice.node.model.item.ItemAction;
+import io.sluice.node.model.item.ItemCondition;
+import io.sluice.node.model.item.ItemWrite;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -126,10 +126,7 @@ record ItemWrites(ItemRouting routing) {
 
     private static Command command(List<ItemWrite> writes, boolean returnsItems) {
         ItemErrors.require(
-                writes.stream()
-                                .mapToLong(write -> ItemCodec.toRecord(write).getSerializedSize())
-                                .sum()
-                        <= Limits.COMBINED_BYTES_MAX,
+                writes.stream().mapToLong(EntryCodec::encodedBytes).sum() <= Limits.COMBINED_BYTES_MAX,
                 "The writes of a request have at most " + Limits.COMBINED_BYTES_MAX + " bytes.");
         return new ItemCommand.Write(writes, returnsItems);
     }

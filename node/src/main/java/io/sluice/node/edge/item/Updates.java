@@ -1,7 +1,7 @@
 package io.sluice.node.edge.item;
 
 import io.sluice.api.v1.ValueUpdate;
-import io.sluice.node.command.Item;
+import io.sluice.node.model.item.Item;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

@@ -1,8 +1,7 @@
 package io.sluice.node.edge.keys;
 
-import io.sluice.node.cluster.CatalogCache;
-import io.sluice.node.cluster.Router;
-import io.sluice.node.command.AccessKey;
+import io.sluice.node.cluster.routing.CatalogCache;
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
@@ -10,7 +9,8 @@ import io.sluice.node.edge.access.Identity;
 import io.sluice.node.edge.access.Scope;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.raft.ProposeFailure;
+import io.sluice.node.model.catalog.AccessKey;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

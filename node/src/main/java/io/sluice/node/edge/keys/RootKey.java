@@ -3,7 +3,7 @@ package io.sluice.node.edge.keys;
 import io.sluice.node.edge.access.Identity;
 import io.sluice.node.edge.access.Scope;
 import io.sluice.node.edge.file.SavedText;
-import io.sluice.node.storage.SmallFile;
+import io.sluice.node.storage.file.SmallFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;

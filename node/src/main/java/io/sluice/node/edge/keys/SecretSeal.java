@@ -1,9 +1,9 @@
 package io.sluice.node.edge.keys;
 
-import io.sluice.node.command.AccessKey;
-import io.sluice.node.command.AccessKey.Sealing;
-import io.sluice.node.command.Bytes;
 import io.sluice.node.edge.file.SavedText;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.catalog.AccessKey;
+import io.sluice.node.model.catalog.AccessKey.Sealing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

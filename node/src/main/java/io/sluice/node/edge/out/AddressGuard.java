@@ -1,8 +1,8 @@
 package io.sluice.node.edge.out;
 
 import com.google.common.net.InetAddresses;
-import io.sluice.node.command.NodeAddress;
 import io.sluice.node.edge.access.AddressRange;
+import io.sluice.node.model.catalog.NodeAddress;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;

@@ -1,8 +1,8 @@
 package io.sluice.node.edge.resource;
 
 import com.google.protobuf.UnsafeByteOperations;
-import io.sluice.node.command.Bytes;
 import io.sluice.node.command.codec.BytesCodec;
+import io.sluice.node.model.Bytes;
 import io.sluice.record.v1.AttributeRecord;
 import io.sluice.record.v1.NotificationRecord;
 import io.sluice.record.v1.PayloadRecord;

@@ -1,15 +1,15 @@
 package io.sluice.node.edge.resource;
 
-import io.sluice.node.cluster.Router;
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
-import io.sluice.node.command.StreamSetting;
 import io.sluice.node.edge.access.Policy;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.StreamSetting;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package io.sluice.node.edge.resource;
 
-import io.sluice.node.cluster.Futures;
-import io.sluice.node.cluster.Router;
+import io.sluice.node.cluster.routing.Futures;
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;

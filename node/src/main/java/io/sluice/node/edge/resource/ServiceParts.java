@@ -1,8 +1,8 @@
 package io.sluice.node.edge.resource;
 
 import io.grpc.ServiceDescriptor;
-import io.sluice.node.cluster.Router;
 import io.sluice.node.cluster.memory.MemoryBudget;
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.CallIds;

@@ -9,6 +9,8 @@ import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.edge.stream.shard.StreamRouting;
 import java.util.concurrent.CompletableFuture;
 
 /** Nothing is billed here, so every account is one without a billing commitment. */

@@ -1,7 +1,7 @@
 package io.sluice.node.edge.stream;
 
-import io.sluice.node.command.ShardPlacement;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.stream.ShardPlacement;
 import java.math.BigInteger;
 import java.util.Optional;
 

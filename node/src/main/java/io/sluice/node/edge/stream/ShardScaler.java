@@ -1,18 +1,19 @@
 package io.sluice.node.edge.stream;
 
-import io.sluice.node.cluster.Futures;
-import io.sluice.node.cluster.Router;
+import io.sluice.node.cluster.routing.Futures;
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.ShardLayout;
-import io.sluice.node.command.ShardPlacement;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.stream.shard.LocalShards;
 import io.sluice.node.leader.stream.ShardSetup;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.ShardPlacement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;

@@ -8,6 +8,18 @@ import io.sluice.node.edge.resource.ResourceRouting;
 import io.sluice.node.edge.resource.ServiceBinder;
 import io.sluice.node.edge.resource.ServiceEndpoint;
 import io.sluice.node.edge.resource.ServiceParts;
+import io.sluice.node.edge.stream.group.GroupEndpoint;
+import io.sluice.node.edge.stream.group.GroupMeters;
+import io.sluice.node.edge.stream.group.GroupServices;
+import io.sluice.node.edge.stream.put.PutOperations;
+import io.sluice.node.edge.stream.read.IteratorOperations;
+import io.sluice.node.edge.stream.read.ReadOperations;
+import io.sluice.node.edge.stream.read.ShardSubscriptions;
+import io.sluice.node.edge.stream.shard.LocalShards;
+import io.sluice.node.edge.stream.shard.ShardMaps;
+import io.sluice.node.edge.stream.shard.StreamMeters;
+import io.sluice.node.edge.stream.shard.StreamRouting;
+import io.sluice.node.edge.stream.shard.Targets;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceKind;
 

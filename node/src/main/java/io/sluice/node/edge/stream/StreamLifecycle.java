@@ -19,6 +19,8 @@ import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.edge.stream.shard.StreamRouting;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;

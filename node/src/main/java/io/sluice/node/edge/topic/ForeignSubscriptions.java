@@ -1,10 +1,12 @@
 package io.sluice.node.edge.topic;
 
-import io.sluice.node.cluster.Futures;
-import io.sluice.node.command.AccountEntry;
+import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.TopicReply;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.resource.PageTokens;
+import io.sluice.node.edge.topic.settings.Account;
+import io.sluice.node.edge.topic.settings.TopicRouting;
+import io.sluice.node.model.topic.AccountEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -5,6 +5,10 @@ import io.sluice.api.v1.TopicServiceGrpc;
 import io.sluice.node.edge.resource.ServiceBinder;
 import io.sluice.node.edge.resource.ServiceEndpoint;
 import io.sluice.node.edge.resource.ServiceParts;
+import io.sluice.node.edge.topic.delivery.DeliveryParts;
+import io.sluice.node.edge.topic.settings.PlatformCredentials;
+import io.sluice.node.edge.topic.settings.SubscriptionEndpoints;
+import io.sluice.node.edge.topic.settings.TopicRouting;
 import io.sluice.node.model.ResourceKind;
 
 /** The API of topics. */

@@ -2,13 +2,13 @@ package io.sluice.node.leader.queue;
 
 import io.netty.util.Timeout;
 import io.netty.util.Timer;
-import io.sluice.node.cluster.ForwardedCommand;
+import io.sluice.node.cluster.peer.ForwardedCommand;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.RequestId;
-import io.sluice.node.raft.PiggybackedReceive;
-import io.sluice.node.raft.ProposeFailure;
+import io.sluice.node.raft.api.PiggybackedReceive;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,9 +1,9 @@
 package io.sluice.node.leader.queue;
 
 import io.netty.util.Timeout;
-import io.sluice.node.cluster.ForwardedCommand;
+import io.sluice.node.cluster.peer.ForwardedCommand;
 import io.sluice.node.command.Reply;
-import io.sluice.node.raft.ProposeFailure;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 

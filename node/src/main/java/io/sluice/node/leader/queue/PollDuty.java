@@ -1,7 +1,7 @@
 package io.sluice.node.leader.queue;
 
 import io.netty.util.Timeout;
-import io.sluice.node.cluster.ForwardedCommand;
+import io.sluice.node.cluster.peer.ForwardedCommand;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.QueueQuery;
@@ -13,8 +13,8 @@ import io.sluice.node.leader.OutboxDispatcher;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.ResourceId;
-import io.sluice.node.raft.PiggybackedReceive;
-import io.sluice.node.raft.ProposeFailure;
+import io.sluice.node.raft.api.PiggybackedReceive;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.sluice.node.leader.queue;
 
-import io.sluice.node.command.Recurrence;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.Recurrence;
 import java.time.Instant;
 import java.util.OptionalLong;
 

@@ -1,11 +1,11 @@
 package io.sluice.node.leader.queue;
 
-import io.sluice.node.command.BrowseCursor;
-import io.sluice.node.command.BrowsedState;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.browse.BrowseCursor;
+import io.sluice.node.model.queue.browse.BrowsedState;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,15 +1,15 @@
 package io.sluice.node.leader.stream;
 
-import io.sluice.node.cluster.ForwardedCommand;
+import io.sluice.node.cluster.peer.ForwardedCommand;
 import io.sluice.node.command.ConsumerCommand;
-import io.sluice.node.command.ConsumerGroup;
 import io.sluice.node.command.ConsumerReply;
-import io.sluice.node.command.GroupMember;
 import io.sluice.node.command.Reply;
 import io.sluice.node.leader.Duty;
 import io.sluice.node.leader.LeaderContext;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.stream.ConsumerGroup;
+import io.sluice.node.model.stream.GroupMember;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

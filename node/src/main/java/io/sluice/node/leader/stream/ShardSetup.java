@@ -1,20 +1,20 @@
 package io.sluice.node.leader.stream;
 
-import io.sluice.node.cluster.Futures;
-import io.sluice.node.cluster.Router;
+import io.sluice.node.cluster.routing.Futures;
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.ShardPlacement;
 import io.sluice.node.command.StreamCommand;
-import io.sluice.node.command.StreamDefinition;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
-import io.sluice.node.command.StreamRevision;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.ShardPlacement;
+import io.sluice.node.model.stream.StreamDefinition;
+import io.sluice.node.model.stream.StreamRevision;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;

@@ -3,7 +3,7 @@ package io.sluice.node.leader.topic;
 import io.sluice.node.leader.Duty;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.ResourceId;
-import io.sluice.node.raft.ProposeFailure;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.sluice.node.leader.topic;
 
-import io.sluice.node.command.AttemptOutcome;
-import io.sluice.node.command.AttemptReport;
-import io.sluice.node.command.DeliveryAttempt;
-import io.sluice.node.command.JournalBatch;
+import io.sluice.node.model.JournalBatch;
+import io.sluice.node.model.topic.AttemptOutcome;
+import io.sluice.node.model.topic.AttemptReport;
+import io.sluice.node.model.topic.DeliveryAttempt;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

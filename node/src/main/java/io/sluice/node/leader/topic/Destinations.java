@@ -1,22 +1,22 @@
 package io.sluice.node.leader.topic;
 
-import io.sluice.node.cluster.Futures;
-import io.sluice.node.cluster.Router;
+import io.sluice.node.cluster.routing.Futures;
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
-import io.sluice.node.command.DeliveryBatch;
-import io.sluice.node.command.DeliveryTarget;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TabletReply;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.leader.DeliveryBatches;
+import io.sluice.node.model.DeliveryBatch;
+import io.sluice.node.model.DeliveryTarget;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.raft.ProposeFailure;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.sluice.node.leader.topic;
 
-import io.sluice.node.command.OutboundDelivery;
+import io.sluice.node.model.topic.OutboundDelivery;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

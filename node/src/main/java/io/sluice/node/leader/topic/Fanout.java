@@ -1,15 +1,15 @@
 package io.sluice.node.leader.topic;
 
-import io.sluice.node.command.Bytes;
 import io.sluice.node.command.CatalogReply;
-import io.sluice.node.command.DeliveryItem;
-import io.sluice.node.command.JournalBatch;
-import io.sluice.node.command.SubscriptionVersion;
 import io.sluice.node.command.TopicReply;
-import io.sluice.node.command.TopicSettings;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.DeliveryItem;
+import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.topic.SubscriptionVersion;
+import io.sluice.node.model.topic.TopicSettings;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;

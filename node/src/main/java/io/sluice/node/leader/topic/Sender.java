@@ -1,8 +1,8 @@
 package io.sluice.node.leader.topic;
 
-import io.sluice.node.command.DeliveryAttempt;
-import io.sluice.node.command.JournalBatch;
-import io.sluice.node.command.OutboundDelivery;
+import io.sluice.node.model.JournalBatch;
+import io.sluice.node.model.topic.DeliveryAttempt;
+import io.sluice.node.model.topic.OutboundDelivery;
 import java.util.concurrent.CompletableFuture;
 
 /** Sends to the outside endpoint of one subscription version, by its delivery policy. */

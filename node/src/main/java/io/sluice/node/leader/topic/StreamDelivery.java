@@ -1,18 +1,18 @@
 package io.sluice.node.leader.topic;
 
-import io.sluice.node.cluster.Futures;
-import io.sluice.node.cluster.Router;
-import io.sluice.node.command.Bytes;
-import io.sluice.node.command.DeliveryItem;
-import io.sluice.node.command.DeliveryTarget;
+import io.sluice.node.cluster.routing.Futures;
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.ShardLayout;
-import io.sluice.node.command.ShardPlacement;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.leader.DeliveryBatches;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.DeliveryItem;
+import io.sluice.node.model.DeliveryTarget;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.ShardPlacement;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.sluice.node.leader.Duty;
 import io.sluice.node.leader.KindDuties;
 import io.sluice.node.leader.LeaderContext;
 import io.sluice.node.leader.OutboxDispatcher;
-import io.sluice.node.raft.ProposeFailure;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;

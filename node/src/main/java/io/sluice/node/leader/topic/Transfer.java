@@ -1,6 +1,6 @@
 package io.sluice.node.leader.topic;
 
-import io.sluice.node.command.DeliveryItem;
+import io.sluice.node.model.DeliveryItem;
 import io.sluice.node.model.ResourceName;
 import java.util.List;
 import java.util.Optional;

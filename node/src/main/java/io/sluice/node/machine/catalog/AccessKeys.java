@@ -1,6 +1,5 @@
 package io.sluice.node.machine.catalog;
 
-import io.sluice.node.command.AccessKey;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
@@ -8,6 +7,7 @@ import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.catalog.AccessKey;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
 import io.sluice.node.state.catalog.CatalogTables;

@@ -2,7 +2,6 @@ package io.sluice.node.machine.catalog;
 
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
-import io.sluice.node.command.KnownTablet;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ReadContext;
@@ -10,6 +9,7 @@ import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.KnownTablet;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
 import io.sluice.node.state.catalog.CatalogTables;

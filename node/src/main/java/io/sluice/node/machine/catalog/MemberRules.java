@@ -1,11 +1,11 @@
 package io.sluice.node.machine.catalog;
 
-import io.sluice.node.command.Membership;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
+import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;

@@ -1,9 +1,9 @@
 package io.sluice.node.machine.item;
 
-import io.sluice.node.command.Item;
 import io.sluice.node.command.ItemQuery;
 import io.sluice.node.command.ItemReply;
 import io.sluice.node.command.Reply;
+import io.sluice.node.model.item.Item;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
 import io.sluice.node.state.item.ItemTables;

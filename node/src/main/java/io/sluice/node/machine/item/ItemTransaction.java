@@ -1,14 +1,14 @@
 package io.sluice.node.machine.item;
 
-import io.sluice.node.command.Item;
-import io.sluice.node.command.ItemAction;
 import io.sluice.node.command.ItemCommand;
 import io.sluice.node.command.ItemReply;
-import io.sluice.node.command.ItemTable;
-import io.sluice.node.command.ItemWrite;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.item.Item;
+import io.sluice.node.model.item.ItemAction;
+import io.sluice.node.model.item.ItemTable;
+import io.sluice.node.model.item.ItemWrite;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.item.ItemTables;

@@ -1,8 +1,8 @@
 package io.sluice.node.machine.part;
 
-import io.sluice.node.command.DeliveryBatch;
-import io.sluice.node.command.DeliveryItem;
-import io.sluice.node.command.DeliveryTarget;
+import io.sluice.node.model.DeliveryBatch;
+import io.sluice.node.model.DeliveryItem;
+import io.sluice.node.model.DeliveryTarget;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;

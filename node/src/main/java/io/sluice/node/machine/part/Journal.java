@@ -1,9 +1,9 @@
 package io.sluice.node.machine.part;
 
-import io.sluice.node.command.Bytes;
-import io.sluice.node.command.JournalBatch;
-import io.sluice.node.command.JournalSummary;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Invariant;
+import io.sluice.node.model.JournalBatch;
+import io.sluice.node.model.JournalSummary;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.state.Keys;

@@ -1,17 +1,17 @@
 package io.sluice.node.machine.queue;
 
-import io.sluice.node.command.DeliveryLimits;
-import io.sluice.node.command.DeliverySettings;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.ThrottleReason;
 import io.sluice.node.machine.ReadContext;
 import io.sluice.node.machine.queue.fifo.FifoLedger;
 import io.sluice.node.machine.queue.ledger.DeliveryQuota;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
+import io.sluice.node.model.queue.DeliveryLimits;
+import io.sluice.node.model.queue.DeliverySettings;
+import io.sluice.node.model.queue.ThrottleReason;
 
 /**
  * Changes and describes how a queue delivers its messages: pause, rate and in-flight limits. AWS has no counterpart.

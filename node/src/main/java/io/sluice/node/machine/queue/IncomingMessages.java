@@ -1,12 +1,7 @@
 package io.sluice.node.machine.queue;
 
-import io.sluice.node.command.DeliveryItem;
-import io.sluice.node.command.MessageSnapshot;
-import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.RedriveId;
-import io.sluice.node.command.RedriveSource;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.fifo.FifoArrivals;
@@ -15,8 +10,13 @@ import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.machine.queue.standard.HeldMessages;
 import io.sluice.node.machine.queue.standard.StandardSends;
+import io.sluice.node.model.DeliveryItem;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.queue.MessageSnapshot;
+import io.sluice.node.model.queue.Outgoing;
+import io.sluice.node.model.queue.RedriveId;
+import io.sluice.node.model.queue.RedriveSource;
 import io.sluice.node.state.queue.MessageRow;
 import io.sluice.node.state.queue.QueueTables;
 import java.util.List;

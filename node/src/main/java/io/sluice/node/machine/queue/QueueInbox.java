@@ -1,8 +1,6 @@
 package io.sluice.node.machine.queue;
 
-import io.sluice.node.command.MessageSnapshot;
 import io.sluice.node.command.OutboxMessage;
-import io.sluice.node.command.RedriveId;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.OutboxRules;
 import io.sluice.node.machine.queue.departure.DeadLetters;
@@ -11,6 +9,8 @@ import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.move.Moves;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.queue.MessageSnapshot;
+import io.sluice.node.model.queue.RedriveId;
 import java.util.Optional;
 
 /** Delivers messages from other queues to those of this tablet, and handles the outcome of those sent. */

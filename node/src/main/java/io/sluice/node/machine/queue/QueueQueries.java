@@ -1,6 +1,5 @@
 package io.sluice.node.machine.queue;
 
-import io.sluice.node.command.MoveEntry;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
@@ -19,6 +18,7 @@ import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.machine.queue.move.Moves;
 import io.sluice.node.machine.queue.schedule.ScheduleQueries;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.browse.MoveEntry;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
 import io.sluice.node.state.queue.MessageStateRow;

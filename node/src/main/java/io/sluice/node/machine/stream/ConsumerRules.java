@@ -1,15 +1,15 @@
 package io.sluice.node.machine.stream;
 
-import io.sluice.node.command.RegisteredConsumer;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamReply;
-import io.sluice.node.command.StreamSetting;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.part.NamedValues;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.stream.RegisteredConsumer;
+import io.sluice.node.model.stream.StreamSetting;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;

@@ -1,15 +1,15 @@
 package io.sluice.node.machine.stream;
 
-import io.sluice.node.command.ConsumerGroup;
-import io.sluice.node.command.GroupMember;
-import io.sluice.node.command.LeaseState;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.ShardLease;
-import io.sluice.node.command.ShardPlacement;
-import io.sluice.node.command.ShardPosition;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.stream.ConsumerGroup;
+import io.sluice.node.model.stream.GroupMember;
+import io.sluice.node.model.stream.LeaseState;
+import io.sluice.node.model.stream.ShardLease;
+import io.sluice.node.model.stream.ShardPlacement;
+import io.sluice.node.model.stream.ShardPosition;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;

@@ -1,11 +1,11 @@
 package io.sluice.node.machine.stream;
 
-import io.sluice.node.command.ConsumerGroup;
 import io.sluice.node.command.ConsumerQuery;
 import io.sluice.node.command.ConsumerReply;
-import io.sluice.node.command.Pipe;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.stream.ConsumerGroup;
+import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
 import io.sluice.node.state.stream.StreamTables;

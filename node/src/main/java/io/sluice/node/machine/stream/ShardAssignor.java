@@ -1,8 +1,8 @@
 package io.sluice.node.machine.stream;
 
-import io.sluice.node.command.ConsumerGroup;
-import io.sluice.node.command.LeaseState;
-import io.sluice.node.command.ShardLease;
+import io.sluice.node.model.stream.ConsumerGroup;
+import io.sluice.node.model.stream.LeaseState;
+import io.sluice.node.model.stream.ShardLease;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

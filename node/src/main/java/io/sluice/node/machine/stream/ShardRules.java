@@ -1,14 +1,14 @@
 package io.sluice.node.machine.stream;
 
-import io.sluice.node.command.RateLimit;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.ShardBatch;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.part.Journal;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.RateLimit;
+import io.sluice.node.model.stream.ShardBatch;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;

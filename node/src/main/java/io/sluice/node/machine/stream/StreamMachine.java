@@ -1,11 +1,8 @@
 package io.sluice.node.machine.stream;
 
 import io.sluice.node.command.Command;
-import io.sluice.node.command.DeliveryItem;
 import io.sluice.node.command.Query;
-import io.sluice.node.command.RateLimit;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.ShardBatch;
 import io.sluice.node.command.ShardLayout;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamQuery;
@@ -15,7 +12,10 @@ import io.sluice.node.machine.Effect;
 import io.sluice.node.machine.KindRules;
 import io.sluice.node.machine.ReadContext;
 import io.sluice.node.machine.part.Journal;
+import io.sluice.node.model.DeliveryItem;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.RateLimit;
+import io.sluice.node.model.stream.ShardBatch;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.stream.StreamTables;

@@ -1,15 +1,15 @@
 package io.sluice.node.machine.stream;
 
-import io.sluice.node.command.JournalBatch;
-import io.sluice.node.command.JournalSummary;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
-import io.sluice.node.command.StreamSetting;
 import io.sluice.node.machine.ReadContext;
 import io.sluice.node.machine.part.Journal;
+import io.sluice.node.model.JournalBatch;
+import io.sluice.node.model.JournalSummary;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.stream.StreamSetting;
 import io.sluice.node.state.DamagedRowException;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;

@@ -1,11 +1,11 @@
 package io.sluice.node.machine.topic;
 
-import io.sluice.node.command.AccountEntry;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicQuery;
 import io.sluice.node.command.TopicReply;
+import io.sluice.node.model.topic.AccountEntry;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
 import io.sluice.node.state.topic.TopicTables;

@@ -1,18 +1,18 @@
 package io.sluice.node.machine.topic;
 
-import io.sluice.node.command.AttemptOutcome;
-import io.sluice.node.command.AttemptReport;
-import io.sluice.node.command.Bytes;
-import io.sluice.node.command.DeliveryAttempt;
-import io.sluice.node.command.DeliveryItem;
-import io.sluice.node.command.DeliveryKind;
-import io.sluice.node.command.OutboundDelivery;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TopicReply;
 import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.DeliveryItem;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.topic.AttemptOutcome;
+import io.sluice.node.model.topic.AttemptReport;
+import io.sluice.node.model.topic.DeliveryAttempt;
+import io.sluice.node.model.topic.DeliveryKind;
+import io.sluice.node.model.topic.OutboundDelivery;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.topic.BacklogRow;

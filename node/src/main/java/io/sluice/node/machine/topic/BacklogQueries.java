@@ -1,12 +1,12 @@
 package io.sluice.node.machine.topic;
 
-import io.sluice.node.command.DeliveryAttempt;
-import io.sluice.node.command.OutboundDelivery;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.SubscriptionVersion;
 import io.sluice.node.command.TopicQuery;
 import io.sluice.node.command.TopicReply;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.topic.DeliveryAttempt;
+import io.sluice.node.model.topic.OutboundDelivery;
+import io.sluice.node.model.topic.SubscriptionVersion;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
 import io.sluice.node.state.topic.BacklogRow;

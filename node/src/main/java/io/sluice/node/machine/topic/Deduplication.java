@@ -1,8 +1,8 @@
 package io.sluice.node.machine.topic;
 
-import io.sluice.node.command.Publication;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.topic.Publication;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.topic.DeduplicationRow;

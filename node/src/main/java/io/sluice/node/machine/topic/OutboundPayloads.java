@@ -1,9 +1,9 @@
 package io.sluice.node.machine.topic;
 
-import io.sluice.node.command.Bytes;
-import io.sluice.node.command.DeliveryItem;
-import io.sluice.node.command.JournalBatch;
 import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.DeliveryItem;
+import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;

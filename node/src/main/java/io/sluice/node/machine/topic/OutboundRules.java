@@ -1,17 +1,17 @@
 package io.sluice.node.machine.topic;
 
-import io.sluice.node.command.AttemptReport;
-import io.sluice.node.command.DeliveryItem;
-import io.sluice.node.command.DeliveryKind;
-import io.sluice.node.command.DeliveryTarget;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.Subscriber;
-import io.sluice.node.command.SubscriptionVersion;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicReply;
 import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.model.DeliveryItem;
+import io.sluice.node.model.DeliveryTarget;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.topic.AttemptReport;
+import io.sluice.node.model.topic.DeliveryKind;
+import io.sluice.node.model.topic.Subscriber;
+import io.sluice.node.model.topic.SubscriptionVersion;
 import io.sluice.node.state.Keys;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.sluice.node.machine.topic;
 
-import io.sluice.node.command.Publication;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TopicReply;
-import io.sluice.node.command.TopicSettings;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.part.Journal;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.topic.Publication;
+import io.sluice.node.model.topic.TopicSettings;
 import java.util.ArrayList;
 import java.util.List;
 

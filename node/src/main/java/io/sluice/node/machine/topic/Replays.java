@@ -1,13 +1,13 @@
 package io.sluice.node.machine.topic;
 
 import io.sluice.node.command.RejectionCode;
-import io.sluice.node.command.Replay;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.SubscriptionVersion;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.part.Journal;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.topic.Replay;
+import io.sluice.node.model.topic.SubscriptionVersion;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.topic.TopicTables;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package io.sluice.node.machine.topic;
 
 import io.sluice.node.command.RejectionCode;
-import io.sluice.node.command.Replay;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.SubscriptionVersion;
-import io.sluice.node.command.TopicSettings;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.part.Journal;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.topic.Replay;
+import io.sluice.node.model.topic.SubscriptionVersion;
+import io.sluice.node.model.topic.TopicSettings;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.Tx;

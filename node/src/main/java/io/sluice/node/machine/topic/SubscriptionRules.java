@@ -1,16 +1,16 @@
 package io.sluice.node.machine.topic;
 
-import io.sluice.node.command.Bytes;
-import io.sluice.node.command.DeliveryKind;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.Subscriber;
-import io.sluice.node.command.SubscriptionVersion;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicReply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.part.NamedValues;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.topic.DeliveryKind;
+import io.sluice.node.model.topic.Subscriber;
+import io.sluice.node.model.topic.SubscriptionVersion;
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;

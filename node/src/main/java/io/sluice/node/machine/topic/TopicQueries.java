@@ -1,14 +1,14 @@
 package io.sluice.node.machine.topic;
 
-import io.sluice.node.command.JournalSummary;
-import io.sluice.node.command.Replay;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.SubscriptionVersion;
 import io.sluice.node.command.TopicQuery;
 import io.sluice.node.command.TopicReply;
 import io.sluice.node.machine.ReadContext;
+import io.sluice.node.model.JournalSummary;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.topic.Replay;
+import io.sluice.node.model.topic.SubscriptionVersion;
 import io.sluice.node.state.View;
 import io.sluice.node.state.topic.TopicTables;
 import java.util.ArrayList;

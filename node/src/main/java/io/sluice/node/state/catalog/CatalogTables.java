@@ -1,11 +1,12 @@
 package io.sluice.node.state.catalog;
 
-import io.sluice.node.command.AccessKey;
-import io.sluice.node.command.Membership;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.AccessKey;
+import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
+import io.sluice.node.state.ProtobufRowCodec;
 import io.sluice.node.state.RowCodec;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
@@ -15,18 +16,22 @@ import java.util.List;
 
 /** The tables of the catalog. */
 public final class CatalogTables {
-    public static final Table<Keys.Only, ClusterRow> CLUSTER =
-            new Table<>(TableId.CLUSTER, Keys.ONLY, CatalogRowsCodec.CLUSTER);
+    private static final CatalogRowsCodec CODEC = new GeneratedCatalogRowsCodec();
 
-    public static final Table<Keys.Text, NodeRow> NODES = new Table<>(TableId.NODES, Keys.TEXT, CatalogRowsCodec.NODE);
+    public static final Table<Keys.Only, ClusterRow> CLUSTER =
+            new Table<>(TableId.CLUSTER, Keys.ONLY, ProtobufRowCodec.of(CODEC.cluster()));
+
+    public static final Table<Keys.Text, NodeRow> NODES =
+            new Table<>(TableId.NODES, Keys.TEXT, ProtobufRowCodec.of(CODEC.node()));
 
     public static final Table<Keys.OfNumber, TabletRow> TABLETS =
-            new Table<>(TableId.TABLETS, Keys.NUMBER, CatalogRowsCodec.TABLET);
+            new Table<>(TableId.TABLETS, Keys.NUMBER, ProtobufRowCodec.of(CODEC.tablet()));
 
     public static final Table<Keys.OfResource, ResourceRow> RESOURCES =
-            new Table<>(TableId.RESOURCES, Keys.OF_RESOURCE, CatalogRowsCodec.RESOURCE);
+            new Table<>(TableId.RESOURCES, Keys.OF_RESOURCE, ProtobufRowCodec.of(CODEC.resource()));
 
-    public static final Table<Keys.Text, NameRow> NAMES = new Table<>(TableId.NAMES, Keys.TEXT, CatalogRowsCodec.NAME);
+    public static final Table<Keys.Text, NameRow> NAMES =
+            new Table<>(TableId.NAMES, Keys.TEXT, ProtobufRowCodec.of(CODEC.name()));
 
     /** Deleted resources whose rows may still exist. */
     public static final Table<Keys.OfResource, EmptyRow> RETIRED =
@@ -34,25 +39,25 @@ public final class CatalogTables {
 
     /** Dead-letter target of a resource, by resource. */
     public static final Table<Keys.OfResource, SourceLinkRow> SOURCE_LINKS =
-            new Table<>(TableId.SOURCE_LINKS, Keys.OF_RESOURCE, CatalogRowsCodec.SOURCE_LINK);
+            new Table<>(TableId.SOURCE_LINKS, Keys.OF_RESOURCE, ProtobufRowCodec.of(CODEC.sourceLink()));
 
     /** Resources by the name of their dead-letter target, then by their own name; see {@link #sourceKey}. */
     public static final Table<Keys.Text, EmptyRow> SOURCES = new Table<>(TableId.SOURCES, Keys.TEXT, EmptyRow.CODEC);
 
     /** Name blocks, in order of expiry. */
     public static final Table<Keys.OfNumber, BlockRow> BLOCKS =
-            new Table<>(TableId.BLOCKS, Keys.NUMBER, CatalogRowsCodec.BLOCK);
+            new Table<>(TableId.BLOCKS, Keys.NUMBER, ProtobufRowCodec.of(CODEC.block()));
 
     /** Active message move tasks, by the {@link #nameKey} of their source. */
     public static final Table<Keys.Text, ActiveMoveRow> ACTIVE_MOVES =
-            new Table<>(TableId.ACTIVE_MOVES, Keys.TEXT, CatalogRowsCodec.ACTIVE_MOVE);
+            new Table<>(TableId.ACTIVE_MOVES, Keys.TEXT, ProtobufRowCodec.of(CODEC.activeMove()));
 
     public static final Table<Keys.Text, AccessKey> ACCESS_KEYS =
-            new Table<>(TableId.ACCESS_KEYS, Keys.TEXT, CatalogRowsCodec.ACCESS_KEY);
+            new Table<>(TableId.ACCESS_KEYS, Keys.TEXT, ProtobufRowCodec.of(CODEC.accessKey()));
 
     /** Absent until the first change of members. */
     public static final Table<Keys.Only, Membership> MEMBERS =
-            new Table<>(TableId.MEMBERS, Keys.ONLY, CatalogRowsCodec.MEMBERS);
+            new Table<>(TableId.MEMBERS, Keys.ONLY, ProtobufRowCodec.of(CODEC.membership()));
 
     /**
      * Masks of message ids, by resource and the first sequence that has the mask. Under resource 0 are the masks that

@@ -1,10 +1,11 @@
 package io.sluice.node.state.catalog;
 
+import io.sluice.codegen.Proto;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 
 /** A resource: its name, its tablet and its lifecycle state. */
-public record ResourceRow(ResourceName name, TabletId tablet, State state) {
+public record ResourceRow(@Proto(inline = true) ResourceName name, TabletId tablet, State state) {
     /** Lifecycle state. The numbers are written to disk and never change. */
     public enum State {
         /** Has a number and a tablet; the tablet may already know it. */

@@ -1,7 +1,8 @@
 package io.sluice.node.state.queue;
 
-import io.sluice.node.command.MessageHistory;
-import io.sluice.node.command.ReceiveFailure;
+import io.sluice.codegen.Proto;
+import io.sluice.node.model.queue.MessageHistory;
+import io.sluice.node.model.queue.ReceiveFailure;
 
 /**
  * State of a message in a FIFO queue.
@@ -28,7 +29,7 @@ public record FifoEntryRow(
         long dueMillis,
         long next,
         long previous,
-        MessageHistory history) {
+        @Proto(value = "life", absent = "PLAIN") MessageHistory history) {
     /** Message without history. */
     public FifoEntryRow(
             State state,

@@ -1,6 +1,6 @@
 package io.sluice.node.state.queue;
 
-import io.sluice.node.command.Receipt;
+import io.sluice.node.model.queue.Receipt;
 import java.util.List;
 
 /**

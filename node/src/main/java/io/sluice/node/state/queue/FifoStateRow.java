@@ -1,6 +1,7 @@
 package io.sluice.node.state.queue;
 
-import io.sluice.node.command.GroupPolicy;
+import io.sluice.codegen.Proto;
+import io.sluice.node.model.queue.GroupPolicy;
 import java.util.Optional;
 
 /**
@@ -35,7 +36,7 @@ public record FifoStateRow(
         long memoryFloor,
         long memoryMillis,
         long memoryReused,
-        GroupPolicy policy,
+        @Proto(absent = "AWS") GroupPolicy policy,
         long parked,
         Optional<GroupReview> review) {
     public static final FifoStateRow EMPTY = new FifoStateRow(

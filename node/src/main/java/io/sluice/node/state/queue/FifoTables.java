@@ -2,6 +2,7 @@ package io.sluice.node.state.queue;
 
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
+import io.sluice.node.state.ProtobufRowCodec;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
 import java.util.List;
@@ -12,33 +13,59 @@ import java.util.List;
  * order.
  */
 public final class FifoTables {
+    private static final QueueRowsCodec CODEC = new GeneratedQueueRowsCodec();
+
     public static final Table<Keys.OfResource, FifoStateRow> STATES =
-            new Table<>(TableId.FIFO_STATES, Keys.OF_RESOURCE, FifoRowsCodec.STATE);
+            new Table<>(TableId.FIFO_STATES, Keys.OF_RESOURCE, ProtobufRowCodec.of(CODEC.fifoState(), row -> 96));
 
-    public static final Table<Keys.TextIn, FifoNumberRow> NAMES =
-            new Table<>(TableId.FIFO_NAMES, Keys.TEXT_IN, FifoRowsCodec.NUMBER);
+    public static final Table<Keys.TextIn, FifoNumberRow> NAMES = new Table<>(
+            TableId.FIFO_NAMES,
+            Keys.TEXT_IN,
+            ProtobufRowCodec.of(
+                    CODEC.fifoNumber(),
+                    // The key may contain a name of 128 characters.
+                    row -> 160));
 
-    public static final Table<Keys.InResource, FifoGroupRow> GROUPS =
-            new Table<>(TableId.FIFO_GROUPS, Keys.IN_RESOURCE, FifoRowsCodec.GROUP);
+    public static final Table<Keys.InResource, FifoGroupRow> GROUPS = new Table<>(
+            TableId.FIFO_GROUPS,
+            Keys.IN_RESOURCE,
+            ProtobufRowCodec.of(CODEC.fifoGroup(), row -> 128 + row.name().length()));
 
-    public static final Table<Keys.InResource, FifoEntryRow> ENTRIES =
-            new Table<>(TableId.FIFO_ENTRIES, Keys.IN_RESOURCE, FifoRowsCodec.ENTRY);
+    public static final Table<Keys.InResource, FifoEntryRow> ENTRIES = new Table<>(
+            TableId.FIFO_ENTRIES,
+            Keys.IN_RESOURCE,
+            ProtobufRowCodec.of(CODEC.fifoEntry(), row -> 88 + row.history().weight()));
 
     /** Leased and returned messages, by queue, {@link #line} and sequence. */
     public static final Table<Keys.InLine, EmptyRow> LINES =
             new Table<>(TableId.FIFO_LINES, Keys.IN_LINE, EmptyRow.CODEC);
 
     /** Ready message groups, by queue and position. */
-    public static final Table<Keys.InResource, FifoNumberRow> READY =
-            new Table<>(TableId.FIFO_READY, Keys.IN_RESOURCE, FifoRowsCodec.NUMBER);
+    public static final Table<Keys.InResource, FifoNumberRow> READY = new Table<>(
+            TableId.FIFO_READY,
+            Keys.IN_RESOURCE,
+            ProtobufRowCodec.of(
+                    CODEC.fifoNumber(),
+                    // The key may contain a name of 128 characters.
+                    row -> 160));
 
     /** Deduplication ids and receive attempts, by queue and key. */
-    public static final Table<Keys.TextIn, FifoMemoryRow> MEMORY =
-            new Table<>(TableId.FIFO_MEMORY, Keys.TEXT_IN, FifoRowsCodec.MEMORY);
+    public static final Table<Keys.TextIn, FifoMemoryRow> MEMORY = new Table<>(
+            TableId.FIFO_MEMORY,
+            Keys.TEXT_IN,
+            ProtobufRowCodec.of(
+                    CODEC.fifoMemory(),
+                    // The key may have 256 characters.
+                    row -> 192 + 40 * row.receipts().size()));
 
     /** Keys of {@link #MEMORY} in order of time, by queue and number. */
-    public static final Table<Keys.InResource, FifoMemoryLogRow> MEMORY_LOG =
-            new Table<>(TableId.FIFO_MEMORY_LOG, Keys.IN_RESOURCE, FifoRowsCodec.MEMORY_LOG);
+    public static final Table<Keys.InResource, FifoMemoryLogRow> MEMORY_LOG = new Table<>(
+            TableId.FIFO_MEMORY_LOG,
+            Keys.IN_RESOURCE,
+            ProtobufRowCodec.of(
+                    CODEC.fifoMemoryLog(),
+                    // The strings are shared with the rows they refer to while both are in memory.
+                    row -> 64 + 16 * row.keys().size()));
 
     public static final Table<Keys.InResource, EmptyRow> PARKED =
             new Table<>(TableId.FIFO_PARKED, Keys.IN_RESOURCE, EmptyRow.CODEC);

@@ -1,10 +1,11 @@
 package io.sluice.node.state.queue;
 
-import io.sluice.node.command.Bytes;
-import io.sluice.node.command.DeadLetterInfo;
-import io.sluice.node.command.MessageHistory;
-import io.sluice.node.command.MessageOrigin;
-import io.sluice.node.command.RedriveSource;
+import io.sluice.codegen.Proto;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.queue.DeadLetterInfo;
+import io.sluice.node.model.queue.MessageHistory;
+import io.sluice.node.model.queue.MessageOrigin;
+import io.sluice.node.model.queue.RedriveSource;
 import java.util.Optional;
 
 /**
@@ -14,7 +15,10 @@ import java.util.Optional;
  * @param source the message as it was before a redrive brought it here
  */
 public record MessageRow(
-        long sentMillis, Bytes payload, Optional<MessageOrigin> origin, Optional<RedriveSource> source) {
+        long sentMillis,
+        Bytes payload,
+        Optional<MessageOrigin> origin,
+        @Proto("redriven") Optional<RedriveSource> source) {
     /** Message that did not come by a redrive. */
     public MessageRow(long sentMillis, Bytes payload, Optional<MessageOrigin> origin) {
         this(sentMillis, payload, origin, Optional.empty());

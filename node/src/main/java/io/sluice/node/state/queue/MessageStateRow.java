@@ -1,7 +1,8 @@
 package io.sluice.node.state.queue;
 
-import io.sluice.node.command.MessageHistory;
-import io.sluice.node.command.ReceiveFailure;
+import io.sluice.codegen.Proto;
+import io.sluice.node.model.queue.MessageHistory;
+import io.sluice.node.model.queue.ReceiveFailure;
 
 /**
  * State of a message in a standard queue. Messages between the cursor and the next sequence of {@link QueueStateRow},
@@ -20,8 +21,8 @@ public record MessageStateRow(
         long lastReceivedMillis,
         long dueMillis,
         long returnNumber,
-        MessageHistory history,
-        Rank rank) {
+        @Proto(value = "life", absent = "PLAIN") MessageHistory history,
+        @Proto(inline = true) Rank rank) {
     /** Message without a tenant and with the default priority. */
     public MessageStateRow(
             State state,

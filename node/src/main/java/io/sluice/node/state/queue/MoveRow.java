@@ -1,9 +1,10 @@
 package io.sluice.node.state.queue;
 
-import io.sluice.node.command.MoveState;
+import io.sluice.codegen.Proto;
 import io.sluice.node.command.QueueCommand.Destination;
-import io.sluice.node.command.SelectiveMove;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.browse.MoveState;
+import io.sluice.node.model.queue.browse.SelectiveMove;
 import java.util.Optional;
 
 /**
@@ -13,7 +14,11 @@ import java.util.Optional;
  * @param selection filter and progress of a selective move; absent if it takes every message
  */
 public record MoveRow(
-        MoveState state, Terms terms, Progress progress, String failure, Optional<SelectiveMove> selection) {
+        MoveState state,
+        @Proto(inline = true) Terms terms,
+        @Proto(inline = true) Progress progress,
+        String failure,
+        @Proto("picking") Optional<SelectiveMove> selection) {
     /**
      * Parameters of the request.
      *

@@ -1,6 +1,7 @@
 package io.sluice.node.state.queue;
 
-import io.sluice.node.command.DeliverySettings;
+import io.sluice.codegen.Proto;
+import io.sluice.node.model.queue.DeliverySettings;
 
 /**
  * Counters and cursors of a queue. Messages with sequences below {@code cursor} were received at least once or are
@@ -36,11 +37,11 @@ public record QueueStateRow(
         Spans late,
         long nextReturn,
         long returnFloor,
-        ArrivalsCount arrivals,
-        DeliverySettings delivery,
-        KeysCount keys,
-        LifetimesCount lifetimes,
-        TenantsCount tenants) {
+        @Proto(absent = "NONE") ArrivalsCount arrivals,
+        @Proto(absent = "FREE") DeliverySettings delivery,
+        @Proto(absent = "NONE") KeysCount keys,
+        @Proto(absent = "NONE") LifetimesCount lifetimes,
+        @Proto(absent = "NONE") TenantsCount tenants) {
     public static final QueueStateRow EMPTY = new QueueStateRow(
             1,
             1,

@@ -1,5 +1,6 @@
 package io.sluice.node.state.queue;
 
+import io.sluice.codegen.Proto;
 import io.sluice.node.model.Limits;
 
 /**
@@ -7,7 +8,9 @@ import io.sluice.node.model.Limits;
  *
  * @param tenant number of its tenant; 0 if it has none
  */
-public record Rank(long tenant, int priority) {
+public record Rank(
+        long tenant,
+        @Proto(absent = "" + Limits.PRIORITY_DEFAULT) int priority) {
     /** No tenant and default priority. */
     public static final Rank PLAIN = new Rank(0, Limits.PRIORITY_DEFAULT);
 

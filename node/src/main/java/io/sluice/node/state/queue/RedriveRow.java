@@ -1,5 +1,6 @@
 package io.sluice.node.state.queue;
 
+import io.sluice.codegen.Proto;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
@@ -13,7 +14,12 @@ import io.sluice.node.model.TabletId;
  *     target again
  * @param name name of the target; empty if an older release set the policy without it
  */
-public record RedriveRow(ResourceId target, TabletId tablet, int receivesMax, long goneMillis, String name) {
+public record RedriveRow(
+        ResourceId target,
+        TabletId tablet,
+        int receivesMax,
+        @Proto(custom = {"gone", "gone_millis"}) long goneMillis,
+        String name) {
     /** Whether messages stay in their queue at this log time because the target is deleted. */
     public boolean rests(long nowMillis) {
         return goneMillis != 0 && nowMillis < goneMillis + Limits.REPLACEMENT_RETRY_MILLIS;

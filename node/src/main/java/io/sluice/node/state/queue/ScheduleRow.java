@@ -1,6 +1,8 @@
 package io.sluice.node.state.queue;
 
-import io.sluice.node.command.Recurrence;
+import io.sluice.codegen.Proto;
+import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.Recurrence;
 import java.util.Optional;
 
 /**
@@ -22,7 +24,7 @@ public record ScheduleRow(
         long createdMillis,
         int sizeBytes,
         String groupId,
-        int priority) {
+        @Proto(absent = "" + Limits.PRIORITY_DEFAULT) int priority) {
     /** Copy with another next run. */
     public ScheduleRow next(long millis, long runsSoFar) {
         return new ScheduleRow(number, millis, recurrence, runsSoFar, createdMillis, sizeBytes, groupId, priority);

@@ -1,6 +1,6 @@
 package io.sluice.node.state.queue;
 
-import io.sluice.node.command.Bytes;
+import io.sluice.node.model.Bytes;
 import java.util.OptionalLong;
 
 /**

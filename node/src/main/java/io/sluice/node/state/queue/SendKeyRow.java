@@ -1,6 +1,6 @@
 package io.sluice.node.state.queue;
 
-import io.sluice.node.command.Bytes;
+import io.sluice.node.model.Bytes;
 
 /**
  * An idempotency key and the reply to its send.

@@ -1,5 +1,6 @@
 package io.sluice.node.state.queue;
 
+import io.sluice.codegen.Proto;
 import java.util.List;
 
 /**
@@ -17,11 +18,11 @@ public record TenantRow(
         String name,
         long delayed,
         long leased,
-        List<Backlog> backlogs,
+        @Proto("strands") List<Backlog> backlogs,
         long parkedMillis,
         long paidMicros,
         long wakeMillis,
-        long throttled) {
+        @Proto("shut") long throttled) {
     public TenantRow {
         backlogs = List.copyOf(backlogs);
     }
@@ -33,5 +34,10 @@ public record TenantRow(
      * @param turns scheduling class of the tenant for this priority, see {@link TenantTables#turns}
      * @param place position in that class; 0 if the tenant is in none
      */
-    public record Backlog(int priority, long count, long floor, int turns, long place) {}
+    public record Backlog(
+            int priority,
+            long count,
+            long floor,
+            @Proto("rota") int turns,
+            long place) {}
 }

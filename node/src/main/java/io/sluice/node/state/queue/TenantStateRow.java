@@ -1,5 +1,6 @@
 package io.sluice.node.state.queue;
 
+import io.sluice.codegen.Proto;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,7 +22,7 @@ import java.util.Optional;
 public record TenantStateRow(
         long nextTenant,
         long nextPlace,
-        List<Turns> turnses,
+        @Proto("rotas") List<Turns> turnses,
         List<Loose> loose,
         List<Long> passes,
         long served,

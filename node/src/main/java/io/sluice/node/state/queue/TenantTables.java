@@ -2,6 +2,7 @@ package io.sluice.node.state.queue;
 
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
+import io.sluice.node.state.ProtobufRowCodec;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
 import java.util.List;
@@ -11,22 +12,46 @@ import java.util.List;
  * messages have no rows here.
  */
 public final class TenantTables {
-    public static final Table<Keys.OfResource, TenantStateRow> STATES =
-            new Table<>(TableId.TENANT_STATES, Keys.OF_RESOURCE, TenantRowsCodec.STATE);
+    private static final QueueRowsCodec CODEC = new GeneratedQueueRowsCodec();
 
-    public static final Table<Keys.TextIn, FifoNumberRow> NAMES =
-            new Table<>(TableId.TENANT_NAMES, Keys.TEXT_IN, FifoRowsCodec.NUMBER);
+    public static final Table<Keys.OfResource, TenantStateRow> STATES = new Table<>(
+            TableId.TENANT_STATES,
+            Keys.OF_RESOURCE,
+            ProtobufRowCodec.of(
+                    CODEC.tenantState(),
+                    row -> 192
+                            + 40
+                                    * (row.turnses().size()
+                                            + row.loose().size()
+                                            + row.passes().size())));
 
-    public static final Table<Keys.InResource, TenantRow> TENANTS =
-            new Table<>(TableId.TENANTS, Keys.IN_RESOURCE, TenantRowsCodec.TENANT);
+    public static final Table<Keys.TextIn, FifoNumberRow> NAMES = new Table<>(
+            TableId.TENANT_NAMES,
+            Keys.TEXT_IN,
+            ProtobufRowCodec.of(
+                    CODEC.fifoNumber(),
+                    // The key may contain a name of 128 characters.
+                    row -> 160));
+
+    public static final Table<Keys.InResource, TenantRow> TENANTS = new Table<>(
+            TableId.TENANTS,
+            Keys.IN_RESOURCE,
+            ProtobufRowCodec.of(
+                    CODEC.tenant(),
+                    row -> 160 + row.name().length() + 48 * row.backlogs().size()));
 
     /** Visible messages, by queue, {@link #backlog} and return number. */
     public static final Table<Keys.InLine, ReturnRow> TENANT_BACKLOGS =
-            new Table<>(TableId.TENANT_BACKLOGS, Keys.IN_LINE, QueueRowsCodec.RETURN);
+            new Table<>(TableId.TENANT_BACKLOGS, Keys.IN_LINE, ProtobufRowCodec.of(CODEC.returned()));
 
     /** Tenants with deliverable messages, by queue, {@link #turns} and position. */
-    public static final Table<Keys.InLine, FifoNumberRow> TENANT_TURNS =
-            new Table<>(TableId.TENANT_TURNS, Keys.IN_LINE, FifoRowsCodec.NUMBER);
+    public static final Table<Keys.InLine, FifoNumberRow> TENANT_TURNS = new Table<>(
+            TableId.TENANT_TURNS,
+            Keys.IN_LINE,
+            ProtobufRowCodec.of(
+                    CODEC.fifoNumber(),
+                    // The key may contain a name of 128 characters.
+                    row -> 160));
 
     /**
      * Message groups of FIFO queues and tenants of standard queues whose limits are checked again, by queue, time and

@@ -1,5 +1,7 @@
 package io.sluice.node.state.queue;
 
+import io.sluice.codegen.Proto;
+
 /**
  * Counters of the messages that are indexed by tenant or priority, and of messages blocked by limits.
  *
@@ -9,6 +11,9 @@ package io.sluice.node.state.queue;
  * @param wakeMillis lower bound of the log times at which limits are checked again; {@link Long#MAX_VALUE} if no check
  *     is due
  */
-public record TenantsCount(long visible, long throttled, long wakeMillis) {
+public record TenantsCount(
+        long visible,
+        @Proto("shut") long throttled,
+        @Proto(absent = "MAX_VALUE") long wakeMillis) {
     public static final TenantsCount NONE = new TenantsCount(0, 0, Long.MAX_VALUE);
 }

@@ -1,13 +1,14 @@
 package io.sluice.node.state.stream;
 
-import io.sluice.node.command.Bytes;
-import io.sluice.node.command.ConsumerGroup;
-import io.sluice.node.command.Pipe;
-import io.sluice.node.command.RegisteredConsumer;
-import io.sluice.node.command.ShardLease;
-import io.sluice.node.command.ShardPlacement;
-import io.sluice.node.command.StreamDefinition;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.stream.ConsumerGroup;
+import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.model.stream.RegisteredConsumer;
+import io.sluice.node.model.stream.ShardLease;
+import io.sluice.node.model.stream.ShardPlacement;
+import io.sluice.node.model.stream.StreamDefinition;
 import io.sluice.node.state.Keys;
+import io.sluice.node.state.ProtobufRowCodec;
 import io.sluice.node.state.RowCodec;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
@@ -15,40 +16,62 @@ import java.util.List;
 
 /** The tables of streams. */
 public final class StreamTables {
+    private static final StreamRowsCodec CODEC = new GeneratedStreamRowsCodec();
+
     /** By stream; in the catalog. */
-    public static final Table<Keys.OfResource, StreamDefinition> DEFINITIONS =
-            new Table<>(TableId.STREAMS, Keys.OF_RESOURCE, StreamRowsCodec.STREAM_DEFINITION);
+    public static final Table<Keys.OfResource, StreamDefinition> DEFINITIONS = new Table<>(
+            TableId.STREAMS,
+            Keys.OF_RESOURCE,
+            ProtobufRowCodec.of(
+                    CODEC.streamDefinition(),
+                    row -> 256 + ProtobufRowCodec.weight(row.tags()) + ProtobufRowCodec.weight(row.settings())));
 
     /** By stream and index; in the catalog. */
     public static final Table<Keys.InResource, ShardPlacement> SHARDS =
-            new Table<>(TableId.SHARDS, Keys.IN_RESOURCE, StreamRowsCodec.SHARD_PLACEMENT);
+            new Table<>(TableId.SHARDS, Keys.IN_RESOURCE, ProtobufRowCodec.of(CODEC.shardPlacement(), row -> 256));
 
     /** By stream; on each tablet that has shards of it. */
-    public static final Table<Keys.OfResource, HostedShardsRow> HOSTED =
-            new Table<>(TableId.HOSTED_SHARDS, Keys.OF_RESOURCE, StreamRowsCodec.HOSTED_SHARDS);
+    public static final Table<Keys.OfResource, HostedShardsRow> HOSTED = new Table<>(
+            TableId.HOSTED_SHARDS,
+            Keys.OF_RESOURCE,
+            ProtobufRowCodec.of(
+                    CODEC.hostedShards(), row -> 256 + 16 * row.shards().size()));
 
     /** By stream and name; in the catalog. */
-    public static final Table<Keys.TextIn, RegisteredConsumer> CONSUMERS =
-            new Table<>(TableId.STREAM_CONSUMERS, Keys.TEXT_IN, StreamRowsCodec.CONSUMER);
+    public static final Table<Keys.TextIn, RegisteredConsumer> CONSUMERS = new Table<>(
+            TableId.STREAM_CONSUMERS,
+            Keys.TEXT_IN,
+            ProtobufRowCodec.of(
+                    CODEC.registeredConsumer(),
+                    row -> 256 + row.policy().length() + ProtobufRowCodec.weight(row.tags())));
 
     /** By stream and index; on the shard's tablet. */
-    public static final Table<Keys.InResource, ShardStateRow> STATES =
-            new Table<>(TableId.SHARD_STATES, Keys.IN_RESOURCE, StreamRowsCodec.SHARD_STATE);
+    public static final Table<Keys.InResource, ShardStateRow> STATES = new Table<>(
+            TableId.SHARD_STATES,
+            Keys.IN_RESOURCE,
+            ProtobufRowCodec.of(
+                    CODEC.shardState(), row -> 64 + 192 * row.claims().size()));
 
     /** By stream, upload and position; on the shard's tablet. */
     public static final Table<Keys.InLine, Bytes> PIECES =
             new Table<>(TableId.RECORD_PIECES, Keys.IN_LINE, RowCodec.BYTES);
 
     /** In the catalog, by stream and name. */
-    public static final Table<Keys.TextIn, ConsumerGroup> GROUPS =
-            new Table<>(TableId.CONSUMER_GROUPS, Keys.TEXT_IN, StreamRowsCodec.GROUP);
+    public static final Table<Keys.TextIn, ConsumerGroup> GROUPS = new Table<>(
+            TableId.CONSUMER_GROUPS,
+            Keys.TEXT_IN,
+            ProtobufRowCodec.of(
+                    CODEC.consumerGroup(), row -> 256 + 192 * row.members().size()));
 
     /** In the catalog, by stream, id of the group and shard. */
     public static final Table<Keys.InLine, ShardLease> LEASES =
-            new Table<>(TableId.SHARD_LEASES, Keys.IN_LINE, StreamRowsCodec.LEASE);
+            new Table<>(TableId.SHARD_LEASES, Keys.IN_LINE, ProtobufRowCodec.of(CODEC.shardLease(), row -> 64));
 
     /** In the catalog, under the keys of their groups. */
-    public static final Table<Keys.TextIn, Pipe> PIPES = new Table<>(TableId.PIPES, Keys.TEXT_IN, StreamRowsCodec.PIPE);
+    public static final Table<Keys.TextIn, Pipe> PIPES = new Table<>(
+            TableId.PIPES,
+            Keys.TEXT_IN,
+            ProtobufRowCodec.of(CODEC.pipe(), row -> 512 + row.filterPolicy().length()));
 
     public static final List<Table<?, ?>> ALL =
             List.of(DEFINITIONS, SHARDS, HOSTED, CONSUMERS, STATES, PIECES, GROUPS, LEASES, PIPES);

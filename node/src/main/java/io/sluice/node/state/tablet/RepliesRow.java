@@ -1,15 +1,28 @@
 package io.sluice.node.state.tablet;
 
+import io.sluice.codegen.Proto;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.RequestId;
 import java.util.List;
 
 /** Replies of one log entry, kept for retries. */
 public record RepliesRow(long millis, List<Kept> replies) {
+    /** Approximate heap size of a kept reply in bytes: that of a batch of ten. */
+    private static final int REPLY_BYTES = 768;
+
     public RepliesRow {
         replies = List.copyOf(replies);
     }
 
     /** A reply and the id of its request. */
-    public record Kept(RequestId requestId, Reply reply) {}
+    public record Kept(
+            @Proto(value = "request_", inline = true) RequestId requestId, Reply reply) {}
+
+    int heapBytes() {
+        int bytes = 64;
+        for (Kept kept : replies) {
+            bytes += REPLY_BYTES + kept.reply().carriedBytes();
+        }
+        return bytes;
+    }
 }

@@ -1,35 +1,40 @@
 package io.sluice.node.state.tablet;
 
 import io.sluice.node.state.Keys;
+import io.sluice.node.state.ProtobufRowCodec;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
 import java.util.List;
 
 /** The tables that every tablet has. */
 public final class TabletTables {
+    private static final TabletRowsCodec CODEC = new GeneratedTabletRowsCodec();
+
     /** Term, index and log time of the last applied entry; one row. */
     public static final Table<Keys.Only, AppliedRow> APPLIED =
-            new Table<>(TableId.APPLIED, Keys.ONLY, TabletRowsCodec.APPLIED);
+            new Table<>(TableId.APPLIED, Keys.ONLY, ProtobufRowCodec.of(CODEC.applied()));
 
     /** Replies kept for retries, by log index. */
     public static final Table<Keys.OfNumber, RepliesRow> REPLIES =
-            new Table<>(TableId.REPLIES, Keys.NUMBER, TabletRowsCodec.REPLIES);
+            new Table<>(TableId.REPLIES, Keys.NUMBER, ProtobufRowCodec.of(CODEC.replies(), RepliesRow::heapBytes));
 
     /** Outbox channels, by target tablet. */
     public static final Table<Keys.OfNumber, OutboxChannelRow> OUTBOX_CHANNELS =
-            new Table<>(TableId.OUTBOX_LANES, Keys.NUMBER, OutboxRowsCodec.LANE);
+            new Table<>(TableId.OUTBOX_LANES, Keys.NUMBER, ProtobufRowCodec.of(CODEC.outboxChannel()));
 
     /** Outbox messages, by target tablet and sequence. */
-    public static final Table<Keys.InTablet, OutboxRow> OUTBOX =
-            new Table<>(TableId.OUTBOX, Keys.IN_TABLET, OutboxRowsCodec.OUTBOX);
+    public static final Table<Keys.InTablet, OutboxRow> OUTBOX = new Table<>(
+            TableId.OUTBOX,
+            Keys.IN_TABLET,
+            ProtobufRowCodec.of(CODEC.outbox(), row -> 256 + row.message().bytes()));
 
     /** Progress of receiving outbox messages, by source tablet. */
     public static final Table<Keys.OfNumber, InboxRow> INBOX =
-            new Table<>(TableId.INBOX, Keys.NUMBER, OutboxRowsCodec.INBOX);
+            new Table<>(TableId.INBOX, Keys.NUMBER, ProtobufRowCodec.of(CODEC.inbox()));
 
     /** Format version of the tablet if it is not the first; at most one row. */
     public static final Table<Keys.Only, FormatRow> FORMAT =
-            new Table<>(TableId.FORMAT, Keys.ONLY, TabletRowsCodec.FORMAT);
+            new Table<>(TableId.FORMAT, Keys.ONLY, ProtobufRowCodec.of(CODEC.format()));
 
     public static final List<Table<?, ?>> ALL = List.of(APPLIED, REPLIES, OUTBOX_CHANNELS, OUTBOX, INBOX, FORMAT);
 

@@ -1,6 +1,6 @@
 package io.sluice.node.state.topic;
 
-import io.sluice.node.command.TopicSettings;
+import io.sluice.node.model.topic.TopicSettings;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

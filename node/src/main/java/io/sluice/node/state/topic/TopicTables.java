@@ -1,13 +1,14 @@
 package io.sluice.node.state.topic;
 
-import io.sluice.node.command.AccountEntry;
-import io.sluice.node.command.DeliveryAttempt;
-import io.sluice.node.command.JournalBatch;
-import io.sluice.node.command.OutboundDelivery;
-import io.sluice.node.command.Replay;
-import io.sluice.node.command.SubscriptionVersion;
+import io.sluice.node.model.JournalBatch;
+import io.sluice.node.model.topic.AccountEntry;
+import io.sluice.node.model.topic.DeliveryAttempt;
+import io.sluice.node.model.topic.OutboundDelivery;
+import io.sluice.node.model.topic.Replay;
+import io.sluice.node.model.topic.SubscriptionVersion;
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
+import io.sluice.node.state.ProtobufRowCodec;
 import io.sluice.node.state.RowCodec;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
@@ -16,33 +17,47 @@ import java.util.List;
 
 /** The tables of topics. */
 public final class TopicTables {
+    private static final TopicRowsCodec CODEC = new GeneratedTopicRowsCodec();
+
     /** By topic. */
-    public static final Table<Keys.OfResource, TopicRow> TOPICS =
-            new Table<>(TableId.TOPICS, Keys.OF_RESOURCE, TopicRowsCodec.TOPIC);
+    public static final Table<Keys.OfResource, TopicRow> TOPICS = new Table<>(
+            TableId.TOPICS,
+            Keys.OF_RESOURCE,
+            ProtobufRowCodec.of(
+                    CODEC.topic(),
+                    row -> 256
+                            + ProtobufRowCodec.weight(row.tags())
+                            + ProtobufRowCodec.weight(row.settings().attributes())));
 
     /** By topic. */
     public static final Table<Keys.OfResource, TopicStateRow> STATES =
-            new Table<>(TableId.TOPIC_STATES, Keys.OF_RESOURCE, TopicRowsCodec.TOPIC_STATE);
+            new Table<>(TableId.TOPIC_STATES, Keys.OF_RESOURCE, ProtobufRowCodec.of(CODEC.topicState()));
 
     /** Current versions by topic and id. */
-    public static final Table<Keys.InResource, SubscriptionVersion> SUBSCRIPTIONS =
-            new Table<>(TableId.SUBSCRIPTIONS, Keys.IN_RESOURCE, TopicRowsCodec.SUBSCRIPTION_VERSION);
+    public static final Table<Keys.InResource, SubscriptionVersion> SUBSCRIPTIONS = new Table<>(
+            TableId.SUBSCRIPTIONS,
+            Keys.IN_RESOURCE,
+            ProtobufRowCodec.of(CODEC.subscriptionVersion(), row -> 512 + ProtobufRowCodec.weight(row.attributes())));
 
     /** Replaced versions that undelivered messages need, by topic, end of their range and id. */
-    public static final Table<Keys.InLine, SubscriptionVersion> FORMER_SUBSCRIPTIONS =
-            new Table<>(TableId.FORMER_SUBSCRIPTIONS, Keys.IN_LINE, TopicRowsCodec.SUBSCRIPTION_VERSION);
+    public static final Table<Keys.InLine, SubscriptionVersion> FORMER_SUBSCRIPTIONS = new Table<>(
+            TableId.FORMER_SUBSCRIPTIONS,
+            Keys.IN_LINE,
+            ProtobufRowCodec.of(CODEC.subscriptionVersion(), row -> 512 + ProtobufRowCodec.weight(row.attributes())));
 
     /** Subscription ids by topic, protocol and endpoint. */
     public static final Table<Keys.TextIn, TopicIndexRow> ENDPOINTS =
-            new Table<>(TableId.SUBSCRIBED_ENDPOINTS, Keys.TEXT_IN, TopicRowsCodec.TOPIC_INDEX);
+            new Table<>(TableId.SUBSCRIBED_ENDPOINTS, Keys.TEXT_IN, ProtobufRowCodec.of(CODEC.topicIndex()));
 
     /** Message numbers by topic and deduplication key. */
     public static final Table<Keys.TextIn, TopicIndexRow> DEDUPLICATION =
-            new Table<>(TableId.TOPIC_DEDUPLICATION, Keys.TEXT_IN, TopicRowsCodec.TOPIC_INDEX);
+            new Table<>(TableId.TOPIC_DEDUPLICATION, Keys.TEXT_IN, ProtobufRowCodec.of(CODEC.topicIndex()));
 
     /** Deduplication keys by topic and message number. */
-    public static final Table<Keys.InResource, DeduplicationRow> DEDUPLICATION_LOG =
-            new Table<>(TableId.TOPIC_DEDUPLICATION_LOG, Keys.IN_RESOURCE, TopicRowsCodec.DEDUPLICATION);
+    public static final Table<Keys.InResource, DeduplicationRow> DEDUPLICATION_LOG = new Table<>(
+            TableId.TOPIC_DEDUPLICATION_LOG,
+            Keys.IN_RESOURCE,
+            ProtobufRowCodec.of(CODEC.deduplication(), row -> 64 + row.key().length()));
 
     /** Unconfirmed subscriptions by the time at which they expire. */
     public static final Table<Keys.Due, EmptyRow> UNCONFIRMED =
@@ -50,11 +65,11 @@ public final class TopicTables {
 
     /** By subscription. */
     public static final Table<Keys.InResource, Replay> REPLAYS =
-            new Table<>(TableId.REPLAYS, Keys.IN_RESOURCE, TopicRowsCodec.REPLAY);
+            new Table<>(TableId.REPLAYS, Keys.IN_RESOURCE, ProtobufRowCodec.of(CODEC.replay()));
 
     /** By subscription. */
     public static final Table<Keys.InResource, BacklogRow> BACKLOGS =
-            new Table<>(TableId.BACKLOGS, Keys.IN_RESOURCE, TopicRowsCodec.BACKLOG);
+            new Table<>(TableId.BACKLOGS, Keys.IN_RESOURCE, ProtobufRowCodec.of(CODEC.backlog()));
 
     /** The payloads of waiting and failed deliveries, by subscription and delivery. */
     public static final Table<Keys.InLine, JournalBatch> OUTBOUND_MESSAGES =
@@ -78,19 +93,24 @@ public final class TopicTables {
 
     /** By subscription, due time and delivery. */
     public static final Table<Keys.DueInLine, OutboundDelivery> WAITING =
-            new Table<>(TableId.WAITING_DELIVERIES, Keys.DUE_IN_LINE, TopicRowsCodec.DELIVERY);
+            new Table<>(TableId.WAITING_DELIVERIES, Keys.DUE_IN_LINE, ProtobufRowCodec.of(CODEC.outboundDelivery()));
 
     /** By subscription and delivery. */
     public static final Table<Keys.InLine, OutboundDelivery> FAILED =
-            new Table<>(TableId.FAILED_DELIVERIES, Keys.IN_LINE, TopicRowsCodec.DELIVERY);
+            new Table<>(TableId.FAILED_DELIVERIES, Keys.IN_LINE, ProtobufRowCodec.of(CODEC.outboundDelivery()));
 
     /** The newest attempts, by subscription and position. */
-    public static final Table<Keys.InLine, DeliveryAttempt> ATTEMPTS =
-            new Table<>(TableId.DELIVERY_ATTEMPTS, Keys.IN_LINE, TopicRowsCodec.ATTEMPT);
+    public static final Table<Keys.InLine, DeliveryAttempt> ATTEMPTS = new Table<>(
+            TableId.DELIVERY_ATTEMPTS,
+            Keys.IN_LINE,
+            ProtobufRowCodec.of(
+                    CODEC.deliveryAttempt(), row -> 160 + row.answer().length()));
 
     /** The entries of an account's hidden topic. */
-    public static final Table<Keys.TextIn, AccountEntry> ENTRIES =
-            new Table<>(TableId.ACCOUNT_ENTRIES, Keys.TEXT_IN, TopicRowsCodec.ENTRY);
+    public static final Table<Keys.TextIn, AccountEntry> ENTRIES = new Table<>(
+            TableId.ACCOUNT_ENTRIES,
+            Keys.TEXT_IN,
+            ProtobufRowCodec.of(CODEC.accountEntry(), row -> 256 + ProtobufRowCodec.weight(row.attributes())));
 
     public static final List<Table<?, ?>> ALL = List.of(
             TOPICS,

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.node.app.config.TlsSettings;
-import io.sluice.node.raft.PeerTls;
+import io.sluice.node.raft.api.PeerTls;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;

@@ -1,39 +1,62 @@
 package io.sluice.node.app.tls;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.util.ArrayList;
-import java.util.Base64;
-import java.util.List;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
+import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** Issues certificates with the JDK's {@code keytool}, and writes them as PEM. */
+/** Issues certificates, and writes them as PEM. */
 public final class TestAuthority {
-    private static final String PASSWORD = "secret";
+    private static final int KEY_BITS = 256;
 
     private final Path directory;
-    private final Path store;
+    private final KeyPair own = newPair();
+    private long serial;
 
     /** A new authority in an empty directory. */
     public TestAuthority(Path directory) throws Exception {
         this.directory = Files.createDirectories(directory);
-        this.store = directory.resolve("store.p12");
-        generate("ca", "bc:c=ca:true", "ku:c=keyCertSign");
-        write("ca.pem", "CERTIFICATE", keys().getCertificate("ca").getEncoded());
+        issue(
+                "ca",
+                own,
+                Extension.create(Extension.basicConstraints, true, new BasicConstraints(true)),
+                Extension.create(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign)));
     }
 
-    /** A pair for a node on this host. */
+    /** A pair for a node on localhost and on {@code dns:NAME} or {@code ip:ADDRESS}. */
     public void node(String name, String host) throws Exception {
-        issue(name, "san=dns:localhost," + host, "eku=serverAuth,clientAuth");
+        GeneralName[] hosts = {
+            new GeneralName(GeneralName.dNSName, "localhost"),
+            new GeneralName(host.startsWith("ip:") ? GeneralName.iPAddress : GeneralName.dNSName, host.split(":", 2)[1])
+        };
+        issue(
+                name,
+                newPair(),
+                Extension.create(Extension.subjectAlternativeName, false, new GeneralNames(hosts)),
+                purposes(KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth));
     }
 
     /** A pair for a client. */
     public void client(String name) throws Exception {
-        issue(name, "eku=clientAuth");
+        issue(name, newPair(), purposes(KeyPurposeId.id_kp_clientAuth));
     }
 
     /** Where {@code name.pem}, {@code name.key} and {@code ca.pem} are. */
@@ -41,54 +64,35 @@ public final class TestAuthority {
         return directory.resolve(name);
     }
 
-    private void issue(String name, String... extensions) throws Exception {
-        if (keys().containsAlias(name)) {
-            keytool("-delete", "-alias", name);
-        }
-        List<String> words = new ArrayList<>(List.of(extensions));
-        generate(name, words.toArray(String[]::new));
-        write(
-                name + ".key",
-                "PRIVATE KEY",
-                keys().getKey(name, PASSWORD.toCharArray()).getEncoded());
-        write(name + ".pem", "CERTIFICATE", keys().getCertificate(name).getEncoded());
+    private static Extension purposes(KeyPurposeId... purposes) throws IOException {
+        return Extension.create(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
     }
 
-    private void generate(String name, String... extensions) throws Exception {
-        List<String> words = new ArrayList<>(List.of("-genkeypair", "-alias", name, "-keyalg", "EC"));
-        words.addAll(List.of("-groupname", "secp256r1", "-dname", "CN=" + name, "-startdate", "-1H"));
-        if (!name.equals("ca")) {
-            words.addAll(List.of("-signer", "ca"));
-        }
-        for (String extension : extensions) {
-            words.addAll(List.of("-ext", extension));
-        }
-        keytool(words.toArray(String[]::new));
+    private static KeyPair newPair() throws GeneralSecurityException {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(KEY_BITS);
+        return generator.generateKeyPair();
     }
 
-    private void keytool(String... words) throws Exception {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-        command.addAll(List.of(words));
-        command.addAll(List.of("-keystore", store.toString(), "-storetype", "PKCS12", "-storepass", PASSWORD));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IllegalStateException(command + ": " + said);
+    private void issue(String name, KeyPair pair, Extension... extensions) throws Exception {
+        Instant from = Instant.now().minus(Duration.ofHours(1));
+        var draft = new JcaX509v3CertificateBuilder(
+                new X500Name("CN=ca"),
+                BigInteger.valueOf(++serial),
+                Date.from(from),
+                Date.from(from.plus(Duration.ofDays(90))),
+                new X500Name("CN=" + name),
+                pair.getPublic());
+        for (Extension extension : extensions) {
+            draft.addExtension(extension);
         }
+        write(name + ".key", new JcaPKCS8Generator(pair.getPrivate(), null));
+        write(name + ".pem", draft.build(new JcaContentSignerBuilder("SHA256withECDSA").build(own.getPrivate())));
     }
 
-    private KeyStore keys() throws IOException, GeneralSecurityException {
-        KeyStore opened = KeyStore.getInstance("PKCS12");
-        try (InputStream in = Files.newInputStream(store)) {
-            opened.load(in, PASSWORD.toCharArray());
+    private void write(String name, Object content) throws IOException {
+        try (JcaPEMWriter out = new JcaPEMWriter(Files.newBufferedWriter(file(name)))) {
+            out.writeObject(content);
         }
-        return opened;
-    }
-
-    private void write(String name, String label, byte[] encoded) throws IOException {
-        String body = Base64.getMimeEncoder().encodeToString(encoded);
-        Files.writeString(
-                directory.resolve(name), "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n");
     }
 }

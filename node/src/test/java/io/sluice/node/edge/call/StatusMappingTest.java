@@ -3,7 +3,7 @@ package io.sluice.node.edge.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
-import io.sluice.node.raft.ProposeFailure;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;

@@ -3,9 +3,9 @@ package io.sluice.node.edge.item;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sluice.node.command.Item;
-import io.sluice.node.command.ItemCondition;
 import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.model.item.Item;
+import io.sluice.node.model.item.ItemCondition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,8 @@ package io.sluice.node.edge.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sluice.node.command.AccessKey;
-import io.sluice.node.command.Bytes;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.catalog.AccessKey;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package io.sluice.node.edge.keys;
 
-import io.sluice.node.command.AccessKey;
-import io.sluice.node.command.Bytes;
 import io.sluice.node.edge.queue.TestRouters;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.catalog.AccessKey;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

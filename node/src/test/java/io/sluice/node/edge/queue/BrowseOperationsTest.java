@@ -11,15 +11,15 @@ import io.sluice.api.v1.BrowsedMessage;
 import io.sluice.api.v1.MessageState;
 import io.sluice.api.v1.SearchMessagesRequest;
 import io.sluice.api.v1.SearchMessagesResponse;
-import io.sluice.node.command.BrowseCursor;
-import io.sluice.node.command.BrowseEntry;
-import io.sluice.node.command.BrowsedState;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.queue.browse.PayloadFiltersTest;
 import io.sluice.node.edge.resource.MessageIds;
+import io.sluice.node.model.queue.browse.BrowseCursor;
+import io.sluice.node.model.queue.browse.BrowseEntry;
+import io.sluice.node.model.queue.browse.BrowsedState;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -130,7 +130,7 @@ final class BrowseOperationsTest {
 
         QueueQuery.Browse asked = api.router.browses.get(0);
         assertThat(asked.filter())
-                .isEqualTo(new io.sluice.node.command.BrowseFilter(
+                .isEqualTo(new io.sluice.node.model.queue.browse.BrowseFilter(
                         List.of(BrowsedState.DELAYED), "g", 5, 6, "body != ''"));
         assertThat(asked.newest()).isEqualTo(OptionalLong.of(9));
         assertThat(asked.messagesMax()).isEqualTo(7);

@@ -10,7 +10,7 @@ import io.sluice.api.v1.GetDeliveryRequest;
 import io.sluice.api.v1.GetDeliveryResponse;
 import io.sluice.api.v1.SetDeliveryRequest;
 import io.sluice.node.command.QueueCommand;
-import io.sluice.node.command.Rate;
+import io.sluice.node.model.queue.Rate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,8 +68,8 @@ final class DeliveryOperationsTest {
                 .containsExactly(Optional.of(true), Optional.empty(), Optional.of(false), Optional.empty());
         assertThat(commands.get(0).limits()).isEmpty();
         assertThat(commands.get(1).limits())
-                .contains(new io.sluice.node.command.DeliveryLimits(Optional.of(new Rate(5, 60)), 7));
-        assertThat(commands.get(3).limits()).contains(io.sluice.node.command.DeliveryLimits.NONE);
+                .contains(new io.sluice.node.model.queue.DeliveryLimits(Optional.of(new Rate(5, 60)), 7));
+        assertThat(commands.get(3).limits()).contains(io.sluice.node.model.queue.DeliveryLimits.NONE);
     }
 
     @Test

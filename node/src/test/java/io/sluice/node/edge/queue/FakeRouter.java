@@ -1,28 +1,24 @@
 package io.sluice.node.edge.queue;
 
-import io.sluice.node.cluster.Router;
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
-import io.sluice.node.command.ConsumerCommand;
-import io.sluice.node.command.ItemCommand;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.ScheduleCommand;
-import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.TabletCommand;
-import io.sluice.node.command.TopicCommand;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.raft.ProposeFailure;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -182,7 +178,7 @@ public final class FakeRouter implements Router {
             polls.add(poll);
             return poll.reply();
         }
-        Reply reply = command.match(cases());
+        Reply reply = apply(command);
         if (!(reply instanceof Reply.Rejected)) {
             kept.put(requestId, reply);
         }
@@ -207,51 +203,22 @@ public final class FakeRouter implements Router {
         polls.removeIf(poll -> poll.reply().isDone());
     }
 
-    private Command.Cases<Reply> cases() {
-        return new Command.Cases<>() {
-            @Override
-            public Reply topic(TopicCommand command) {
-                throw new AssertionError("queues send no " + command);
-            }
-
-            @Override
-            public Reply consumer(ConsumerCommand command) {
-                throw new AssertionError("queues send no " + command);
-            }
-
-            @Override
-            public Reply item(ItemCommand command) {
-                throw new AssertionError("queues send no " + command);
-            }
-
-            @Override
-            public Reply stream(StreamCommand command) {
-                throw new AssertionError("queues send no " + command);
-            }
-
-            @Override
-            public Reply catalog(CatalogCommand command) {
-                return FakeRouter.this.catalog(command);
-            }
-
-            @Override
-            public Reply queue(QueueCommand command) {
-                return FakeRouter.this.queue(command);
-            }
-
-            @Override
-            public Reply schedule(ScheduleCommand command) {
-                return queues.containsKey(command.queue()) ? schedules.command(command) : missing();
-            }
-
-            @Override
-            public Reply tablet(TabletCommand command) {
-                if (command instanceof TabletCommand.DropResource drop) {
-                    queues.remove(drop.resource());
-                }
-                return new Reply.Done();
-            }
-        };
+    private Reply apply(Command command) {
+        if (command instanceof CatalogCommand own) {
+            return catalog(own);
+        }
+        if (command instanceof QueueCommand own) {
+            return queue(own);
+        }
+        if (command instanceof ScheduleCommand own) {
+            return queues.containsKey(own.queue()) ? schedules.command(own) : missing();
+        }
+        if (command instanceof TabletCommand.DropResource drop) {
+            queues.remove(drop.resource());
+        } else if (!(command instanceof TabletCommand)) {
+            throw new AssertionError("queues send no " + command);
+        }
+        return new Reply.Done();
     }
 
     private Reply queue(QueueCommand command) {

@@ -6,7 +6,7 @@ import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.ScheduleCommand;
-import io.sluice.node.command.ScheduleEntry;
+import io.sluice.node.model.queue.ScheduleEntry;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -18,7 +18,7 @@ import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.raft.ProposeFailure;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;

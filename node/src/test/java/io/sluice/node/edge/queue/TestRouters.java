@@ -1,6 +1,6 @@
 package io.sluice.node.edge.queue;
 
-import io.sluice.node.cluster.Router;
+import io.sluice.node.cluster.routing.Router;
 
 /** Clusters in memory, for tests outside this package. */
 public final class TestRouters {

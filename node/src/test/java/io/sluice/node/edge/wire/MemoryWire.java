@@ -2,8 +2,8 @@ package io.sluice.node.edge.wire;
 
 import com.linecorp.armeria.server.HttpService;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.sluice.node.cluster.Router;
 import io.sluice.node.cluster.memory.MemoryBudget;
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.call.Authenticator;

@@ -2,17 +2,17 @@ package io.sluice.node.leader.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.node.cluster.ForwardedCommand;
-import io.sluice.node.command.Bytes;
+import io.sluice.node.cluster.peer.ForwardedCommand;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.leader.ManualTimer;
 import io.sluice.node.machine.Effect;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
-import io.sluice.node.raft.PiggybackedReceive;
-import io.sluice.node.raft.ProposeFailure;
+import io.sluice.node.raft.api.PiggybackedReceive;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -3,7 +3,7 @@ package io.sluice.node.leader.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sluice.node.command.Recurrence;
+import io.sluice.node.model.queue.Recurrence;
 import java.time.Instant;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;

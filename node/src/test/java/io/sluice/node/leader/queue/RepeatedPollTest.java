@@ -2,9 +2,9 @@ package io.sluice.node.leader.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.node.command.Bytes;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
+import io.sluice.node.model.Bytes;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;

@@ -2,13 +2,10 @@ package io.sluice.node.leader.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
-import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.Recurrence;
 import io.sluice.node.command.ScheduleCommand;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TabletQuery;
@@ -16,9 +13,12 @@ import io.sluice.node.command.TabletReply;
 import io.sluice.node.leader.Duty;
 import io.sluice.node.leader.OneTablet;
 import io.sluice.node.machine.Effect;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.queue.Outgoing;
+import io.sluice.node.model.queue.Recurrence;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;

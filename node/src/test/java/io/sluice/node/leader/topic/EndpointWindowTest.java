@@ -2,8 +2,8 @@ package io.sluice.node.leader.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.node.command.DeliveryKind;
-import io.sluice.node.command.OutboundDelivery;
+import io.sluice.node.model.topic.DeliveryKind;
+import io.sluice.node.model.topic.OutboundDelivery;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

@@ -2,21 +2,21 @@ package io.sluice.node.machine.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.node.command.Bytes;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
-import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.Receipt;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.fixture.MemoryStore;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.machine.assembly.Machines;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.Outgoing;
+import io.sluice.node.model.queue.Receipt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;

@@ -1,9 +1,9 @@
 package io.sluice.node.edge.queue.browse;
 
-import io.sluice.node.command.BrowseCursor;
 import io.sluice.node.edge.call.Validated;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.browse.BrowseCursor;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.sluice.node.edge.queue.browse;
 
-import io.sluice.node.command.BrowseEntry;
-import io.sluice.node.command.BrowseFilter;
 import io.sluice.node.edge.call.Validated;
 import io.sluice.node.edge.resource.Payloads;
 import io.sluice.node.machine.PayloadFilter;
+import io.sluice.node.model.queue.browse.BrowseEntry;
+import io.sluice.node.model.queue.browse.BrowseFilter;
 import io.sluice.record.v1.PayloadRecord;
 import java.util.Optional;
 

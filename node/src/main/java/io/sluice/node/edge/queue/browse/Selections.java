@@ -1,13 +1,13 @@
 package io.sluice.node.edge.queue.browse;
 
 import io.sluice.api.v1.DeadLetterSelection;
-import io.sluice.node.command.BrowseFilter;
-import io.sluice.node.command.BrowsedState;
-import io.sluice.node.command.Selection;
 import io.sluice.node.edge.call.Validated;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.browse.BrowseFilter;
+import io.sluice.node.model.queue.browse.BrowsedState;
+import io.sluice.node.model.queue.browse.Selection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

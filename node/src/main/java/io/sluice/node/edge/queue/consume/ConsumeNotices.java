@@ -2,7 +2,7 @@ package io.sluice.node.edge.queue.consume;
 
 import io.sluice.api.v1.ConsumeResponse;
 import io.sluice.api.v1.ConsumeWithheld;
-import io.sluice.node.command.ThrottleReason;
+import io.sluice.node.model.queue.ThrottleReason;
 
 /**
  * Notifies the client of a stream why messages are withheld, and how many leased messages the stream no longer tracks.

@@ -1,9 +1,9 @@
 package io.sluice.node.edge.queue.consume;
 
 import io.sluice.api.v1.ConsumeStart;
-import io.sluice.node.cluster.Router;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.memory.MemoryBudget.Reservation;
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueCommand.VisibilityChange;
 import io.sluice.node.command.QueueQuery;

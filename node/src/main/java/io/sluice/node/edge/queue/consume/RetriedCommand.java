@@ -1,12 +1,12 @@
 package io.sluice.node.edge.queue.consume;
 
-import io.sluice.node.cluster.Router;
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.RequestId;
-import io.sluice.node.raft.ProposeFailure;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;

@@ -1,7 +1,7 @@
 package io.sluice.node.edge.queue.consume;
 
 import io.sluice.node.command.QueueCommand.VisibilityChange;
-import io.sluice.node.command.Receipt;
+import io.sluice.node.model.queue.Receipt;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

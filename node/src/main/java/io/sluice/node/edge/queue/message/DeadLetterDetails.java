@@ -2,8 +2,8 @@ package io.sluice.node.edge.queue.message;
 
 import io.sluice.api.v1.DeadLetterStory;
 import io.sluice.api.v1.FailedReceive;
-import io.sluice.node.command.MessageOrigin;
-import io.sluice.node.command.ReceiveFailure;
+import io.sluice.node.model.queue.MessageOrigin;
+import io.sluice.node.model.queue.ReceiveFailure;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,12 +1,12 @@
 package io.sluice.node.edge.queue.message;
 
-import io.sluice.node.command.Receipt;
 import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.Validated;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.Receipt;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;

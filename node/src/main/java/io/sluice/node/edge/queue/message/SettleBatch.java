@@ -4,7 +4,6 @@ import io.sluice.api.v1.BatchResultErrorEntry;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueCommand.VisibilityChange;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.Receipt;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.call.ApiError;
@@ -14,6 +13,7 @@ import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.BatchRules;
 import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.model.queue.Receipt;
 import java.util.ArrayList;
 import java.util.List;
 

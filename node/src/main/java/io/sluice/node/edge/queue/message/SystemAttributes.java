@@ -1,7 +1,6 @@
 package io.sluice.node.edge.queue.message;
 
 import io.sluice.api.v1.Message;
-import io.sluice.node.command.MessageOrigin;
 import io.sluice.node.command.QueueReply.ReceivedOne;
 import io.sluice.node.edge.call.Validated;
 import io.sluice.node.edge.queue.routing.QueueAddresses;
@@ -9,6 +8,7 @@ import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.resource.SequenceNumbers;
 import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.queue.MessageOrigin;
 import io.sluice.record.v1.PayloadRecord;
 import java.util.HashSet;
 import java.util.List;

@@ -5,13 +5,13 @@ import io.sluice.api.v1.TraceMessageRequest;
 import io.sluice.api.v1.TraceMessageResponse;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.TraceEvent;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.Validated;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.MessageIds;
+import io.sluice.node.model.queue.TraceEvent;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 

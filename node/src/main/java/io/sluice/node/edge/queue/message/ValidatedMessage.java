@@ -1,6 +1,6 @@
 package io.sluice.node.edge.queue.message;
 
-import io.sluice.node.command.Outgoing;
+import io.sluice.node.model.queue.Outgoing;
 
 /**
  * A validated and encoded message, with the digests that are returned to its sender.

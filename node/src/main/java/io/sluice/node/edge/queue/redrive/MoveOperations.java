@@ -9,8 +9,6 @@ import io.sluice.api.v1.StartMessageMoveTaskRequest;
 import io.sluice.api.v1.StartMessageMoveTaskResponse;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
-import io.sluice.node.command.MoveEntry;
-import io.sluice.node.command.MoveState;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueCommand.Destination;
 import io.sluice.node.command.QueueQuery;
@@ -33,6 +31,8 @@ import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.queue.browse.MoveEntry;
+import io.sluice.node.model.queue.browse.MoveState;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 

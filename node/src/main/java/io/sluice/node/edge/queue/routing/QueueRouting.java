@@ -1,6 +1,6 @@
 package io.sluice.node.edge.queue.routing;
 
-import io.sluice.node.cluster.Router;
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.QueueCommand;

@@ -26,7 +26,7 @@ public final class ScheduleTimes {
      * @param dueMillis time of the first run, epoch milliseconds
      * @param recurrence empty if the schedule runs once
      */
-    record When(long dueMillis, Optional<io.sluice.node.command.Recurrence> recurrence) {}
+    record When(long dueMillis, Optional<io.sluice.node.model.queue.Recurrence> recurrence) {}
 
     /** A single run at this time, in epoch milliseconds. */
     Validated<When> at(long millis) {
@@ -62,16 +62,16 @@ public final class ScheduleTimes {
         return missed(given.getMissedRuns()).then(missed -> first(given, missed));
     }
 
-    private static Validated<io.sluice.node.command.Recurrence.Missed> missed(String text) {
+    private static Validated<io.sluice.node.model.queue.Recurrence.Missed> missed(String text) {
         return switch (text) {
-            case "", RUN_ONCE -> Validated.good(io.sluice.node.command.Recurrence.Missed.RUN_ONCE);
-            case SKIP -> Validated.good(io.sluice.node.command.Recurrence.Missed.SKIP);
+            case "", RUN_ONCE -> Validated.good(io.sluice.node.model.queue.Recurrence.Missed.RUN_ONCE);
+            case SKIP -> Validated.good(io.sluice.node.model.queue.Recurrence.Missed.SKIP);
             default -> Validated.bad(QueueErrors.value(text, "MissedRuns", "Must be RUN_ONCE or SKIP, if provided."));
         };
     }
 
-    private Validated<When> first(Recurrence given, io.sluice.node.command.Recurrence.Missed missed) {
-        io.sluice.node.command.Recurrence rule = new io.sluice.node.command.Recurrence(
+    private Validated<When> first(Recurrence given, io.sluice.node.model.queue.Recurrence.Missed missed) {
+        io.sluice.node.model.queue.Recurrence rule = new io.sluice.node.model.queue.Recurrence(
                 given.getCron(),
                 given.getTimeZone(),
                 given.getRateMillis(),
@@ -92,7 +92,7 @@ public final class ScheduleTimes {
     }
 
     /** Converts a recurrence rule into its API form. */
-    static Recurrence told(io.sluice.node.command.Recurrence rule) {
+    static Recurrence told(io.sluice.node.model.queue.Recurrence rule) {
         Recurrence.Builder told = Recurrence.newBuilder()
                 .setCron(rule.cron())
                 .setTimeZone(rule.zone())

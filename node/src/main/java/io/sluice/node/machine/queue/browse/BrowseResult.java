@@ -1,9 +1,5 @@
 package io.sluice.node.machine.queue.browse;
 
-import io.sluice.node.command.BrowseCursor;
-import io.sluice.node.command.BrowseEntry;
-import io.sluice.node.command.BrowsedState;
-import io.sluice.node.command.MessageOrigin;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
@@ -11,6 +7,10 @@ import io.sluice.node.machine.PayloadFilter;
 import io.sluice.node.machine.ReadContext;
 import io.sluice.node.machine.queue.ledger.MessageStatus;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.MessageOrigin;
+import io.sluice.node.model.queue.browse.BrowseCursor;
+import io.sluice.node.model.queue.browse.BrowseEntry;
+import io.sluice.node.model.queue.browse.BrowsedState;
 import io.sluice.node.state.queue.MessageRow;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.sluice.node.machine.queue.browse;
 
-import io.sluice.node.command.BrowseCursor;
-import io.sluice.node.command.BrowsedState;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
@@ -11,6 +9,8 @@ import io.sluice.node.machine.queue.fifo.FifoLedger;
 import io.sluice.node.machine.queue.ledger.MessageStatus;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.browse.BrowseCursor;
+import io.sluice.node.model.queue.browse.BrowsedState;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.queue.FifoTables;
 import io.sluice.node.state.queue.MessageRow;

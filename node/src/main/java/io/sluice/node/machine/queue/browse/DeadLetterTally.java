@@ -1,10 +1,10 @@
 package io.sluice.node.machine.queue.browse;
 
-import io.sluice.node.command.DeadLetterCount;
-import io.sluice.node.command.DeadLetterInfo;
-import io.sluice.node.command.MessageOrigin;
-import io.sluice.node.command.Selection;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.DeadLetterInfo;
+import io.sluice.node.model.queue.MessageOrigin;
+import io.sluice.node.model.queue.browse.DeadLetterCount;
+import io.sluice.node.model.queue.browse.Selection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.sluice.node.machine.queue.browse;
 
-import io.sluice.node.command.BrowseCursor;
-import io.sluice.node.command.DeadLetterInfo;
-import io.sluice.node.command.MessageOrigin;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.DeadLetterInfo;
+import io.sluice.node.model.queue.MessageOrigin;
+import io.sluice.node.model.queue.browse.BrowseCursor;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
 import io.sluice.node.state.queue.MessageRow;

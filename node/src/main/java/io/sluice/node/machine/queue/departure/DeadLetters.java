@@ -1,17 +1,17 @@
 package io.sluice.node.machine.queue.departure;
 
-import io.sluice.node.command.DeadLetterInfo;
-import io.sluice.node.command.MessageOrigin;
-import io.sluice.node.command.MessageSnapshot;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.QueueCommand.Redrive;
-import io.sluice.node.command.TraceEvent;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.queue.DeadLetterInfo;
+import io.sluice.node.model.queue.MessageOrigin;
+import io.sluice.node.model.queue.MessageSnapshot;
+import io.sluice.node.model.queue.TraceEvent;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.state.queue.RedriveRow;

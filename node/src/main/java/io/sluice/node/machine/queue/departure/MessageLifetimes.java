@@ -1,8 +1,5 @@
 package io.sluice.node.machine.queue.departure;
 
-import io.sluice.node.command.DeadLetterInfo;
-import io.sluice.node.command.MessageHistory;
-import io.sluice.node.command.MessageSnapshot;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
@@ -10,6 +7,9 @@ import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.QueueSettings;
 import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.DeadLetterInfo;
+import io.sluice.node.model.queue.MessageHistory;
+import io.sluice.node.model.queue.MessageSnapshot;
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;

@@ -1,8 +1,8 @@
 package io.sluice.node.machine.queue.departure;
 
-import io.sluice.node.command.MessageOrigin;
-import io.sluice.node.command.MessageSnapshot;
-import io.sluice.node.command.RedriveSource;
+import io.sluice.node.model.queue.MessageOrigin;
+import io.sluice.node.model.queue.MessageSnapshot;
+import io.sluice.node.model.queue.RedriveSource;
 import java.util.Optional;
 
 /** Removes visible messages from one queue for a move, and returns them with their full history. */

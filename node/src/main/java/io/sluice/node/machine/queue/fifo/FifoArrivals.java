@@ -1,10 +1,10 @@
 package io.sluice.node.machine.queue.fifo;
 
-import io.sluice.node.command.MessageSnapshot;
-import io.sluice.node.command.RedriveSource;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.Traces;
+import io.sluice.node.model.queue.MessageSnapshot;
+import io.sluice.node.model.queue.RedriveSource;
 import io.sluice.node.state.queue.FifoEntryRow;
 import io.sluice.node.state.queue.FifoEntryRow.State;
 import io.sluice.node.state.queue.MessageRow;

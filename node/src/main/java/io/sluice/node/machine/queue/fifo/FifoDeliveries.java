@@ -1,17 +1,17 @@
 package io.sluice.node.machine.queue.fifo;
 
-import io.sluice.node.command.DeadLetterInfo;
-import io.sluice.node.command.GroupPolicy;
 import io.sluice.node.command.QueueCommand.Receive;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.Receipt;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.ThrottleReason;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.departure.DeadLetters;
 import io.sluice.node.machine.queue.ledger.DeliveryQuota;
 import io.sluice.node.machine.queue.ledger.ReceiveBatch;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.DeadLetterInfo;
+import io.sluice.node.model.queue.GroupPolicy;
+import io.sluice.node.model.queue.Receipt;
+import io.sluice.node.model.queue.ThrottleReason;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.queue.FifoEntryRow;

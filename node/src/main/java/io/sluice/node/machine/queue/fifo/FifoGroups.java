@@ -1,9 +1,9 @@
 package io.sluice.node.machine.queue.fifo;
 
-import io.sluice.node.command.DeliveryLimits;
-import io.sluice.node.command.Rate;
 import io.sluice.node.machine.queue.ledger.DeliveryQuota;
 import io.sluice.node.machine.queue.ledger.GroupWakes;
+import io.sluice.node.model.queue.DeliveryLimits;
+import io.sluice.node.model.queue.Rate;
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;

@@ -1,11 +1,11 @@
 package io.sluice.node.machine.queue.fifo;
 
-import io.sluice.node.command.GroupPolicy;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.GroupPolicy;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
 import io.sluice.node.state.queue.FifoStateRow;

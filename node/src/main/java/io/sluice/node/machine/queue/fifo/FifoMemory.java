@@ -1,8 +1,8 @@
 package io.sluice.node.machine.queue.fifo;
 
-import io.sluice.node.command.Outgoing;
-import io.sluice.node.command.Receipt;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.Outgoing;
+import io.sluice.node.model.queue.Receipt;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.queue.FifoMemoryLogRow;

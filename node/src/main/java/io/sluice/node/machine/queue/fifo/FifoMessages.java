@@ -1,12 +1,12 @@
 package io.sluice.node.machine.queue.fifo;
 
-import io.sluice.node.command.MessageHistory;
-import io.sluice.node.command.Outgoing;
-import io.sluice.node.command.ReceiveFailure;
 import io.sluice.node.machine.queue.departure.MessageLifetimes;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.MessageHistory;
+import io.sluice.node.model.queue.Outgoing;
+import io.sluice.node.model.queue.ReceiveFailure;
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;

@@ -1,12 +1,9 @@
 package io.sluice.node.machine.queue.fifo;
 
-import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.Receipt;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.ThrottleReason;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.departure.MessageLifetimes;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
@@ -15,6 +12,9 @@ import io.sluice.node.machine.queue.ledger.SendKeys;
 import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.Outgoing;
+import io.sluice.node.model.queue.Receipt;
+import io.sluice.node.model.queue.ThrottleReason;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.queue.FifoEntryRow;

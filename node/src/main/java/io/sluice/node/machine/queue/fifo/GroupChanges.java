@@ -1,17 +1,17 @@
 package io.sluice.node.machine.queue.fifo;
 
-import io.sluice.node.command.DeadLetterInfo;
-import io.sluice.node.command.GroupChange;
-import io.sluice.node.command.GroupPolicy;
-import io.sluice.node.command.MessageOrigin;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.Receipt;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.departure.DeadLetters;
 import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.DeadLetterInfo;
+import io.sluice.node.model.queue.GroupChange;
+import io.sluice.node.model.queue.GroupPolicy;
+import io.sluice.node.model.queue.MessageOrigin;
+import io.sluice.node.model.queue.Receipt;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.queue.FifoEntryRow;
 import io.sluice.node.state.queue.FifoEntryRow.State;

@@ -1,8 +1,5 @@
 package io.sluice.node.machine.queue.fifo;
 
-import io.sluice.node.command.GroupEntry;
-import io.sluice.node.command.GroupState;
-import io.sluice.node.command.MessageOrigin;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
@@ -11,6 +8,9 @@ import io.sluice.node.machine.ReadContext;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.standard.TenantQueries;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.GroupEntry;
+import io.sluice.node.model.queue.GroupState;
+import io.sluice.node.model.queue.MessageOrigin;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.queue.FifoEntryRow;
 import io.sluice.node.state.queue.FifoGroupRow;

@@ -1,9 +1,9 @@
 package io.sluice.node.machine.queue.ledger;
 
-import io.sluice.node.command.DeliveryLimits;
-import io.sluice.node.command.DeliverySettings;
-import io.sluice.node.command.Rate;
-import io.sluice.node.command.ThrottleReason;
+import io.sluice.node.model.queue.DeliveryLimits;
+import io.sluice.node.model.queue.DeliverySettings;
+import io.sluice.node.model.queue.Rate;
+import io.sluice.node.model.queue.ThrottleReason;
 import java.util.Optional;
 
 /**

@@ -1,7 +1,7 @@
 package io.sluice.node.machine.queue.ledger;
 
-import io.sluice.node.command.BrowsedState;
 import io.sluice.node.machine.ReadContext;
+import io.sluice.node.model.queue.browse.BrowsedState;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.queue.FifoTables;
 import io.sluice.node.state.queue.QueueTables;

@@ -1,7 +1,7 @@
 package io.sluice.node.machine.queue.ledger;
 
-import io.sluice.node.command.DeliveryLimits;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.DeliveryLimits;
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;

@@ -1,8 +1,8 @@
 package io.sluice.node.machine.queue.ledger;
 
-import io.sluice.node.command.BrowsedState;
-import io.sluice.node.command.MessageHistory;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.MessageHistory;
+import io.sluice.node.model.queue.browse.BrowsedState;
 import io.sluice.node.state.queue.FifoEntryRow;
 import io.sluice.node.state.queue.MessageStateRow;
 

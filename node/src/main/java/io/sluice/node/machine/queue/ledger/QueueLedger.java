@@ -1,13 +1,13 @@
 package io.sluice.node.machine.queue.ledger;
 
-import io.sluice.node.command.DeliverySettings;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.ThrottleReason;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.DeliverySettings;
+import io.sluice.node.model.queue.ThrottleReason;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;

@@ -1,8 +1,8 @@
 package io.sluice.node.machine.queue.ledger;
 
-import io.sluice.node.command.Bytes;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.ThrottleReason;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.queue.ThrottleReason;
 import java.util.ArrayList;
 import java.util.List;
 

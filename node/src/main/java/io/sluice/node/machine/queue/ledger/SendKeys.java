@@ -1,11 +1,11 @@
 package io.sluice.node.machine.queue.ledger;
 
-import io.sluice.node.command.IdempotencyKey;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.IdempotencyKey;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.queue.KeysCount;

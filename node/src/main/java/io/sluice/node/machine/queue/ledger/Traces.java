@@ -1,19 +1,19 @@
 package io.sluice.node.machine.queue.ledger;
 
-import io.sluice.node.command.MessageOrigin;
-import io.sluice.node.command.MessageSnapshot;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.Receipt;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.TraceEvent;
-import io.sluice.node.command.TraceEvent.Kind;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.ReadContext;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.MessageOrigin;
+import io.sluice.node.model.queue.MessageSnapshot;
+import io.sluice.node.model.queue.Receipt;
+import io.sluice.node.model.queue.TraceEvent;
+import io.sluice.node.model.queue.TraceEvent.Kind;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;

@@ -1,15 +1,15 @@
 package io.sluice.node.machine.queue.move;
 
-import io.sluice.node.command.MessageSnapshot;
-import io.sluice.node.command.MoveState;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.QueueCommand.Destination;
-import io.sluice.node.command.TraceEvent;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.departure.MessageRemoval;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.MessageSnapshot;
+import io.sluice.node.model.queue.TraceEvent;
+import io.sluice.node.model.queue.browse.MoveState;
 import io.sluice.node.state.queue.MoveRow;
 import java.util.Optional;
 

@@ -1,15 +1,11 @@
 package io.sluice.node.machine.queue.move;
 
-import io.sluice.node.command.BrowseCursor;
-import io.sluice.node.command.MessageOrigin;
-import io.sluice.node.command.MoveState;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueCommand.Destination;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.SelectiveMove;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.part.Outbox;
 import io.sluice.node.machine.queue.fifo.FifoLedger;
@@ -17,6 +13,10 @@ import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.queue.MessageOrigin;
+import io.sluice.node.model.queue.browse.BrowseCursor;
+import io.sluice.node.model.queue.browse.MoveState;
+import io.sluice.node.model.queue.browse.SelectiveMove;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;

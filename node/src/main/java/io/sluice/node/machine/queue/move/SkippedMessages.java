@@ -1,9 +1,9 @@
 package io.sluice.node.machine.queue.move;
 
-import io.sluice.node.command.BrowseCursor;
 import io.sluice.node.command.QueueCommand.MoveSelected;
-import io.sluice.node.command.SelectivePass;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.browse.BrowseCursor;
+import io.sluice.node.model.queue.browse.SelectivePass;
 import io.sluice.node.state.queue.QueueTables;
 import java.util.Optional;
 import java.util.SortedSet;

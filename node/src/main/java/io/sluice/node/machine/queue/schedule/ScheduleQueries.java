@@ -1,15 +1,15 @@
 package io.sluice.node.machine.queue.schedule;
 
-import io.sluice.node.command.Bytes;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
-import io.sluice.node.command.ScheduleEntry;
 import io.sluice.node.command.TabletReply;
 import io.sluice.node.machine.ReadContext;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.ScheduleEntry;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.state.queue.ScheduleRow;

@@ -1,8 +1,6 @@
 package io.sluice.node.machine.queue.schedule;
 
-import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.Recurrence;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.ScheduleCommand;
@@ -14,6 +12,8 @@ import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.QueueSettings;
 import io.sluice.node.machine.queue.ledger.SendKeys;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.Outgoing;
+import io.sluice.node.model.queue.Recurrence;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.queue.ScheduleRow;
 import io.sluice.node.state.queue.ScheduleTables;

@@ -1,6 +1,5 @@
 package io.sluice.node.machine.queue.schedule;
 
-import io.sluice.node.command.Outgoing;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.fifo.FifoQueue;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
@@ -8,6 +7,7 @@ import io.sluice.node.machine.queue.ledger.Retention;
 import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.machine.queue.standard.HeldMessages;
 import io.sluice.node.machine.queue.standard.StandardSends;
+import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.state.queue.ScheduleRow;
 import io.sluice.node.state.queue.ScheduledMessageRow;
 import java.util.Optional;

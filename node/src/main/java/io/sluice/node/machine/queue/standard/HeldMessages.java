@@ -1,13 +1,13 @@
 package io.sluice.node.machine.queue.standard;
 
-import io.sluice.node.command.MessageHistory;
-import io.sluice.node.command.Receipt;
-import io.sluice.node.command.ReceiveFailure;
 import io.sluice.node.machine.queue.departure.MessageLifetimes;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.Retention;
 import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.MessageHistory;
+import io.sluice.node.model.queue.Receipt;
+import io.sluice.node.model.queue.ReceiveFailure;
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;

@@ -1,13 +1,13 @@
 package io.sluice.node.machine.queue.standard;
 
-import io.sluice.node.command.MessageOrigin;
-import io.sluice.node.command.MessageSnapshot;
-import io.sluice.node.command.RedriveSource;
 import io.sluice.node.machine.queue.departure.MessageLifetimes;
 import io.sluice.node.machine.queue.departure.MessageRemoval;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.model.Invariant;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.MessageOrigin;
+import io.sluice.node.model.queue.MessageSnapshot;
+import io.sluice.node.model.queue.RedriveSource;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.queue.MessageRow;

@@ -1,9 +1,5 @@
 package io.sluice.node.machine.queue.standard;
 
-import io.sluice.node.command.Bytes;
-import io.sluice.node.command.MessageHistory;
-import io.sluice.node.command.MessageSnapshot;
-import io.sluice.node.command.Outgoing;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
@@ -11,7 +7,11 @@ import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.departure.MessageLifetimes;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.Retention;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.MessageHistory;
+import io.sluice.node.model.queue.MessageSnapshot;
+import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.queue.MessageRow;

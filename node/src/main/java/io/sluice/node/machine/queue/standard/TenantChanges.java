@@ -1,12 +1,12 @@
 package io.sluice.node.machine.queue.standard;
 
-import io.sluice.node.command.GroupChange;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.GroupChange;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.queue.TenantTables;

@@ -1,13 +1,13 @@
 package io.sluice.node.machine.queue.standard;
 
-import io.sluice.node.command.GroupEntry;
-import io.sluice.node.command.GroupPolicy;
-import io.sluice.node.command.GroupState;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ReadContext;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.GroupEntry;
+import io.sluice.node.model.queue.GroupPolicy;
+import io.sluice.node.model.queue.GroupState;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.queue.TenantRow;
 import io.sluice.node.state.queue.TenantTables;

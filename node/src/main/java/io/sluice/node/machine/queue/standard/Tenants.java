@@ -1,11 +1,11 @@
 package io.sluice.node.machine.queue.standard;
 
-import io.sluice.node.command.DeliveryLimits;
 import io.sluice.node.machine.queue.ledger.DeliveryQuota;
 import io.sluice.node.machine.queue.ledger.GroupWakes;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.DeliveryLimits;
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;

@@ -1,6 +1,6 @@
 package org.apache.ratis.server.raftlog.segmented;
 
-import io.sluice.node.storage.DirectAppender;
+import io.sluice.node.storage.file.DirectAppender;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;

@@ -3,13 +3,13 @@ package io.sluice.node.edge.queue.browse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.sluice.node.command.BrowseEntry;
-import io.sluice.node.command.BrowseFilter;
-import io.sluice.node.command.BrowsedState;
-import io.sluice.node.command.Bytes;
 import io.sluice.node.edge.resource.Payloads;
 import io.sluice.node.edge.resource.UserAttribute;
 import io.sluice.node.machine.PayloadFilter;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.queue.browse.BrowseEntry;
+import io.sluice.node.model.queue.browse.BrowseFilter;
+import io.sluice.node.model.queue.browse.BrowsedState;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package io.sluice.node.edge.queue.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.node.command.Receipt;
 import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.queue.QueueApi;
 import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.Receipt;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;

@@ -1,0 +1,142 @@
+package io.sluice.client.backup;
+
+import io.sluice.api.v1.BackupManifest;
+import io.sluice.client.ClientConfig;
+import io.sluice.client.MemberClient;
+import io.sluice.client.SluiceClient;
+import io.sluice.client.SluiceException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Takes one backup, or keeps taking them with the log in between. Goes to another node when one fails. */
+public final class BackupJob {
+    private static final int ATTEMPTS_MAX = 4;
+
+    private final ClientConfig config;
+    private final Repository repository;
+    private final Options options;
+    private final Consumer<String> out;
+    private final Consumer<Taken> results;
+    private String failedNode = "";
+
+    /** The backup that this job has taken last, and when. */
+    private Optional<String> current = Optional.empty();
+
+    private long takenNanos;
+
+    /**
+     * What to do.
+     *
+     * @param full store every chunk again, and read nothing of earlier backups
+     * @param keep backups to keep; 0 keeps all
+     * @param follow pause between restore points; empty to end after one backup
+     */
+    public record Options(boolean full, int keep, Optional<Duration> follow, Duration snapshotInterval) {}
+
+    /** A finished backup: the size of its snapshot, and how much of that was new. */
+    public record Taken(String id, long bytes, long storedBytes) {}
+
+    public BackupJob(
+            ClientConfig config,
+            Repository repository,
+            Options options,
+            Consumer<String> out,
+            Consumer<Taken> results) {
+        this.config = config;
+        this.repository = repository;
+        this.options = options;
+        this.out = out;
+        this.results = results;
+    }
+
+    /** A job that follows waits for the cluster and the store for ever, once it has taken a backup. */
+    public void run(SluiceClient client) throws IOException, InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                attempt(client);
+                return;
+            } catch (SluiceException.Unavailable | SluiceException.TimedOut | ObjectStore.Unavailable e) {
+                if (current.isEmpty() && attempt >= ATTEMPTS_MAX) {
+                    throw e;
+                }
+                out.accept(e.getMessage() + "; trying again");
+                TimeUnit.SECONDS.sleep(1);
+            }
+        }
+    }
+
+    private void attempt(SluiceClient client) throws IOException, InterruptedException {
+        String clusterId = client.admin().cluster().clusterId();
+        if (current.isPresent()
+                && !repository.manifest(current.get()).getClusterId().equals(clusterId)) {
+            current = Optional.empty();
+        }
+        Optional<String> previous = current.isPresent() || options.full ? current : newest(clusterId);
+        MemberClient.Member member = choose(
+                client,
+                previous.isPresent() ? repository.manifest(previous.get()).getNodeId() : "");
+        failedNode = member.nodeId();
+        try (SourceNode source = new SourceNode(config, member, clusterId)) {
+            BackupWriter writer = new BackupWriter(repository, source, options.follow.isPresent(), out);
+            BackupWriter.Open backup =
+                    current.isPresent() ? writer.reopen(current.get()) : take(writer, clusterId, previous);
+            while (options.follow.isPresent()) {
+                TimeUnit.MILLISECONDS.sleep(options.follow.get().toMillis());
+                if (System.nanoTime() - takenNanos > options.snapshotInterval.toNanos() || !writer.extend(backup)) {
+                    backup = take(writer, clusterId, current);
+                }
+            }
+        }
+    }
+
+    private BackupWriter.Open take(BackupWriter writer, String clusterId, Optional<String> previous)
+            throws IOException, InterruptedException {
+        List<BackupManifest> known = new ArrayList<>();
+        if (!options.full) {
+            if (previous.isPresent()) {
+                known.add(repository.manifest(previous.get()));
+            }
+            repository.unfinished(clusterId).ifPresent(known::add);
+        }
+        BackupWriter.Open backup = writer.create(known, previous);
+        current = Optional.of(backup.id());
+        takenNanos = System.nanoTime();
+        BackupManifest manifest = repository.manifest(backup.id());
+        results.accept(new Taken(backup.id(), BackupReader.bytes(manifest), writer.storedBytes()));
+        if (options.keep > 0) {
+            repository
+                    .keepNewest(manifest.getClusterId(), options.keep)
+                    .forEach(id -> out.accept("deleted backup " + id));
+        }
+        return backup;
+    }
+
+    private Optional<String> newest(String clusterId) throws IOException {
+        List<String> ids = repository.ids();
+        for (int i = ids.size() - 1; i >= 0; i--) {
+            if (repository.manifest(ids.get(i)).getClusterId().equals(clusterId)) {
+                return Optional.of(ids.get(i));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Prefers the node of the last backup, because the files of other nodes differ. After a failure it is the next
+     * node's turn.
+     */
+    private MemberClient.Member choose(SluiceClient client, String preferred) {
+        return client.members().list().members().stream()
+                .filter(member -> member.reachable() && member.state().equals("ACTIVE"))
+                .min(Comparator.comparing(member -> failedNode.isEmpty()
+                        ? !member.nodeId().equals(preferred)
+                        : member.nodeId().compareTo(failedNode) <= 0))
+                .orElseThrow(() -> new SluiceException.Unavailable("no active node is reachable"));
+    }
+}

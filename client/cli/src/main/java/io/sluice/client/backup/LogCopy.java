@@ -1,0 +1,98 @@
+package io.sluice.client.backup;
+
+import io.sluice.api.v1.GetLogEndsResponse;
+import io.sluice.api.v1.LogEntry;
+import io.sluice.api.v1.LogRange;
+import io.sluice.api.v1.ReadLogResponse;
+import io.sluice.api.v1.RestorePoint;
+import io.sluice.api.v1.TabletSnapshot;
+import io.sluice.client.SluiceException;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Copies the logs of all tablets into a repository, from one restore point to the next. */
+final class LogCopy {
+    private static final long PAUSE_MILLIS = 50;
+    private static final int PAUSES_MAX = 400;
+
+    private final Repository repository;
+    private final SourceNode source;
+    private final ByteProgress progress;
+
+    /** By tablet, the first entry that is not stored yet. A new tablet begins at 0. */
+    private final Map<Integer, Long> next = new HashMap<>();
+
+    private long millis;
+
+    LogCopy(Repository repository, SourceNode source, ByteProgress progress) {
+        this.repository = repository;
+        this.source = source;
+        this.progress = progress;
+    }
+
+    LogCopy after(List<TabletSnapshot> snapshot) {
+        snapshot.forEach(tablet -> next.put(tablet.getTabletId(), tablet.getIndex() + 1));
+        return this;
+    }
+
+    LogCopy after(RestorePoint point) {
+        millis = point.getMillis();
+        for (int tablet = 0; tablet < point.getLogsCount(); tablet++) {
+            next.put(tablet, point.getLogs(tablet).getNextIndex());
+        }
+        return this;
+    }
+
+    /**
+     * Stores the logs up to now; empty if the node has purged a part of them. The logs are read up to a second set of
+     * ends, which covers the arrival of every message that had left a tablet by the first.
+     */
+    Optional<RestorePoint> advance() throws IOException, InterruptedException {
+        GetLogEndsResponse cut = source.logEnds();
+        List<Long> ends = source.logEnds().getIndexesList();
+        RestorePoint.Builder point = RestorePoint.newBuilder().setMillis(Math.max(millis + 1, cut.getMillis()));
+        for (int tablet = 0; tablet < ends.size(); tablet++) {
+            long first = next.getOrDefault(tablet, 0L);
+            LogRange.Builder range = point.addLogsBuilder()
+                    .setFirstIndex(first)
+                    .setNextIndex(first)
+                    .setCutIndex(tablet < cut.getIndexesCount() ? cut.getIndexes(tablet) : -1);
+            if (!copy(tablet, range, ends.get(tablet))) {
+                return Optional.empty();
+            }
+        }
+        after(point.build());
+        return Optional.of(point.build());
+    }
+
+    /** Reads at least once, which makes the node keep the log. */
+    private boolean copy(int tablet, LogRange.Builder range, long end) throws IOException, InterruptedException {
+        int pauses = 0;
+        do {
+            ReadLogResponse read = source.readLog(tablet, range.getNextIndex());
+            if (read.getPurged()) {
+                return false;
+            }
+            if (read.getEntriesCount() > 0) {
+                ByteArrayOutputStream chunk = new ByteArrayOutputStream();
+                for (LogEntry entry : read.getEntriesList()) {
+                    entry.writeDelimitedTo(chunk);
+                }
+                range.addChunks(repository.putChunk(chunk.toByteArray()))
+                        .setNextIndex(range.getNextIndex() + read.getEntriesCount());
+                progress.add(chunk.size());
+            } else if (range.getNextIndex() <= end) {
+                if (++pauses > PAUSES_MAX) {
+                    throw new SluiceException.Unavailable(source.nodeId() + " does not catch up with tablet " + tablet);
+                }
+                TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+            }
+        } while (range.getNextIndex() <= end);
+        return true;
+    }
+}

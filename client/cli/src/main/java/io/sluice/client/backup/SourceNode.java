@@ -1,0 +1,142 @@
+package io.sluice.client.backup;
+
+import io.grpc.MethodDescriptor;
+import io.sluice.api.v1.BackupServiceGrpc;
+import io.sluice.api.v1.CloseSnapshotRequest;
+import io.sluice.api.v1.GetLogEndsRequest;
+import io.sluice.api.v1.GetLogEndsResponse;
+import io.sluice.api.v1.OpenSnapshotRequest;
+import io.sluice.api.v1.OpenSnapshotResponse;
+import io.sluice.api.v1.ReadLogRequest;
+import io.sluice.api.v1.ReadLogResponse;
+import io.sluice.api.v1.ReadSnapshotRequest;
+import io.sluice.api.v1.ReadSnapshotResponse;
+import io.sluice.api.v1.RecordBackupRequest;
+import io.sluice.api.v1.VerifySnapshotRequest;
+import io.sluice.api.v1.VerifySnapshotResponse;
+import io.sluice.client.ClientConfig;
+import io.sluice.client.MemberClient;
+import io.sluice.client.SluiceException;
+import io.sluice.client.Transports;
+import io.sluice.client.transport.CallFailure;
+import io.sluice.client.transport.CallSpec;
+import io.sluice.client.transport.Transport;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+
+/** The node that a backup reads from. Calls fail with {@link SluiceException}. */
+final class SourceNode implements AutoCloseable {
+    private static final Duration CALL = Duration.ofSeconds(10);
+    private static final Duration SNAPSHOT = Duration.ofSeconds(60);
+
+    private final String nodeId;
+    private final String clusterId;
+    private final Transport transport;
+    private final String reader = UUID.randomUUID().toString();
+
+    SourceNode(ClientConfig config, MemberClient.Member member, String clusterId) {
+        this.clusterId = clusterId;
+        this.nodeId = member.nodeId();
+        this.transport = Transports.open(config, List.of(member.grpcAddress()));
+    }
+
+    String nodeId() {
+        return nodeId;
+    }
+
+    OpenSnapshotResponse openSnapshot() {
+        return call(
+                BackupServiceGrpc.getOpenSnapshotMethod(),
+                OpenSnapshotRequest.newBuilder().setReaderId(reader).build(),
+                SNAPSHOT);
+    }
+
+    ReadSnapshotResponse read(int tablet, String file, long offset, String knownDigest) {
+        return call(
+                BackupServiceGrpc.getReadSnapshotMethod(),
+                ReadSnapshotRequest.newBuilder()
+                        .setReaderId(reader)
+                        .setTabletId(tablet)
+                        .setFile(file)
+                        .setOffset(offset)
+                        .setKnownSha256(knownDigest)
+                        .build(),
+                CALL);
+    }
+
+    VerifySnapshotResponse verify(int tablet, long sinceMillis) {
+        return call(
+                BackupServiceGrpc.getVerifySnapshotMethod(),
+                VerifySnapshotRequest.newBuilder()
+                        .setReaderId(reader)
+                        .setTabletId(tablet)
+                        .setModifiedSinceMillis(sinceMillis)
+                        .build(),
+                SNAPSHOT);
+    }
+
+    /** A failure does not matter, because snapshots expire. */
+    void closeSnapshot() {
+        tell(
+                BackupServiceGrpc.getCloseSnapshotMethod(),
+                CloseSnapshotRequest.newBuilder().setReaderId(reader).build());
+    }
+
+    /** A failure does not matter to the backup, and nodes of earlier releases lack the call. */
+    void recordBackup(long millis, boolean follows) {
+        tell(
+                BackupServiceGrpc.getRecordBackupMethod(),
+                RecordBackupRequest.newBuilder()
+                        .setMillis(millis)
+                        .setFollows(follows)
+                        .build());
+    }
+
+    private <Q, R> void tell(MethodDescriptor<Q, R> method, Q request) {
+        var unused = transport
+                .call(method, request, CallSpec.prompt("", CALL))
+                .handle((answer, thrown) -> true)
+                .join();
+    }
+
+    GetLogEndsResponse logEnds() {
+        GetLogEndsResponse ends =
+                call(BackupServiceGrpc.getGetLogEndsMethod(), GetLogEndsRequest.getDefaultInstance(), CALL);
+        if (!ends.getClusterId().equals(clusterId)) {
+            throw new SluiceException.Unavailable(nodeId + " now belongs to another cluster");
+        }
+        return ends;
+    }
+
+    ReadLogResponse readLog(int tablet, long from) {
+        return call(
+                BackupServiceGrpc.getReadLogMethod(),
+                ReadLogRequest.newBuilder()
+                        .setReaderId(reader)
+                        .setTabletId(tablet)
+                        .setFromIndex(from)
+                        .build(),
+                CALL);
+    }
+
+    private <Q, R> R call(MethodDescriptor<Q, R> method, Q request, Duration time) {
+        try {
+            return transport.call(method, request, new CallSpec("", time, time)).join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof CallFailure.Rejected rejected
+                    && rejected.code().startsWith("AccessDenied")) {
+                throw new SluiceException.Rejected(rejected.code(), String.valueOf(rejected.getMessage()));
+            }
+            throw new SluiceException.Unavailable(
+                    nodeId + ": " + Objects.requireNonNullElse(e.getCause(), e).getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        transport.close();
+    }
+}

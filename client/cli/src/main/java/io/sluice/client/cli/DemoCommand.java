@@ -1,0 +1,148 @@
+package io.sluice.client.cli;
+
+import io.sluice.client.SluiceException;
+import io.sluice.client.bench.fanout.FanoutLoad;
+import io.sluice.client.bench.fanout.FanoutOptions;
+import io.sluice.client.bench.fanout.FanoutResult;
+import io.sluice.client.bench.fanout.FanoutTarget;
+import io.sluice.client.bench.fanout.StreamTarget;
+import io.sluice.client.bench.fanout.TopicTarget;
+import io.sluice.client.bench.queue.Demo;
+import io.sluice.client.bench.queue.DemoOptions;
+import io.sluice.client.bench.queue.DemoResult;
+import io.sluice.client.cli.support.Cluster;
+import io.sluice.client.cli.support.ExitCode;
+import io.sluice.client.cli.support.Output;
+import io.sluice.client.cli.support.Seconds;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "demo",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Kills a leader under load, and accounts for every message.",
+            "Starts the cluster on this machine unless --endpoints names another, and uses a queue, a topic with two"
+                    + " queues and a stream. Exits with 1 if something was lost, if the topic or the stream repeated"
+                    + " something, or if the queue's leader was not killed or did not come back."
+        })
+final class DemoCommand implements Callable<Integer> {
+    /** Longer than the election of a new leader. */
+    private static final Duration CALL = Duration.ofSeconds(30);
+
+    private static final Duration POLL = Duration.ofMillis(100);
+    private static final int SENDERS = 4;
+    private static final int BATCH = 10;
+    private static final int MESSAGE_BYTES = 100;
+    private static final int SHARDS = 3;
+
+    @Mixin
+    private Cluster cluster;
+
+    @Option(
+            names = "--secs",
+            defaultValue = "20",
+            description = "How long to send (default: 20).",
+            converter = Seconds.class)
+    private int seconds;
+
+    @Option(names = "--rate", defaultValue = "500", description = "Messages per second (default: 500).")
+    private int rate;
+
+    @Option(
+            names = "--kill-command",
+            defaultValue = "",
+            description = "Shell command that kills a node, such as 'deploy/sluice kill {node}'.")
+    private String killCommand;
+
+    @Option(
+            names = "--restart-command",
+            defaultValue = "",
+            description = "Shell command that restarts the node, run 5 s later.")
+    private String restartCommand;
+
+    @Option(
+            names = "--drain-secs",
+            defaultValue = "45",
+            description = "How long to wait for the last messages (default: 45).",
+            converter = Seconds.class)
+    private int drainSeconds;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        DemoOptions options = new DemoOptions(seconds, rate, killCommand, restartCommand, drainSeconds);
+        FanoutOptions load = new FanoutOptions(SENDERS, BATCH, MESSAGE_BYTES, rate, 0, seconds, drainSeconds, true);
+        TopicTarget.Shape shape = new TopicTarget.Shape(2, SENDERS, TopicTarget.Delivery.RAW, false);
+        return cluster.call(CALL, (client, out) -> {
+            Map<String, FanoutLoad> beside = new LinkedHashMap<>();
+            try {
+                start("topic", () -> new TopicTarget(client, shape), load, beside);
+                start("stream", () -> new StreamTarget(client, SHARDS, 2, POLL), load, beside);
+                return report(out, new Demo(client, options, cluster.err()::println).run(), beside);
+            } finally {
+                beside.values().forEach(FanoutLoad::close);
+            }
+        });
+    }
+
+    /** An older cluster, or an access key for queues only, still gets the demo of a queue. */
+    private void start(String kind, Supplier<FanoutTarget> target, FanoutOptions load, Map<String, FanoutLoad> loads) {
+        try {
+            loads.put(kind, FanoutLoad.start(target.get(), load));
+            cluster.err().println("a " + kind + " with two readers runs beside the queue");
+        } catch (SluiceException.Rejected rejected) {
+            if (!Set.of("UNIMPLEMENTED", "AccessDeniedException").contains(rejected.code())) {
+                throw rejected;
+            }
+            cluster.err().println("running without a " + kind + ": " + rejected.getMessage());
+        }
+    }
+
+    private int report(Output out, DemoResult queue, Map<String, FanoutLoad> beside) throws InterruptedException {
+        Map<String, Object> all = queue.describe();
+        StringBuilder tables = new StringBuilder(table(queue));
+        boolean accounted = queue.lost() == 0;
+        for (Map.Entry<String, FanoutLoad> load : beside.entrySet()) {
+            FanoutResult result = load.getValue().await(cluster.err()::println);
+            all.put(load.getKey(), result.describe());
+            tables.append(table(load.getKey().toUpperCase(Locale.ROOT) + ", 2 READERS", result));
+            accounted &= result.isClean();
+        }
+        out.print(() -> all, tables::toString);
+        queue.killTrouble().ifPresent(trouble -> cluster.err().println("sluice: " + trouble));
+        return accounted && queue.killTrouble().isEmpty() ? ExitCode.OK : ExitCode.ERROR;
+    }
+
+    private static String table(String title, FanoutResult result) {
+        List<List<String>> rows = new ArrayList<>(
+                List.of(row("acknowledged", result.acknowledged()), row("received", result.received())));
+        result.faults().forEach((name, count) -> rows.add(row(name, count)));
+        return "\n\n" + Output.table(List.of(title, "COUNT"), rows);
+    }
+
+    private static String table(DemoResult result) {
+        return Output.table(
+                List.of("MESSAGES", "COUNT"),
+                List.of(
+                        row("sent", result.sent()),
+                        row("acknowledged", result.acknowledged()),
+                        row("received", result.received()),
+                        row("lost", result.lost()),
+                        row("duplicated", result.duplicated()),
+                        List.of("longest stall", String.format(Locale.ROOT, "%,.0f ms", result.longestStallMillis()))));
+    }
+
+    private static List<String> row(String name, long count) {
+        return List.of(name, String.format(Locale.ROOT, "%,d", count));
+    }
+}

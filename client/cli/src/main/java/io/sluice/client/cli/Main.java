@@ -1,0 +1,174 @@
+package io.sluice.client.cli;
+
+import io.sluice.client.cli.admin.AwaitReadyCommand;
+import io.sluice.client.cli.admin.BackupCommands;
+import io.sluice.client.cli.admin.CertsCommand;
+import io.sluice.client.cli.admin.ClusterCommands;
+import io.sluice.client.cli.admin.CompareCommand;
+import io.sluice.client.cli.admin.KeyCommands;
+import io.sluice.client.cli.admin.LeaderCommands;
+import io.sluice.client.cli.admin.NodeCommands;
+import io.sluice.client.cli.admin.StatusCommand;
+import io.sluice.client.cli.local.LocalDefaults;
+import io.sluice.client.cli.local.ProcessCommands;
+import io.sluice.client.cli.local.UpCommand;
+import io.sluice.client.cli.queue.ConsumeCommand;
+import io.sluice.client.cli.queue.DeadCommands;
+import io.sluice.client.cli.queue.DeleteCommand;
+import io.sluice.client.cli.queue.GroupCommands;
+import io.sluice.client.cli.queue.MessageCommands;
+import io.sluice.client.cli.queue.MoveCommands;
+import io.sluice.client.cli.queue.QueueCommands;
+import io.sluice.client.cli.queue.ReceiveCommand;
+import io.sluice.client.cli.queue.ReleaseCommand;
+import io.sluice.client.cli.queue.ScheduleCommands;
+import io.sluice.client.cli.queue.SendCommand;
+import io.sluice.client.cli.stream.StreamCommands;
+import io.sluice.client.cli.support.EnvironmentDefaults;
+import io.sluice.client.cli.support.ExecutionErrors;
+import io.sluice.client.cli.support.ExitCode;
+import io.sluice.client.cli.support.GlobalOptions;
+import io.sluice.client.cli.support.UsageErrors;
+import io.sluice.client.cli.support.Utf8Arguments;
+import io.sluice.client.cli.topic.TopicCommands;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.bridge.SLF4JBridgeHandler;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** The command line {@code sluice}. {@link ExitCode} lists the exit codes. */
+@Command(
+        name = "sluice",
+        mixinStandardHelpOptions = true,
+        version = "sluice 0.1.0",
+        description = "Runs a Sluice cluster on this machine, and uses and administers any cluster.",
+        footerHeading = "%nEnvironment:%n",
+        footer = {
+            "  SLUICE_DATA              directory of the cluster on this machine; by default",
+            "                           .sluice in the repository, and for a release",
+            "                           ~/.local/share/sluice, or /var/lib/sluice as root",
+            "  SLUICE_CREDENTIALS       ID:SECRET of an access key; by default the root key",
+            "                           of the cluster on this machine",
+            "  SLUICE_CREDENTIALS_FILE  a file with the same",
+            "  SLUICE_JVM_OPTS          further options for the nodes' JVMs, such as -Xmx2g"
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:success",
+            "1:the command failed",
+            "2:the command line is invalid",
+            "3:a named resource does not exist",
+            "4:the command ran, but the checked condition does not hold"
+        })
+public final class Main implements Runnable {
+    private static final List<Class<?>> COMMANDS = List.of(
+            UpCommand.class,
+            ProcessCommands.Down.class,
+            ProcessCommands.Logs.class,
+            ProcessCommands.Kill.class,
+            ProcessCommands.Restart.class,
+            ProcessCommands.Pause.class,
+            ProcessCommands.Resume.class,
+            QueueCommands.class,
+            TopicCommands.class,
+            StreamCommands.class,
+            SendCommand.class,
+            ReceiveCommand.class,
+            ConsumeCommand.class,
+            DeleteCommand.class,
+            ReleaseCommand.class,
+            MoveCommands.class,
+            DeadCommands.class,
+            MessageCommands.class,
+            ScheduleCommands.class,
+            GroupCommands.class,
+            KeyCommands.class,
+            StatusCommand.class,
+            NodeCommands.class,
+            ClusterCommands.class,
+            BackupCommands.class,
+            CompareCommand.class,
+            LeaderCommands.Transfer.class,
+            LeaderCommands.Drain.class,
+            LeaderCommands.AddTablets.class,
+            AwaitReadyCommand.class,
+            BenchCommand.class,
+            DemoCommand.class,
+            CertsCommand.class,
+            CompletionCommand.class,
+            CommandLine.HelpCommand.class);
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin(name = GlobalOptions.MIXIN)
+    GlobalOptions options;
+
+    Main() {}
+
+    /** Runs a command and exits with its exit code. */
+    public static void main(String[] args) {
+        System.setProperty("logback.configurationFile", "io/sluice/client/cli/logback.xml");
+        SLF4JBridgeHandler.removeHandlersForRootLogger();
+        SLF4JBridgeHandler.install();
+        PrintWriter out = writer(FileDescriptor.out);
+        PrintWriter err = writer(FileDescriptor.err);
+        int code = ExitCode.USAGE;
+        try {
+            String[] typed = Utf8Arguments.of(args);
+            code = run(System.getenv(), out, err, typed);
+        } catch (Utf8Arguments.NotText unreadable) {
+            err.println("sluice: " + unreadable.getMessage());
+        }
+        out.flush();
+        err.flush();
+        System.exit(code);
+    }
+
+    private static PrintWriter writer(FileDescriptor descriptor) {
+        return new PrintWriter(new FileOutputStream(descriptor), true, StandardCharsets.UTF_8);
+    }
+
+    /** Runs a command with these environment variables, and returns its exit code. */
+    public static int run(Map<String, String> environment, PrintWriter out, PrintWriter err, String... args) {
+        return commandLine(environment, args)
+                .setOut(out)
+                .setErr(err)
+                .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.AUTO))
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .setExpandAtFiles(false) // Otherwise picocli would read arguments from @FILE.
+                .setExecutionStrategy(new LocalDefaults())
+                .setParameterExceptionHandler(new UsageErrors())
+                .setExecutionExceptionHandler(new ExecutionErrors())
+                .execute(args);
+    }
+
+    /**
+     * Has only the command that the arguments begin with, if any, because building all is slow. Completion and help
+     * need all.
+     */
+    static CommandLine commandLine(Map<String, String> environment, String... args) {
+        int verb = args.length > 0 && args[0].equals("--data") ? 2 : 0;
+        List<Class<?>> named = COMMANDS.stream()
+                .filter(command -> args.length > verb
+                        && command.getAnnotation(Command.class).name().equals(args[verb]))
+                .filter(command -> command != CompletionCommand.class && command != CommandLine.HelpCommand.class)
+                .toList();
+        CommandLine commandLine = new CommandLine(new Main());
+        (named.isEmpty() ? COMMANDS : named).forEach(commandLine::addSubcommand);
+        return commandLine.setDefaultValueProvider(new EnvironmentDefaults(environment));
+    }
+
+    @Override
+    public void run() {
+        throw new UsageErrors.NoVerb(spec.commandLine(), "missing command");
+    }
+}

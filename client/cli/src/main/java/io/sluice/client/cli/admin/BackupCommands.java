@@ -1,0 +1,259 @@
+package io.sluice.client.cli.admin;
+
+import io.sluice.api.v1.BackupManifest;
+import io.sluice.client.backup.BackupJob;
+import io.sluice.client.backup.BackupReader;
+import io.sluice.client.backup.Repository;
+import io.sluice.client.cli.support.Cluster;
+import io.sluice.client.cli.support.ExitCode;
+import io.sluice.client.cli.support.Fields;
+import io.sluice.client.cli.support.GlobalOptions;
+import io.sluice.client.cli.support.Output;
+import io.sluice.client.cli.support.Spans;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The verbs for backups. Only {@code create} needs a cluster. */
+@Command(
+        name = "backup",
+        mixinStandardHelpOptions = true,
+        description = "Creates, lists, verifies and restores backups.",
+        subcommands = {
+            BackupCommands.Create.class,
+            BackupCommands.ListBackups.class,
+            BackupCommands.Verify.class,
+            BackupCommands.Restore.class
+        })
+public final class BackupCommands {
+    private BackupCommands() {}
+
+    /** Where the backups are. */
+    static final class Location {
+        @Spec(Spec.Target.MIXEE)
+        private CommandSpec command;
+
+        @Parameters(index = "0", paramLabel = "LOCATION", description = "A directory, or s3://BUCKET/PREFIX.")
+        private String location;
+
+        @Option(
+                names = "--s3-endpoint",
+                paramLabel = "URL",
+                description = "An S3-compatible server (default: $AWS_ENDPOINT_URL_S3, or AWS).")
+        private @Nullable URI endpoint;
+
+        Repository open() {
+            if (endpoint != null
+                    && (endpoint.getHost() == null
+                            || !String.valueOf(endpoint.getScheme()).matches("https?"))) {
+                throw new IllegalArgumentException("--s3-endpoint must be an http or https URL");
+            }
+            return Repository.open(location, Optional.ofNullable(endpoint));
+        }
+
+        GlobalOptions global() {
+            return GlobalOptions.of(command);
+        }
+    }
+
+    @Command(
+            name = "create",
+            mixinStandardHelpOptions = true,
+            description = "Backs up a running cluster; stores only what the last backup does not have.")
+    static final class Create implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Mixin
+        private Location location;
+
+        @Option(names = "--full", description = "Stores everything again.")
+        private boolean full;
+
+        @Option(
+                names = "--keep",
+                paramLabel = "N",
+                description = "Deletes all but the newest N backups of this cluster afterwards.")
+        private @Nullable Integer keep;
+
+        @Option(
+                names = "--follow",
+                description = "Keeps running and copies the log, so that any moment can be restored.")
+        private boolean follow;
+
+        @Option(
+                names = "--log-interval",
+                paramLabel = "SPAN",
+                defaultValue = "10s",
+                description = "With --follow: pause between copies of the log, 1s to 4m (default: ${DEFAULT-VALUE}).")
+        private String logInterval;
+
+        @Option(
+                names = "--snapshot-interval",
+                paramLabel = "SPAN",
+                defaultValue = "24h",
+                description = "With --follow: time between backups, 1s to 30d (default: ${DEFAULT-VALUE}).")
+        private String snapshotInterval;
+
+        @Override
+        public Integer call() throws Exception {
+            if (keep != null && keep < 1) {
+                throw new IllegalArgumentException("--keep must be at least 1");
+            }
+            Duration pause = span("--log-interval", logInterval, "4m");
+            BackupJob.Options options = new BackupJob.Options(
+                    full,
+                    keep == null ? 0 : keep,
+                    follow ? Optional.of(pause) : Optional.empty(),
+                    span("--snapshot-interval", snapshotInterval, "30d"));
+            try (Repository repository = location.open()) {
+                return cluster.run((client, out) -> new BackupJob(
+                                location.global().connection(),
+                                repository,
+                                options,
+                                cluster.err()::println,
+                                taken -> print(taken, out))
+                        .run(client));
+            }
+        }
+
+        private static void print(BackupJob.Taken taken, Output out) {
+            out.print(
+                    () -> Fields.of("backup", taken.id(), "bytes", taken.bytes(), "stored_bytes", taken.storedBytes()),
+                    () -> "created backup " + taken.id() + ": " + size(taken.bytes()) + ", of which "
+                            + size(taken.storedBytes()) + " are new");
+        }
+
+        private static Duration span(String option, String given, String max) {
+            Duration span = Spans.parse(given);
+            if (span.isZero() || span.compareTo(Spans.parse(max)) > 0) {
+                throw new IllegalArgumentException(option + " must be between 1s and " + max);
+            }
+            return span;
+        }
+    }
+
+    @Command(
+            name = "list",
+            mixinStandardHelpOptions = true,
+            description = "Shows the backups and the times that each can restore.")
+    static final class ListBackups implements Callable<Integer> {
+        @Mixin
+        private Location location;
+
+        @Override
+        public Integer call() throws IOException {
+            List<Map<String, Object>> backups = new ArrayList<>();
+            try (Repository repository = location.open()) {
+                for (String id : repository.ids()) {
+                    BackupManifest manifest = repository.manifest(id);
+                    List<Instant> times = repository.times(id);
+                    Map<String, Object> backup = new LinkedHashMap<>();
+                    backup.put("backup", id);
+                    backup.put("from", times.get(0).toString());
+                    backup.put("to", times.get(times.size() - 1).toString());
+                    backup.put("bytes", BackupReader.bytes(manifest));
+                    backup.put("node_id", manifest.getNodeId());
+                    backup.put("cluster_id", manifest.getClusterId());
+                    backups.add(backup);
+                }
+            }
+            location.global()
+                    .output()
+                    .print(
+                            () -> Map.of("backups", backups),
+                            () -> Output.table(
+                                    List.of("BACKUP", "FROM", "TO", "BYTES", "NODE", "CLUSTER"),
+                                    backups.stream()
+                                            .map(backup -> backup.values().stream()
+                                                    .map(String::valueOf)
+                                                    .toList())
+                                            .toList()));
+            return ExitCode.OK;
+        }
+    }
+
+    @Command(
+            name = "verify",
+            mixinStandardHelpOptions = true,
+            description = "Reads a backup whole, and checks its checksums and that its log has no gap.")
+    static final class Verify implements Callable<Integer> {
+        @Mixin
+        private Location location;
+
+        @Option(names = "--backup", paramLabel = "ID", description = "The backup (default: the newest).")
+        private @Nullable String backup;
+
+        @Override
+        public Integer call() throws IOException {
+            try (Repository repository = location.open()) {
+                String id = BackupReader.choose(repository, Optional.ofNullable(backup), Optional.empty());
+                long bytes = new BackupReader(repository, id, location.global().err()::println).verify();
+                location.global()
+                        .output()
+                        .print(
+                                () -> Fields.of("backup", id, "bytes", bytes),
+                                () -> "backup " + id + " is whole: " + size(bytes));
+                return ExitCode.OK;
+            }
+        }
+    }
+
+    @Command(
+            name = "restore",
+            mixinStandardHelpOptions = true,
+            description = "Copies a backup into the empty data directory of a new cluster's first node.")
+    static final class Restore implements Callable<Integer> {
+        @Mixin
+        private Location location;
+
+        @Parameters(index = "1", paramLabel = "DATA_DIR", description = "dataDir of the node with the smallest ID.")
+        private Path dataDir;
+
+        @Option(names = "--backup", paramLabel = "ID", description = "The backup (default: the newest that fits).")
+        private @Nullable String backup;
+
+        @Option(
+                names = "--time",
+                paramLabel = "TIME",
+                description = "The moment to restore, such as 2027-01-31T09:30:00Z (default: the latest).")
+        private @Nullable Instant time;
+
+        @Override
+        public Integer call() throws IOException {
+            try (Repository repository = location.open()) {
+                String id = BackupReader.choose(repository, Optional.ofNullable(backup), Optional.ofNullable(time));
+                Instant restored = new BackupReader(
+                                repository, id, location.global().err()::println)
+                        .restore(dataDir, Optional.ofNullable(time));
+                location.global()
+                        .output()
+                        .print(
+                                () -> Fields.of("backup", id, "time", restored.toString()),
+                                () -> dataDir + " holds backup " + id + " as of " + restored
+                                        + "; start its node, and the others with empty data directories");
+                return ExitCode.OK;
+            }
+        }
+    }
+
+    private static String size(long bytes) {
+        return String.format(Locale.ROOT, "%.1f MiB", bytes / (double) (1 << 20));
+    }
+}

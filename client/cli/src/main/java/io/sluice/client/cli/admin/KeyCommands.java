@@ -1,0 +1,155 @@
+package io.sluice.client.cli.admin;
+
+import io.sluice.client.AccessKeyInfo;
+import io.sluice.client.NewAccessKey;
+import io.sluice.client.cli.support.Cluster;
+import io.sluice.client.cli.support.Output;
+import io.sluice.client.cli.support.UsageErrors;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(
+        name = "key",
+        mixinStandardHelpOptions = true,
+        description = "Creates, lists and deletes access keys.",
+        subcommands = {KeyCommands.Create.class, KeyCommands.ListAll.class, KeyCommands.Delete.class})
+public final class KeyCommands implements Runnable {
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public void run() {
+        throw new UsageErrors.NoVerb(spec.commandLine(), "missing subcommand: create, list or delete");
+    }
+
+    @Command(
+            name = "create",
+            mixinStandardHelpOptions = true,
+            description = "Creates a key and prints its secret, which is shown only once.")
+    static final class Create implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Parameters(paramLabel = "NAME", description = "User name of the key: 1 to 64 letters, digits and +=,.@_-")
+        private String name;
+
+        @Option(
+                names = "--account",
+                paramLabel = "12-DIGITS",
+                defaultValue = "",
+                description = "Account of the key (default: your own).")
+        private String account;
+
+        @Option(
+                names = "--allow",
+                split = ",",
+                paramLabel = "ACTION",
+                defaultValue = "sqs:*",
+                description =
+                        "Allowed actions, such as sqs:SendMessage (default: ${DEFAULT-VALUE}); sluice:* to administer.")
+        private List<String> actions;
+
+        @Option(
+                names = "--on",
+                split = ",",
+                paramLabel = "ARN",
+                defaultValue = "*",
+                description = "ARNs of the allowed resources, with wildcards * and ? (default: ${DEFAULT-VALUE}).")
+        private List<String> resources;
+
+        @Override
+        public Integer call() {
+            return cluster.run((client, out) -> {
+                NewAccessKey made = client.keys().create(account, name, actions, resources);
+                Map<String, Object> object = object(made.key());
+                object.put("secret", made.credentials().secret());
+                out.print(
+                        () -> object,
+                        () -> "key     " + made.key().keyId() + "\nsecret  "
+                                + made.credentials().secret() + "\naccount "
+                                + made.key().account() + "\n\nTo use it: export SLUICE_CREDENTIALS="
+                                + made.credentials().written() + "\nThe secret is not shown again."
+                                + (made.key().sealed()
+                                        ? ""
+                                        : " The cluster stores it unencrypted: see access.sealingFile."));
+            });
+        }
+    }
+
+    @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists the keys, without their secrets.")
+    static final class ListAll implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Override
+        public Integer call() {
+            return cluster.run((client, out) -> {
+                List<AccessKeyInfo> keys = client.keys().list();
+                out.print(
+                        () -> Map.of(
+                                "keys", keys.stream().map(KeyCommands::object).toList()),
+                        () -> Output.table(
+                                List.of("KEY", "ACCOUNT", "NAME", "ALLOWS", "ON", "CREATED", "LAST USED"),
+                                keys.stream().map(KeyCommands::row).toList()));
+            });
+        }
+    }
+
+    @Command(
+            name = "delete",
+            mixinStandardHelpOptions = true,
+            description = "Deletes a key; all nodes reject it a moment later.")
+    static final class Delete implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Parameters(paramLabel = "KEY", description = "ID of the key.")
+        private String keyId;
+
+        @Override
+        public Integer call() {
+            return cluster.run((client, out) -> {
+                client.keys().delete(keyId);
+                out.print(() -> Map.of("key_id", keyId), () -> "deleted " + keyId);
+            });
+        }
+    }
+
+    private static List<String> row(AccessKeyInfo key) {
+        return List.of(
+                key.keyId(),
+                key.account(),
+                key.name(),
+                String.join(",", key.actions()),
+                String.join(",", key.resources()),
+                seconds(key.created()),
+                key.lastUsed().map(KeyCommands::seconds).orElse("never"));
+    }
+
+    private static String seconds(Instant time) {
+        return time.truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+
+    private static Map<String, Object> object(AccessKeyInfo key) {
+        Map<String, Object> object = new LinkedHashMap<>();
+        object.put("key_id", key.keyId());
+        object.put("account", key.account());
+        object.put("name", key.name());
+        object.put("actions", key.actions());
+        object.put("resources", key.resources());
+        object.put("created", key.created().toString());
+        object.put("last_used", key.lastUsed().map(Instant::toString).orElse(""));
+        object.put("sealed", key.sealed());
+        return object;
+    }
+}

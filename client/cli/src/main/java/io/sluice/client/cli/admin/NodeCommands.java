@@ -1,0 +1,195 @@
+package io.sluice.client.cli.admin;
+
+import io.sluice.client.MemberClient;
+import io.sluice.client.cli.support.Cluster;
+import io.sluice.client.cli.support.Fields;
+import io.sluice.client.cli.support.Output;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The verbs that change members. Each records the change, and then shows its progress. */
+@Command(
+        name = "node",
+        mixinStandardHelpOptions = true,
+        description = "Lists, adds, removes, replaces and moves nodes.",
+        subcommands = {
+            NodeCommands.ListNodes.class,
+            NodeCommands.Add.class,
+            NodeCommands.Remove.class,
+            NodeCommands.Replace.class,
+            NodeCommands.Move.class
+        })
+public final class NodeCommands {
+    private static final Duration CALL = Duration.ofSeconds(30);
+
+    private NodeCommands() {}
+
+    /** A node and its address. */
+    static final class Place {
+        @Parameters(paramLabel = "NODE", description = "ID of the node, such as n4.")
+        private String node;
+
+        @Option(
+                names = "--host",
+                paramLabel = "HOST",
+                defaultValue = "",
+                description = "Its name or address; required for a new node.")
+        private String host;
+
+        @Option(
+                names = "--ports",
+                paramLabel = "GRPC[,HTTP,PEER,RAFT]",
+                defaultValue = "0,0,0,0",
+                description = "Its four ports, or the first of four in a row (default: as they are; 4565 if new).")
+        private String ports;
+
+        MemberClient.Location location() {
+            if (!ports.matches("\\d{1,5}((,\\d{1,5}){3})?")) {
+                throw new IllegalArgumentException("--ports takes one port, or four separated by commas");
+            }
+            int[] given =
+                    Stream.of(ports.split(",")).mapToInt(Integer::parseInt).toArray();
+            IntUnaryOperator port = index -> given.length == 1 ? given[0] + index : given[index];
+            return new MemberClient.Location(
+                    node, host, port.applyAsInt(0), port.applyAsInt(1), port.applyAsInt(2), port.applyAsInt(3));
+        }
+    }
+
+    @Command(name = "list", mixinStandardHelpOptions = true, description = "Shows the members and their states.")
+    static final class ListNodes implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Override
+        public Integer call() {
+            return cluster.run((client, out) -> {
+                List<MemberClient.Member> members = client.members().list().members();
+                out.print(
+                        () -> Map.of(
+                                "nodes", members.stream().map(ListNodes::object).toList()),
+                        () -> Output.table(
+                                List.of("NODE", "STATE", "REACHABLE", "GRPC", "RAFT", "VOTES ON"),
+                                members.stream()
+                                        .map(member -> object(member).values().stream()
+                                                .map(String::valueOf)
+                                                .toList())
+                                        .toList()));
+            });
+        }
+
+        private static Map<String, Object> object(MemberClient.Member member) {
+            Map<String, Object> object = new LinkedHashMap<>();
+            object.put("node_id", member.nodeId());
+            object.put("state", member.state().toLowerCase(Locale.ROOT));
+            object.put("reachable", member.reachable());
+            object.put("grpc_address", member.grpcAddress());
+            object.put("raft_address", member.raftAddress());
+            object.put("tablets_voting", member.tabletsVoting());
+            return object;
+        }
+    }
+
+    @Command(
+            name = "add",
+            mixinStandardHelpOptions = true,
+            description = "Adds a node that runs, or will run, with an empty data directory.")
+    static final class Add implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Mixin
+        private Place place;
+
+        @Mixin
+        private NodeProgress progress;
+
+        @Override
+        public Integer call() throws InterruptedException {
+            return cluster.call(
+                    CALL,
+                    (client, out) -> progress.follow(
+                            client, out, place.node, client.members().add(place.location()), NodeProgress.ACTIVE));
+        }
+    }
+
+    @Command(
+            name = "remove",
+            mixinStandardHelpOptions = true,
+            description = "Removes a node, running or not. A running one hands over its work and stops.")
+    static final class Remove implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Parameters(paramLabel = "NODE", description = "ID of the node, such as n3.")
+        private String node;
+
+        @Mixin
+        private NodeProgress progress;
+
+        @Override
+        public Integer call() throws InterruptedException {
+            return cluster.call(
+                    CALL,
+                    (client, out) ->
+                            progress.follow(client, out, node, client.members().remove(node), NodeProgress.REMOVED));
+        }
+    }
+
+    @Command(
+            name = "replace",
+            mixinStandardHelpOptions = true,
+            description = "Lets a node whose data is gone join again with an empty data directory.")
+    static final class Replace implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Mixin
+        private Place place;
+
+        @Mixin
+        private NodeProgress progress;
+
+        @Override
+        public Integer call() throws InterruptedException {
+            return cluster.call(
+                    CALL,
+                    (client, out) -> progress.follow(
+                            client, out, place.node, client.members().replace(place.location()), NodeProgress.ACTIVE));
+        }
+    }
+
+    @Command(
+            name = "move",
+            mixinStandardHelpOptions = true,
+            description = "Records a new address of a node that keeps its data. Restart the node there.")
+    static final class Move implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Mixin
+        private Place place;
+
+        @Override
+        public Integer call() {
+            if (place.location().equals(new MemberClient.Location(place.node, "", 0, 0, 0, 0))) {
+                throw new IllegalArgumentException("give the new address by --host or --ports");
+            }
+            return cluster.run(CALL, (client, out) -> {
+                long epoch = client.members().move(place.location());
+                out.print(
+                        () -> Fields.of("node_id", place.node, "epoch", epoch),
+                        () -> "recorded; the other nodes use the new address as soon as " + place.node + " runs there");
+            });
+        }
+    }
+}

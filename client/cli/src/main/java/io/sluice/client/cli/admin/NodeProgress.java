@@ -1,0 +1,94 @@
+package io.sluice.client.cli.admin;
+
+import io.sluice.client.MemberClient;
+import io.sluice.client.SluiceClient;
+import io.sluice.client.SluiceException;
+import io.sluice.client.cli.support.ExitCode;
+import io.sluice.client.cli.support.Fields;
+import io.sluice.client.cli.support.Output;
+import io.sluice.client.cli.support.Seconds;
+import java.io.PrintWriter;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Shows how a change of members goes on, until a node is in the wanted state. */
+final class NodeProgress {
+    static final String ACTIVE = "active";
+    static final String REMOVED = "removed";
+
+    private static final long POLL_MILLIS = 500;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
+    @Option(
+            names = "--no-wait",
+            description = "Returns when the change is recorded; 'sluice node list' shows the rest.")
+    private boolean noWait;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            defaultValue = "86400",
+            description = "Maximum time to wait; the change goes on regardless (default: ${DEFAULT-VALUE}).",
+            converter = Seconds.class)
+    private int timeoutSeconds;
+
+    int follow(SluiceClient client, Output out, String node, long epoch, String wanted) throws InterruptedException {
+        long untilNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
+        PrintWriter err = command.commandLine().getErr();
+        String shown = "";
+        while (!noWait) {
+            String state = state(client, node, epoch).orElse(shown);
+            if (state.equals(wanted)) {
+                break;
+            }
+            if (!state.equals(shown)) {
+                err.println(node + ": " + state);
+                shown = state;
+            }
+            if (state.equals(REMOVED) || System.nanoTime() - untilNanos > 0) {
+                err.println("sluice: " + node + " is not " + wanted + "; see 'sluice node list'");
+                return ExitCode.CONDITION;
+            }
+            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+        }
+        out.print(
+                () -> Fields.of("node_id", node, "state", noWait ? "recorded" : wanted),
+                () -> noWait ? "recorded" : node + " is " + wanted);
+        return ExitCode.OK;
+    }
+
+    /** Empty if the node that answered does not know of the change yet. */
+    private static Optional<String> state(SluiceClient client, String node, long epoch) {
+        try {
+            MemberClient.Members all = client.members().list();
+            return all.epoch() < epoch
+                    ? Optional.empty()
+                    : Optional.of(all.members().stream()
+                            .filter(member -> member.nodeId().equals(node))
+                            .findFirst()
+                            .map(member ->
+                                    state(member, client.admin().tablets().size()))
+                            .orElse(REMOVED));
+        } catch (SluiceException.Unavailable | SluiceException.TimedOut e) {
+            return Optional.of("no node of --endpoints answers");
+        }
+    }
+
+    private static String state(MemberClient.Member member, int tablets) {
+        String votes = member.tabletsVoting() + " of " + tablets + " tablets";
+        return switch (member.state()) {
+            case "ACTIVE" -> ACTIVE;
+            case "EXPECTED" ->
+                member.reachable()
+                        ? "waiting to be admitted"
+                        : "waiting for it to run with an empty data directory at " + member.grpcAddress();
+            case "JOINING" -> (member.reachable() ? "copying" : "not answering") + "; it has " + votes;
+            default -> "taking away its votes; it still votes on " + votes;
+        };
+    }
+}

@@ -1,0 +1,198 @@
+package io.sluice.client.cli.admin;
+
+import io.sluice.client.ClusterInfo;
+import io.sluice.client.TabletInfo;
+import io.sluice.client.cli.support.Cluster;
+import io.sluice.client.cli.support.ExitCode;
+import io.sluice.client.cli.support.Output;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "status",
+        mixinStandardHelpOptions = true,
+        description = "Shows the nodes, and the leader of each tablet and the lag of its replicas.")
+public final class StatusCommand implements Callable<Integer> {
+    private static final String WITHOUT_EFFECT =
+            "\n\nData on disk is not encrypted. Stored without effect: encryption settings, data protection"
+                    + " policies, MonthlySpendLimit.";
+
+    private static final long CLOCK_MILLIS_SHOWN = 500;
+
+    @Mixin
+    private Cluster cluster;
+
+    @Option(
+            names = "--check",
+            description = "Exits with 4 unless every node is reachable and has all its replicas, and every tablet has a"
+                    + " leader.")
+    private boolean check;
+
+    @Override
+    public Integer call() {
+        return cluster.call((client, out) -> {
+            ClusterInfo nodes = client.admin().cluster();
+            List<TabletInfo> tablets = client.admin().tablets();
+            Readiness readiness = Readiness.of(nodes, tablets);
+            out.print(
+                    () -> object(nodes, tablets),
+                    () -> "cluster " + nodes.clusterId() + aws(nodes) + "\n\n" + nodes(nodes, readiness) + "\n\n"
+                            + tablets(tablets) + advice(readiness) + upgradeAdvice(nodes, tablets) + WITHOUT_EFFECT);
+            return check && !readiness.ready() ? ExitCode.CONDITION : ExitCode.OK;
+        });
+    }
+
+    private static String aws(ClusterInfo cluster) {
+        return switch (cluster.awsAccess()) {
+            case "" -> "";
+            case "DEVELOPMENT" -> "\naccess: development mode, accepts any credentials or none, on loopback only";
+            default -> "\naccess: requires access keys, see sluice key list";
+        };
+    }
+
+    private static String advice(Readiness readiness) {
+        return readiness.incomplete().isEmpty()
+                ? ""
+                : "\n\nreplicas are missing on " + String.join(" and ", readiness.incomplete())
+                        + ": this is normal while nodes or tablets are added; otherwise the node has lost data,"
+                        + " and its /readyz"
+                        + " and log explain what to do";
+    }
+
+    private static String upgradeAdvice(ClusterInfo cluster, List<TabletInfo> tablets) {
+        int inForce = tablets.stream().mapToInt(TabletInfo::format).max().orElse(0);
+        return inForce > 0 && cluster.nodes().stream().allMatch(node -> node.format() > inForce)
+                ? "\n\nall nodes are upgraded; 'sluice cluster finalize' enables the new features and ends the way back"
+                : "";
+    }
+
+    private static String nodes(ClusterInfo cluster, Readiness readiness) {
+        return Output.table(
+                List.of("NODE", "STATE", "GRPC", "HTTP", "LEADERS", "REPLICAS", "UPTIME", "CLOCK", "VERSION", "FORMAT"),
+                cluster.nodes().stream()
+                        .map(node -> List.of(
+                                node.nodeId(),
+                                state(node, readiness),
+                                node.grpcAddress(),
+                                node.httpAddress(),
+                                Integer.toString(node.tabletsLed()),
+                                Integer.toString(node.tabletsHeld()),
+                                node.reachable() ? uptime(node.uptime().toSeconds()) : "-",
+                                node.reachable() ? clock(node.clockDifference()) : "-",
+                                node.version(),
+                                format(node.format())))
+                        .toList());
+    }
+
+    private static String state(ClusterInfo.Node node, Readiness readiness) {
+        if (!node.reachable()) {
+            return "unreachable";
+        }
+        if (readiness.incomplete().contains(node.nodeId())) {
+            return "incomplete";
+        }
+        return node.draining() ? "draining" : "up";
+    }
+
+    /** Small differences are normal and shown as {@code ok}. */
+    private static String clock(Duration difference) {
+        return difference.abs().toMillis() < CLOCK_MILLIS_SHOWN
+                ? "ok"
+                : String.format(Locale.ROOT, "%+.1f s", difference.toMillis() / 1000.0);
+    }
+
+    private static String uptime(long seconds) {
+        if (seconds < 60) {
+            return seconds + " s";
+        }
+        return seconds < 3600 ? seconds / 60 + " min" : seconds / 3600 + " h " + seconds % 3600 / 60 + " min";
+    }
+
+    private static String tablets(List<TabletInfo> tablets) {
+        return Output.table(
+                List.of("TABLET", "LEADER", "TERM", "RESOURCES", "COMMITTED", "FORMAT", "REPLICAS (ENTRIES BEHIND)"),
+                tablets.stream()
+                        .map(tablet -> List.of(
+                                tablet.tabletId() == 0 ? "0 (catalog)" : Integer.toString(tablet.tabletId()),
+                                tablet.leaderNodeId().isEmpty() ? "none" : tablet.leaderNodeId(),
+                                Long.toString(tablet.term()),
+                                Long.toString(tablet.resources()),
+                                Long.toString(tablet.replicas().stream()
+                                        .mapToLong(TabletInfo.Replica::commitIndex)
+                                        .max()
+                                        .orElse(0)),
+                                format(tablet.format()),
+                                tablet.replicas().stream()
+                                        .map(StatusCommand::replica)
+                                        .collect(Collectors.joining("  "))))
+                        .toList());
+    }
+
+    private static String format(int format) {
+        return format == 0 ? "-" : Integer.toString(format);
+    }
+
+    private static String replica(TabletInfo.Replica replica) {
+        return replica.nodeId() + ":" + (replica.reachable() ? Long.toString(replica.lagEntries()) : "unreachable");
+    }
+
+    private static Map<String, Object> object(ClusterInfo cluster, List<TabletInfo> tablets) {
+        Map<String, Object> object = new LinkedHashMap<>();
+        object.put("cluster_id", cluster.clusterId());
+        object.put("aws_access", cluster.awsAccess());
+        object.put("ready", Readiness.of(cluster, tablets).ready());
+        object.put("nodes", cluster.nodes().stream().map(StatusCommand::object).toList());
+        object.put("tablets", tablets.stream().map(StatusCommand::object).toList());
+        return object;
+    }
+
+    private static Map<String, Object> object(ClusterInfo.Node node) {
+        Map<String, Object> object = new LinkedHashMap<>();
+        object.put("node_id", node.nodeId());
+        object.put("grpc_address", node.grpcAddress());
+        object.put("http_address", node.httpAddress());
+        object.put("peer_address", node.peerAddress());
+        object.put("reachable", node.reachable());
+        object.put("draining", node.draining());
+        object.put("tablets_led", node.tabletsLed());
+        object.put("tablets_held", node.tabletsHeld());
+        object.put("uptime_ms", node.uptime().toMillis());
+        object.put("version", node.version());
+        object.put("format", node.format());
+        object.put("clock_difference_ms", node.clockDifference().toMillis());
+        return object;
+    }
+
+    private static Map<String, Object> object(TabletInfo tablet) {
+        Map<String, Object> object = new LinkedHashMap<>();
+        object.put("tablet_id", tablet.tabletId());
+        object.put("leader_node_id", tablet.leaderNodeId());
+        object.put("term", tablet.term());
+        object.put("resources", tablet.resources());
+        object.put("format", tablet.format());
+        object.put(
+                "replicas",
+                tablet.replicas().stream().map(StatusCommand::object).toList());
+        return object;
+    }
+
+    private static Map<String, Object> object(TabletInfo.Replica replica) {
+        Map<String, Object> object = new LinkedHashMap<>();
+        object.put("node_id", replica.nodeId());
+        object.put("reachable", replica.reachable());
+        object.put("role", replica.role());
+        object.put("commit_index", replica.commitIndex());
+        object.put("applied_index", replica.appliedIndex());
+        object.put("snapshot_index", replica.snapshotIndex());
+        object.put("lag_entries", replica.lagEntries());
+        return object;
+    }
+}

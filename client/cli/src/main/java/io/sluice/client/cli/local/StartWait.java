@@ -1,0 +1,85 @@
+package io.sluice.client.cli.local;
+
+import io.sluice.client.SluiceClient;
+import io.sluice.client.SluiceException;
+import io.sluice.client.cli.admin.Readiness;
+import io.sluice.client.cli.support.CommandFailure;
+import io.sluice.client.cli.support.ExitCode;
+import io.sluice.client.cli.support.GlobalOptions;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Waits for starting nodes. A start may take any time, as long as something shows that it goes on. */
+final class StartWait {
+    private static final long QUIET_SECONDS_MAX = 60;
+    private static final long POLL_MILLIS = 200;
+    private static final Duration CALL = Duration.ofSeconds(5);
+
+    private String lastSigns = "";
+    private long lastSeconds;
+
+    /** Returns when the started nodes serve, so many nodes are reachable, and every tablet has a leader. */
+    void await(LocalCluster cluster, GlobalOptions options, List<LocalNode> started, int reachable)
+            throws IOException, InterruptedException {
+        options.useEnvironment(cluster.environment(Map.of()));
+        String logs = cluster.installation().name() + " logs ";
+        try (SluiceClient client = options.open(CALL)) {
+            while (true) {
+                TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+                String signs = starting(started, logs);
+                signs = signs.isEmpty() ? missing(client, reachable) : signs;
+                if (signs.isEmpty()) {
+                    return;
+                }
+                if (!goesOn(signs, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime()))) {
+                    throw new CommandFailure(
+                            ExitCode.ERROR,
+                            "the cluster is not ready, and nothing has changed for " + QUIET_SECONDS_MAX + " s ("
+                                    + signs + "); see: " + logs + "N");
+                }
+            }
+        }
+    }
+
+    boolean goesOn(String signs, long nowSeconds) {
+        if (!signs.equals(lastSigns)) {
+            lastSigns = signs;
+            lastSeconds = nowSeconds;
+        }
+        return nowSeconds - lastSeconds < QUIET_SECONDS_MAX;
+    }
+
+    /** The nodes that do not listen yet, and for how long they have computed. */
+    private static String starting(List<LocalNode> nodes, String logs) throws IOException {
+        List<String> signs = new ArrayList<>();
+        for (LocalNode node : nodes) {
+            Optional<String> cpuTime = node.cpuTime();
+            if (cpuTime.isEmpty()) {
+                throw new CommandFailure(
+                        ExitCode.ERROR,
+                        "node " + node.number() + " ended while it started; all it said: " + logs + node.number() + "\n"
+                                + LocalNode.output(
+                                        List.of("tail", "-n", "5", node.log().toString())));
+            }
+            if (!node.listens()) {
+                signs.add("node " + node.number() + " does not listen after " + cpuTime.get() + " of CPU");
+            }
+        }
+        return String.join(", ", signs);
+    }
+
+    private static String missing(SluiceClient client, int reachable) {
+        try {
+            Readiness readiness =
+                    Readiness.of(client.admin().cluster(), client.admin().tablets());
+            return readiness.ready(reachable) ? "" : readiness.toString();
+        } catch (SluiceException e) {
+            return "no node tells the state of the tablets";
+        }
+    }
+}

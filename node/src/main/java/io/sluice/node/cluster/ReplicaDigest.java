@@ -1,7 +1,0 @@
-package io.sluice.node.cluster;
-
-import io.sluice.node.raft.LogPosition;
-import io.sluice.node.state.StateDigest;
-
-/** A digest of a replica's rows at a log position; equal digests mean equal replicas. */
-public record ReplicaDigest(LogPosition position, StateDigest state) {}

@@ -1,0 +1,91 @@
+package io.sluice.node.cluster.peer;
+
+import io.netty.util.Timeout;
+import io.netty.util.Timer;
+import io.sluice.node.command.codec.MembershipCodec;
+import io.sluice.node.model.NodeId;
+import io.sluice.peer.v1.StatusRequest;
+import io.sluice.peer.v1.StatusResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
+import java.util.function.LongSupplier;
+
+/** Which other nodes this node can currently reach, determined by continuous status requests. */
+public final class Reachability implements AutoCloseable {
+    private static final long ASK_MILLIS = 500;
+
+    /** A node that has not answered for this long counts as unreachable; meanwhile the others elect a new leader. */
+    public static final long SILENT_MILLIS = 2_500;
+
+    private final Members members;
+    private final LongSupplier nanoClock;
+    private final Map<NodeId, Long> heardNanos = new ConcurrentHashMap<>();
+    private final Set<NodeId> asking = ConcurrentHashMap.newKeySet();
+    private volatile boolean closed;
+
+    /** Initially considers every node reachable. */
+    public Reachability(Members members, LongSupplier nanoClock) {
+        this.members = members;
+        this.nanoClock = nanoClock;
+        members.others().forEach(this::answered);
+    }
+
+    /**
+     * Starts polling.
+     *
+     * @param listener called for each answer, on a thread that must not block; false if another node has answered
+     */
+    public void start(PeerLinks links, Timer timer, BiPredicate<NodeId, StatusResponse> listener) {
+        if (closed) {
+            return;
+        }
+        heardNanos.keySet().retainAll(members.others());
+        members.others().stream().filter(asking::add).forEach(node -> ask(node, links, listener));
+        Timeout unused = timer.newTimeout(timeout -> start(links, timer, listener), ASK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private void ask(NodeId node, PeerLinks links, BiPredicate<NodeId, StatusResponse> listener) {
+        StatusRequest request = StatusRequest.newBuilder()
+                .setMember(MembershipCodec.toRecord(members.address(members.self())))
+                .build();
+        var unused = links.to(node).status(request, SILENT_MILLIS).whenComplete((status, failure) -> {
+            asking.remove(node);
+            if (failure == null && listener.test(node, status)) {
+                answered(node);
+            }
+        });
+    }
+
+    /** Records an answer of a node. */
+    void answered(NodeId node) {
+        heardNanos.put(node, nanoClock.getAsLong());
+    }
+
+    /** The reachable nodes, including this one. */
+    public Set<NodeId> reached() {
+        long nowNanos = nanoClock.getAsLong();
+        Set<NodeId> reached = new TreeSet<>(Set.of(members.self()));
+        heardNanos.forEach((node, heard) -> {
+            if (TimeUnit.NANOSECONDS.toMillis(nowNanos - heard) < SILENT_MILLIS) {
+                reached.add(node);
+            }
+        });
+        return reached;
+    }
+
+    /** True if this node cannot reach a majority. It can then serve nothing, but other nodes may. */
+    public boolean cutOff() {
+        List<NodeId> voters = members.voters();
+        return 2 * reached().stream().filter(voters::contains).count() <= voters.size();
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

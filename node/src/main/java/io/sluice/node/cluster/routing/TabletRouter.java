@@ -1,0 +1,292 @@
+package io.sluice.node.cluster.routing;
+
+import io.netty.util.Timeout;
+import io.netty.util.Timer;
+import io.sluice.node.cluster.peer.Failures;
+import io.sluice.node.cluster.peer.ForwardedCommand;
+import io.sluice.node.cluster.peer.Members;
+import io.sluice.node.cluster.peer.PeerLinks;
+import io.sluice.node.cluster.peer.Reachability;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
+import io.sluice.node.command.Command;
+import io.sluice.node.command.Query;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.codec.EntryCodec;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.NodeId;
+import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.api.ProposeFailure;
+import io.sluice.node.raft.api.Tablets;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Routes calls to the leader of their tablet. This node holds a replica of every tablet and so knows its leader. If
+ * that knowledge is outdated or there is no leader, the call is retried after a short pause with the same request id
+ * until its deadline. If this node cannot reach the leader, the call fails earlier, because other nodes may still reach
+ * it.
+ */
+public final class TabletRouter implements Router {
+    private static final long PAUSE_MILLIS_FIRST = 10;
+    private static final long PAUSE_MILLIS_MAX = 200;
+    private static final long RETRY_MILLIS = 500;
+
+    /** Longer than an election. If no leader is reachable for this long, the caller should try another node. */
+    private static final long LEADERLESS_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final Members members;
+    private final Tablets tablets;
+    private final LocalTablets local;
+    private final PeerLinks links;
+    private final CatalogCache catalog;
+    private final Reachability reachability;
+    private final Timer timer;
+
+    /**
+     * @param timer ends calls at their deadline
+     */
+    public TabletRouter(
+            Members members,
+            Tablets tablets,
+            LocalTablets local,
+            PeerLinks links,
+            CatalogCache catalog,
+            Reachability reachability,
+            Timer timer) {
+        this.members = members;
+        this.tablets = tablets;
+        this.local = local;
+        this.links = links;
+        this.catalog = catalog;
+        this.reachability = reachability;
+        this.timer = timer;
+    }
+
+    @Override
+    public CompletableFuture<Reply> execute(
+            TabletId tablet, RequestId requestId, Command command, long deadlineNanos, OptionalLong waitMillis) {
+        if (command.formatMin() > tablets.format(tablet)) {
+            return laterFormat(tablet, command.formatMin());
+        }
+        Bytes item = new Bytes(EntryCodec.encodeItem(requestId, command));
+        long begunNanos = System.nanoTime();
+        CompletableFuture<Void> callerGone = new CompletableFuture<>();
+        Attempt attempt = new Attempt(tablet, deadlineNanos, leader -> {
+            long spentMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos);
+            OptionalLong waitLeft = waitMillis.isPresent()
+                    ? OptionalLong.of(Math.max(0, waitMillis.getAsLong() - spentMillis))
+                    : OptionalLong.empty();
+            ForwardedCommand call = new ForwardedCommand(requestId, command, item, deadlineNanos, waitLeft, callerGone);
+            return leader.equals(members.self())
+                    ? local.execute(tablet, call)
+                    : links.to(leader).execute(tablet, call);
+        });
+        if (command.polledResource().isPresent()) {
+            attempt.unheard =
+                    Optional.of(new AbandonedPoll(callerGone, reply -> undo(tablet, requestId, command, reply)));
+        }
+        attempt.start();
+        return attempt.result;
+    }
+
+    @Override
+    public CompletableFuture<Reply> query(TabletId tablet, Query query, long deadlineNanos) {
+        if (query.formatMin() > tablets.format(tablet)) {
+            return laterFormat(tablet, query.formatMin());
+        }
+        return begin(
+                tablet,
+                deadlineNanos,
+                leader -> leader.equals(members.self())
+                        ? local.query(tablet, query)
+                        : links.to(leader).query(tablet, query, deadlineNanos));
+    }
+
+    @Override
+    public Optional<CatalogReply.Placed> known(ResourceName name) {
+        return catalog.placed(name);
+    }
+
+    @Override
+    public CatalogReply.IdMasks idMasks(ResourceId resource) {
+        return catalog.idMasks(resource);
+    }
+
+    @Override
+    public CompletableFuture<Reply> locate(ResourceName name, long deadlineNanos) {
+        Optional<CatalogReply.Placed> known = known(name);
+        return known.isPresent()
+                ? CompletableFuture.completedFuture(known.get())
+                : query(TabletId.CATALOG, new CatalogQuery.Locate(name), deadlineNanos);
+    }
+
+    @Override
+    public TabletId decoyTablet(ResourceName name) {
+        return catalog.cluster().map(cluster -> DecoyTablets.of(cluster, name)).orElse(TabletId.CATALOG);
+    }
+
+    @Override
+    public int format(TabletId tablet) {
+        return tablets.format(tablet);
+    }
+
+    @Override
+    public Optional<NodeId> leaderOf(TabletId tablet) {
+        return tablets.leads(tablet)
+                ? Optional.of(members.self())
+                : tablets.leaderOf(tablet).filter(members::hasAddress);
+    }
+
+    /** Fails without sending the call: a leader with an earlier release would end the stream and all calls on it. */
+    private CompletableFuture<Reply> laterFormat(TabletId tablet, int formatMin) {
+        return CompletableFuture.failedFuture(ProposeFailure.laterFormat(tablet, formatMin, tablets.format(tablet)));
+    }
+
+    private CompletableFuture<Reply> begin(
+            TabletId tablet, long deadlineNanos, Function<NodeId, CompletableFuture<Reply>> step) {
+        Attempt attempt = new Attempt(tablet, deadlineNanos, step);
+        attempt.start();
+        return attempt.result;
+    }
+
+    /**
+     * How to end a long poll whose caller has gone.
+     *
+     * @param callerGone completed to inform the leader
+     * @param undo receives the reply, which still arrives
+     */
+    private record AbandonedPoll(CompletableFuture<Void> callerGone, Consumer<Reply> undo) {}
+
+    /** One call with its retries. */
+    private final class Attempt {
+        private final TabletId tablet;
+        private final long deadlineNanos;
+        private final Function<NodeId, CompletableFuture<Reply>> step;
+        private final CompletableFuture<Reply> result = new CompletableFuture<>();
+        private volatile CompletableFuture<Reply> current = CompletableFuture.completedFuture(Reply.Done.DONE);
+        private long pauseMillis = PAUSE_MILLIS_FIRST;
+        private long triedNanos;
+        private long troubledNanos;
+        private volatile String trouble = "no leader is known";
+        /** Set before the start; empty for calls that are simply cancelled when their caller goes. */
+        private Optional<AbandonedPoll> unheard = Optional.empty();
+
+        Attempt(TabletId tablet, long deadlineNanos, Function<NodeId, CompletableFuture<Reply>> step) {
+            this.tablet = tablet;
+            this.deadlineNanos = deadlineNanos;
+            this.step = step;
+        }
+
+        void start() {
+            Timeout deadline = timer.newTimeout(
+                    timeout -> expire(), Math.max(1, deadlineNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
+            var unused = result.whenComplete((reply, failure) -> {
+                deadline.cancel();
+                if (result.isCancelled()) {
+                    drop(current);
+                }
+            });
+            tryOnce();
+        }
+
+        /**
+         * Handles a cancelled call. A long poll is asked to end instead of being cancelled, because messages it has
+         * received must be returned.
+         */
+        private void drop(CompletableFuture<Reply> attempt) {
+            unheard.ifPresentOrElse(poll -> poll.callerGone().complete(null), () -> attempt.cancel(false));
+        }
+
+        private void expire() {
+            if (result.completeExceptionally(
+                    ProposeFailure.timedOut("no answer from " + tablet + " in time: " + trouble))) {
+                current.cancel(false);
+            }
+        }
+
+        private void tryOnce() {
+            if (result.isDone()) {
+                return;
+            }
+            // After a freeze of the process this can run before the deadline's timer; the caller has already given up.
+            triedNanos = System.nanoTime();
+            if (deadlineNanos - triedNanos <= 0) {
+                expire();
+                return;
+            }
+            Optional<NodeId> leader = leaderOf(tablet);
+            if (leader.isEmpty()) {
+                pause("no leader is known");
+                return;
+            }
+            CompletableFuture<Reply> reply = step.apply(leader.get());
+            current = reply;
+            if (!leader.get().equals(members.self())) {
+                watch(leader.get(), reply);
+            }
+            var unused = reply.whenComplete((done, thrown) -> {
+                if (thrown == null) {
+                    if (!result.complete(done) && result.isCancelled()) {
+                        unheard.ifPresent(poll -> poll.undo().accept(done));
+                    }
+                } else if (!result.isDone()) {
+                    failed(Failures.of(thrown));
+                }
+            });
+            if (result.isCancelled()) {
+                drop(reply);
+            }
+        }
+
+        /** Checks periodically whether leadership has moved, because a frozen node does not report that it lost it. */
+        private void watch(NodeId asked, CompletableFuture<Reply> reply) {
+            var unused = timer.newTimeout(
+                    timeout -> {
+                        if (reply.isDone()) {
+                            return;
+                        }
+                        Optional<NodeId> leader = leaderOf(tablet);
+                        if (leader.isPresent() && !leader.get().equals(asked)) {
+                            // Triggers the retry.
+                            reply.completeExceptionally(ProposeFailure.unknown(asked + " no longer leads " + tablet));
+                        } else {
+                            watch(asked, reply);
+                        }
+                    },
+                    RETRY_MILLIS,
+                    TimeUnit.MILLISECONDS);
+        }
+
+        private void failed(ProposeFailure failure) {
+            switch (failure.kind()) {
+                case NOT_LEADER, UNKNOWN -> pause(String.valueOf(failure.getMessage()));
+                case OVERLOADED, DISK_FULL, TIMED_OUT, NOT_UNDERSTOOD, CUT_OFF -> result.completeExceptionally(failure);
+            }
+        }
+
+        private void pause(String why) {
+            long nowNanos = System.nanoTime();
+            // A long poll that the leader held for a long time had no trouble until now.
+            if (pauseMillis == PAUSE_MILLIS_FIRST || nowNanos - triedNanos >= LEADERLESS_NANOS) {
+                troubledNanos = nowNanos;
+            }
+            if (reachability.cutOff() || nowNanos - troubledNanos >= LEADERLESS_NANOS) {
+                result.completeExceptionally(ProposeFailure.cutOff("this node cannot reach the leader of " + tablet
+                        + "; it reaches " + reachability.reached() + ": " + why));
+                return;
+            }
+            trouble = why;
+            long millis = pauseMillis;
+            pauseMillis = Math.min(PAUSE_MILLIS_MAX, 2 * pauseMillis);
+            var unused = timer.newTimeout(timeout -> tryOnce(), millis, TimeUnit.MILLISECONDS);
+        }
+    }
+}

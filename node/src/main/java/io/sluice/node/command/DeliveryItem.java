@@ -1,8 +1,0 @@
-package io.sluice.node.command;
-
-/**
- * A record of a journal on its way to other resources.
- *
- * @param number its number in the journal
- */
-public record DeliveryItem(long number, Bytes payload, String groupId) {}

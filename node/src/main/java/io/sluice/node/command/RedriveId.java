@@ -1,6 +1,0 @@
-package io.sluice.node.command;
-
-import io.sluice.node.model.ResourceId;
-
-/** A redrive: the queue that messages leave, and the number of the move task there. */
-public record RedriveId(ResourceId queue, long number) {}

@@ -1,8 +1,0 @@
-package io.sluice.node.command;
-
-/**
- * A place in a shard.
- *
- * @param next number of the first record to read
- */
-public record ShardPosition(int shard, long next) {}

@@ -1,0 +1,131 @@
+package io.sluice.node.edge.stream.group;
+
+import io.grpc.ServerServiceDefinition;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.ServerCalls;
+import io.grpc.stub.StreamObserver;
+import io.sluice.api.v1.ConsumeStreamRequest;
+import io.sluice.api.v1.ConsumeStreamResponse;
+import io.sluice.api.v1.ConsumerGroupServiceGrpc;
+import io.sluice.node.command.ConsumerQuery;
+import io.sluice.node.command.ConsumerReply;
+import io.sluice.node.edge.access.Caller;
+import io.sluice.node.edge.resource.ServiceBinder;
+import io.sluice.node.edge.resource.ServiceEndpoint;
+import io.sluice.node.model.NodeId;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.Pipe;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Serves {@code ConsumerGroupService}, and makes this node a member of every pipe. Never blocks. */
+public final class GroupEndpoint implements ServiceEndpoint {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupEndpoint.class);
+    private static final int CALLS_MAX = 5_000;
+    private static final int TICKS_PER_PIPE_CHECK = 4;
+
+    private final GroupServices services;
+    private final NodeId node;
+    private final GroupSessions sessions;
+    private final Set<ConsumeCall> calls = ConcurrentHashMap.newKeySet();
+    private final Map<Pipe, PipeWorker> workers = new ConcurrentHashMap<>();
+    private CompletableFuture<Void> pipeCheck = CompletableFuture.allOf();
+    private long ticks;
+    private volatile boolean stopping;
+
+    public GroupEndpoint(GroupServices services, NodeId node) {
+        this.services = services;
+        this.node = node;
+        this.sessions = new GroupSessions(services);
+    }
+
+    public void start() {
+        var unused = services.parts()
+                .timer()
+                .scheduleWithFixedDelay(this::tick, 0, GroupSession.TICK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public ServerServiceDefinition bindService() {
+        GroupOperations groups = new GroupOperations(services);
+        PipeOperations pipes = new PipeOperations(services);
+        ServiceBinder service =
+                services.parts().binder(ConsumerGroupServiceGrpc.getServiceDescriptor(), ResourceKind.STREAM);
+        service.unary(ConsumerGroupServiceGrpc.getListConsumerGroupsMethod(), groups::list);
+        service.unary(ConsumerGroupServiceGrpc.getDescribeConsumerGroupMethod(), groups::describe);
+        service.unary(ConsumerGroupServiceGrpc.getResetConsumerGroupMethod(), groups::reset);
+        service.unary(ConsumerGroupServiceGrpc.getDeleteConsumerGroupMethod(), groups::delete);
+        service.unary(ConsumerGroupServiceGrpc.getCreatePipeMethod(), pipes::create);
+        service.unary(ConsumerGroupServiceGrpc.getListPipesMethod(), pipes::list);
+        service.unary(ConsumerGroupServiceGrpc.getDeletePipeMethod(), pipes::delete);
+        return service.streaming(
+                        ConsumerGroupServiceGrpc.getConsumeStreamMethod(),
+                        (call, headers) ->
+                                ServerCalls.<ConsumeStreamRequest, ConsumeStreamResponse>asyncBidiStreamingCall(
+                                                responses -> open(
+                                                        () -> services.parts()
+                                                                .callers()
+                                                                .of(headers, call.getAttributes()),
+                                                        responses))
+                                        .startCall(call, headers))
+                .build();
+    }
+
+    @Override
+    public void stopWaiting() {
+        stopping = true;
+        calls.forEach(call -> call.stop("The node is stopping."));
+        workers.values().forEach(PipeWorker::stop);
+    }
+
+    private ConsumeCall open(
+            Supplier<CompletableFuture<Caller>> caller, StreamObserver<ConsumeStreamResponse> responses) {
+        ConsumeCall call = new ConsumeCall(
+                services, sessions, caller, (ServerCallStreamObserver<ConsumeStreamResponse>) responses);
+        calls.add(call);
+        call.start();
+        if (stopping || calls.size() > CALLS_MAX) {
+            call.stop(stopping ? "The node is stopping." : "A node serves at most " + CALLS_MAX + " members.");
+        }
+        return call;
+    }
+
+    private void tick() {
+        if (stopping) {
+            return;
+        }
+        try {
+            calls.removeIf(ConsumeCall::isClosed);
+            calls.forEach(ConsumeCall::tick);
+            sessions.tick();
+            if (++ticks % TICKS_PER_PIPE_CHECK == 0 && pipeCheck.isDone()) {
+                pipeCheck = CompletableFuture.runAsync(
+                        this::joinPipes, services.local().readers());
+            }
+        } catch (RuntimeException e) {
+            LOG.warn("cannot serve consumer groups now, will retry", e);
+        }
+    }
+
+    private void joinPipes() {
+        workers.values().removeIf(PipeWorker::hasEnded);
+        for (Pipe pipe : services.local()
+                .read(TabletId.CATALOG, new ConsumerQuery.ListPipes(), ConsumerReply.Pipes.class)
+                .map(ConsumerReply.Pipes::pipes)
+                .orElse(List.of())) {
+            if (!workers.containsKey(pipe)) {
+                PipeWorker worker = new PipeWorker(services, pipe);
+                workers.put(pipe, worker);
+                worker.start(sessions, node);
+            }
+        }
+    }
+}

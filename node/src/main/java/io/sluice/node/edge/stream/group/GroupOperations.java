@@ -1,0 +1,162 @@
+package io.sluice.node.edge.stream.group;
+
+import io.sluice.api.v1.DeleteConsumerGroupRequest;
+import io.sluice.api.v1.DeleteConsumerGroupResponse;
+import io.sluice.api.v1.DescribeConsumerGroupRequest;
+import io.sluice.api.v1.DescribeConsumerGroupResponse;
+import io.sluice.api.v1.GroupShard;
+import io.sluice.api.v1.ListConsumerGroupsRequest;
+import io.sluice.api.v1.ListConsumerGroupsResponse;
+import io.sluice.api.v1.ResetConsumerGroupRequest;
+import io.sluice.api.v1.ResetConsumerGroupResponse;
+import io.sluice.api.v1.ShardReset;
+import io.sluice.node.command.ConsumerCommand;
+import io.sluice.node.command.ConsumerQuery;
+import io.sluice.node.command.ConsumerReply;
+import io.sluice.node.command.StreamQuery;
+import io.sluice.node.command.StreamReply;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.ApiOperation;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.stream.shard.SequenceNumber;
+import io.sluice.node.edge.stream.shard.ShardIds;
+import io.sluice.node.edge.stream.shard.ShardMap;
+import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.model.stream.ConsumerGroup;
+import io.sluice.node.model.stream.GroupMember;
+import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.model.stream.ShardLease;
+import io.sluice.node.model.stream.ShardPosition;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+
+/** Lists, shows, resets and deletes consumer groups. */
+record GroupOperations(GroupServices services) {
+    CompletableFuture<ListConsumerGroupsResponse> list(ApiCall call, ListConsumerGroupsRequest request) {
+        return services.stream(call, request.getStreamName())
+                .thenCompose(stream -> services.query(
+                        call, stream, new ConsumerQuery.ListGroups(stream.id()), ConsumerReply.Groups.class))
+                .thenApply(groups -> ListConsumerGroupsResponse.newBuilder()
+                        .addAllGroupNames(groups.names())
+                        .build());
+    }
+
+    CompletableFuture<DescribeConsumerGroupResponse> describe(ApiCall call, DescribeConsumerGroupRequest request) {
+        GroupServices.checked("groupName", request.getGroupName().replaceFirst("^" + Pipe.GROUP_PREFIX, ""));
+        return withGroup(
+                call,
+                request.getStreamName(),
+                request.getGroupName(),
+                (map, found) -> GroupServices.eachShard(
+                                found.leases().stream()
+                                        .filter(lease -> map.has(lease.shard()))
+                                        .toList(),
+                                lease -> lag(call, map, lease.shard(), lease.next())
+                                        .thenApply(lag -> shown(map, found.group(), lease, lag)))
+                        .thenApply(shards -> DescribeConsumerGroupResponse.newBuilder()
+                                .addAllMemberNames(found.group().members().stream()
+                                        .map(GroupMember::name)
+                                        .sorted()
+                                        .toList())
+                                .addAllShards(shards)
+                                .build()));
+    }
+
+    CompletableFuture<ResetConsumerGroupResponse> reset(ApiCall call, ResetConsumerGroupRequest request) {
+        String group = GroupServices.checked("groupName", request.getGroupName());
+        return withGroup(call, request.getStreamName(), group, (map, found) -> {
+            LocatedResource stream = map.stream();
+            List<Integer> shards = request.getShardId().isEmpty()
+                    ? map.indexes()
+                    : List.of(StreamErrors.shardIndex(stream.name(), request.getShardId()));
+            return services.positions(call, map, shards, request.getPosition())
+                    .thenCompose(positions -> preview(call, map, found.leases(), positions)
+                            .thenCompose(response -> request.getDryRun()
+                                    ? CompletableFuture.completedFuture(response)
+                                    : services.routing()
+                                            .change(
+                                                    call,
+                                                    stream,
+                                                    request.getRequestId(),
+                                                    ApiOperation.RESET_CONSUMER_GROUP,
+                                                    new ConsumerCommand.Reset(stream.id(), group, positions))
+                                            .thenApply(done -> response)));
+        });
+    }
+
+    CompletableFuture<DeleteConsumerGroupResponse> delete(ApiCall call, DeleteConsumerGroupRequest request) {
+        String group = GroupServices.checked("groupName", request.getGroupName());
+        return services.stream(call, request.getStreamName())
+                .thenCompose(stream -> services.routing()
+                        .change(
+                                call,
+                                stream,
+                                request.getRequestId(),
+                                ApiOperation.DELETE_CONSUMER_GROUP,
+                                new ConsumerCommand.Delete(stream.id(), group)))
+                .thenApply(done -> DeleteConsumerGroupResponse.getDefaultInstance());
+    }
+
+    private CompletableFuture<ResetConsumerGroupResponse> preview(
+            ApiCall call, ShardMap map, List<ShardLease> leases, List<ShardPosition> positions) {
+        Map<Integer, Long> checkpoints = leases.stream().collect(Collectors.toMap(ShardLease::shard, ShardLease::next));
+        return GroupServices.eachShard(
+                        positions,
+                        to -> lag(call, map, to.shard(), checkpoints.getOrDefault(to.shard(), 0L))
+                                .thenCombine(
+                                        lag(call, map, to.shard(), to.next()),
+                                        (before, after) -> ShardReset.newBuilder()
+                                                .setShardId(ShardIds.of(to.shard()))
+                                                .setRepeatedRecords(Math.max(0, before.first() - after.first()))
+                                                .setSkippedRecords(Math.max(0, after.first() - before.first()))
+                                                .build()))
+                .thenApply(shards -> ResetConsumerGroupResponse.newBuilder()
+                        .addAllShards(shards)
+                        .build());
+    }
+
+    private <R> CompletableFuture<R> withGroup(
+            ApiCall call,
+            String name,
+            String group,
+            BiFunction<ShardMap, ConsumerReply.Described, CompletableFuture<R>> work) {
+        return services.stream(call, name)
+                .thenCompose(stream -> services.query(
+                                call,
+                                stream,
+                                new ConsumerQuery.Describe(stream.id(), group),
+                                ConsumerReply.Described.class)
+                        .thenCompose(found -> services.routing()
+                                .maps()
+                                .load(stream, call.deadlineNanos())
+                                .thenCompose(map -> work.apply(map, found))));
+    }
+
+    private CompletableFuture<StreamReply.Lag> lag(ApiCall call, ShardMap map, int shard, long next) {
+        return services.routing()
+                .query(
+                        call,
+                        map.tabletOf(shard),
+                        new StreamQuery.Lag(map.stream().id(), shard, next))
+                .thenApply(reply -> StreamErrors.expect(
+                        StreamReply.Lag.class, reply, map.stream().name()));
+    }
+
+    private static GroupShard shown(ShardMap map, ConsumerGroup group, ShardLease lease, StreamReply.Lag lag) {
+        return GroupShard.newBuilder()
+                .setShardId(ShardIds.of(lease.shard()))
+                .setState(lease.state().name())
+                .setOwner(group.member(lease.owner()).map(GroupMember::name).orElse(""))
+                .setFencingNumber(lease.fencingNumber())
+                .setCheckpoint(
+                        lease.next() <= 1
+                                ? ""
+                                : new SequenceNumber(map.stream().id(), lease.shard(), lease.next() - 1).text())
+                .setLagRecords(lag.records())
+                .setLagMillis(lag.ageMillis())
+                .build();
+    }
+}

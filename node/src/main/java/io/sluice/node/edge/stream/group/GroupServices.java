@@ -1,0 +1,155 @@
+package io.sluice.node.edge.stream.group;
+
+import com.google.common.collect.Lists;
+import io.sluice.api.v1.GetRecordsResponse;
+import io.sluice.api.v1.StartingPosition;
+import io.sluice.node.cluster.routing.Futures;
+import io.sluice.node.command.ConsumerCommand;
+import io.sluice.node.command.ConsumerQuery;
+import io.sluice.node.command.Reply;
+import io.sluice.node.edge.access.Action;
+import io.sluice.node.edge.access.Caller;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.ApiOperation;
+import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.resource.ResourceRouting;
+import io.sluice.node.edge.resource.ServiceParts;
+import io.sluice.node.edge.stream.read.IteratorOperations;
+import io.sluice.node.edge.stream.read.ReadOperations;
+import io.sluice.node.edge.stream.read.RecordPage;
+import io.sluice.node.edge.stream.read.ShardIterator;
+import io.sluice.node.edge.stream.shard.LocalShards;
+import io.sluice.node.edge.stream.shard.ShardMap;
+import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.edge.stream.shard.StreamRouting;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.ShardPosition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** What the operations and the members of consumer groups work with. */
+public record GroupServices(
+        ServiceParts parts,
+        StreamRouting routing,
+        LocalShards local,
+        IteratorOperations iterators,
+        ReadOperations reads,
+        ResourceRouting queues,
+        GroupMeters meters) {
+    /** Shards that one call asks about at once. */
+    private static final int LOOKUPS_MAX = 100;
+
+    private static final Action CONSUME = Action.of(ResourceKind.STREAM, "ConsumeStream");
+    private static final Action READ = Action.of(ResourceKind.STREAM, "GetRecords");
+    private static final Action SEND = Action.of(ResourceKind.QUEUE, "SendMessage");
+    private static final Pattern QUEUE_NAME = Pattern.compile("[\\w.-]{1,80}");
+
+    static String checked(String field, String name) {
+        if (!StreamRouting.NAME.matcher(name).matches()) {
+            throw StreamErrors.violation(field, "satisfy regular expression pattern: " + StreamRouting.NAME);
+        }
+        return name;
+    }
+
+    /** The results, in the order of the shards. */
+    static <T, R> CompletableFuture<List<R>> eachShard(List<T> shards, Function<T, CompletableFuture<R>> ask) {
+        List<R> all = new ArrayList<>();
+        return Futures.inOrder(
+                        Lists.partition(shards, LOOKUPS_MAX),
+                        chunk -> Futures.map(chunk, ask).thenAccept(all::addAll))
+                .thenApply(done -> all);
+    }
+
+    /** One step of a member, with a deadline of its own. */
+    ApiCall step(Caller caller) {
+        return new ApiCall(
+                System.nanoTime() + parts.times().defaultTime().toNanos(),
+                caller,
+                CONSUME,
+                Optional.empty(),
+                true,
+                parts.memory().open(caller.account()));
+    }
+
+    /** A step that needs no permission, or has it already. */
+    ApiCall step() {
+        return step(Caller.development(""));
+    }
+
+    CompletableFuture<LocatedResource> stream(ApiCall call, String name) {
+        return routing.locate(call, routing.name(call, name, ""));
+    }
+
+    /** Policies that were written for AWS cannot name ConsumeStream, so their denial of reading holds too. */
+    CompletableFuture<LocatedResource> readableStream(ApiCall call, String name) {
+        return stream(call, name).thenCompose(stream -> routing.refuseIfDenied(call, READ, stream));
+    }
+
+    /** A queue that the caller may send to. */
+    CompletableFuture<LocatedResource> queue(ApiCall call, String name) {
+        StreamErrors.require(
+                QUEUE_NAME.matcher(name).matches(), "A queue is given by its name, of 1 to 80 characters.");
+        return queues.find(call, SEND, new ResourceName(ResourceKind.QUEUE, call.account(), name))
+                .thenApply(found -> found.orElseThrow(() -> missingQueue(name)));
+    }
+
+    static ApiFailure missingQueue(String name) {
+        return new ApiFailure(ErrorShape.RESOURCE_NOT_FOUND, "Queue " + name + " not found.");
+    }
+
+    CompletableFuture<Reply> execute(ConsumerCommand command) {
+        return routing.execute(
+                step(),
+                TabletId.CATALOG,
+                parts.ids().fresh(ApiOperation.CONSUME_STREAM).only(),
+                command);
+    }
+
+    <R extends Reply> CompletableFuture<R> query(
+            ApiCall call, LocatedResource stream, ConsumerQuery query, Class<R> type) {
+        return routing.query(call, TabletId.CATALOG, query)
+                .thenApply(reply -> StreamErrors.expect(type, reply, stream.name()));
+    }
+
+    /** Where a new group begins in each shard. */
+    CompletableFuture<List<ShardPosition>> beginning(ApiCall call, LocatedResource stream, StartingPosition start) {
+        return start.equals(StartingPosition.getDefaultInstance())
+                ? CompletableFuture.completedFuture(List.of())
+                : routing.maps()
+                        .load(stream, call.deadlineNanos())
+                        .thenCompose(map -> positions(call, map, map.indexes(), start));
+    }
+
+    CompletableFuture<List<ShardPosition>> positions(
+            ApiCall call, ShardMap map, List<Integer> shards, StartingPosition start) {
+        StreamErrors.require(
+                shards.size() == 1 || start.getSequenceNumber().isEmpty(),
+                "A sequence number is a position in one shard only.");
+        return eachShard(
+                shards,
+                shard -> iterators
+                        .seek(call, map, shard, start)
+                        .thenApply(found -> new ShardPosition(shard, found.number())));
+    }
+
+    /** Reads without waiting for records. Empty if the shard has expired. The caller must end the call. */
+    CompletableFuture<Optional<GetRecordsResponse>> read(
+            ApiCall call, LocatedResource stream, ShardPosition from, int countMax) {
+        ShardIterator start = new ShardIterator(stream.name(), stream.id(), from.shard(), from.next(), 0);
+        return routing.maps()
+                .get(stream, call.deadlineNanos())
+                .thenCompose(map -> routing.maps().having(map, from.shard(), call.deadlineNanos()))
+                .thenCompose(map -> map.has(from.shard())
+                        ? reads.readNearby(call, map, new RecordPage(start, countMax, map.encryption()))
+                                .thenApply(Optional::of)
+                        : CompletableFuture.completedFuture(Optional.empty()));
+    }
+}

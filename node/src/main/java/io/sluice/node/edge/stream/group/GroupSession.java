@@ -1,0 +1,272 @@
+package io.sluice.node.edge.stream.group;
+
+import io.sluice.api.v1.CheckpointResult;
+import io.sluice.api.v1.ConsumeStreamResponse;
+import io.sluice.api.v1.Lease;
+import io.sluice.api.v1.ShardCheckpoint;
+import io.sluice.node.command.ConsumerCommand;
+import io.sluice.node.command.ConsumerQuery;
+import io.sluice.node.command.ConsumerReply;
+import io.sluice.node.command.Reply;
+import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.call.Failures;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.model.Format;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.LeaseState;
+import io.sluice.node.model.stream.ShardLease;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * One member of a consumer group, from its joining to its end: follows its leases and stores its checkpoints. What
+ * changes it runs on {@code serial}.
+ */
+final class GroupSession {
+    static final int TICK_MILLIS = 250;
+    static final int TIMEOUT_MILLIS_MIN = 3_000;
+
+    private static final long HAND_OVER_MILLIS = 10_000;
+
+    /** A session outlasts an election, but not a node that is cut off. */
+    private static final long ELECTION_MILLIS = 2_000;
+
+    private final GroupServices services;
+    private final ShardReleases releases;
+    private final LocatedResource stream;
+    private final ConsumerCommand.Join join;
+    private final SessionPeer peer;
+    private final Executor serial;
+    private final ShardPolls polls;
+    private final Map<Lease, OwnedShard> shards = new HashMap<>();
+    private long groupId;
+    private long version;
+    private long ageMillis;
+    private long confirmedMillis;
+    private boolean refreshing;
+    private volatile boolean ended;
+
+    /** {@code join} has been applied. */
+    GroupSession(
+            GroupServices services,
+            ShardReleases releases,
+            LocatedResource stream,
+            ConsumerCommand.Join join,
+            SessionPeer peer,
+            Executor serial) {
+        this.services = services;
+        this.releases = releases;
+        this.stream = stream;
+        this.join = join;
+        this.peer = peer;
+        this.serial = serial;
+        this.polls = new ShardPolls(services, stream, peer, serial);
+    }
+
+    static ApiError unavailable(String why) {
+        return new ApiError(ErrorShape.SERVICE_UNAVAILABLE, why + " Join again.");
+    }
+
+    long memberId() {
+        return join.member().id();
+    }
+
+    /** Known once a shard is assigned. */
+    long groupId() {
+        return groupId;
+    }
+
+    LocatedResource stream() {
+        return stream;
+    }
+
+    boolean hasEnded() {
+        return ended;
+    }
+
+    boolean holds(Lease lease) {
+        return held(lease).isPresent();
+    }
+
+    void poll(Lease lease) {
+        held(lease).filter(OwnedShard::poll).ifPresent(polls::add);
+    }
+
+    void resume() {
+        polls.resume();
+    }
+
+    /** Stores a checkpoint after {@code before} has succeeded, and sends the result. A failure ends the session. */
+    void checkpoint(ShardCheckpoint request, Supplier<CompletableFuture<?>> before) {
+        held(request.getLease())
+                .ifPresentOrElse(
+                        shard -> when(
+                                store(shard, request, before),
+                                reply -> answer(request, reply instanceof Reply.Rejected)),
+                        () -> answer(request, true));
+    }
+
+    private CompletableFuture<Reply> store(
+            OwnedShard shard, ShardCheckpoint request, Supplier<CompletableFuture<?>> before) {
+        LeaseState kept = request.getRelease() ? LeaseState.FREE : LeaseState.OWNED;
+        ConsumerCommand.Checkpoint command = new ConsumerCommand.Checkpoint(
+                stream.id(),
+                join.group(),
+                memberId(),
+                shard.lease().getFencingNumber(),
+                shard.after(request, stream.id()),
+                request.getEndOfShard() ? LeaseState.DONE : kept);
+        if (command.after() != LeaseState.OWNED) {
+            shard.release();
+        }
+        return shard.inOrder(() -> before.get().thenCompose(done -> execute(command)), serial);
+    }
+
+    private CompletableFuture<Reply> execute(ConsumerCommand.Checkpoint command) {
+        return command.after() != LeaseState.OWNED && services.routing().format(TabletId.CATALOG) >= Format.SIXTH
+                ? releases.release(command)
+                : services.execute(command);
+    }
+
+    private void answer(ShardCheckpoint request, boolean fenced) {
+        if (fenced) {
+            services.meters().fenced().increment();
+        }
+        peer.send(ConsumeStreamResponse.newBuilder()
+                .setCheckpointed(CheckpointResult.newBuilder()
+                        .setCheckpoint(request.toBuilder().clearFailure())
+                        .setFenced(fenced))
+                .build());
+    }
+
+    /** Time is counted in ticks, so that a pause of this node ends nothing. Any thread. */
+    void tick() {
+        serial.execute(() -> {
+            ageMillis += TICK_MILLIS;
+            if (ageMillis - confirmedMillis > join.member().timeoutMillis() + ELECTION_MILLIS) {
+                end(unavailable("This node cannot reach the leader of the catalog."));
+            }
+            for (OwnedShard shard : shards.values()) {
+                if (shard.isHeldSinceRevoked(ageMillis - HAND_OVER_MILLIS)) {
+                    lose(shard);
+                    when(
+                            store(
+                                    shard,
+                                    ShardCheckpoint.newBuilder()
+                                            .setRelease(true)
+                                            .build(),
+                                    CompletableFuture::allOf),
+                            reply -> {});
+                }
+            }
+        });
+    }
+
+    /** The leader has heard of this member, and told the version of its group. Any thread. */
+    void confirm(long newest) {
+        serial.execute(() -> {
+            confirmedMillis = ageMillis;
+            if (newest == 0 || newest > version) {
+                refresh();
+            }
+        });
+    }
+
+    void refresh() {
+        if (refreshing || ended) {
+            return;
+        }
+        refreshing = true;
+        var unused = services.routing()
+                .query(
+                        services.step(),
+                        TabletId.CATALOG,
+                        new ConsumerQuery.Assignment(stream.id(), join.group(), memberId()))
+                .whenCompleteAsync(
+                        (reply, thrown) -> {
+                            refreshing = false;
+                            if (thrown != null || ended) {
+                                return;
+                            }
+                            if (reply instanceof ConsumerReply.Described found
+                                    && !found.group().members().isEmpty()) {
+                                follow(found);
+                            } else {
+                                end(unavailable("The member has timed out, another has taken its name, or the"
+                                        + " stream is gone."));
+                            }
+                        },
+                        serial);
+    }
+
+    private void follow(ConsumerReply.Described found) {
+        groupId = found.group().id();
+        version = found.group().version();
+        Set<Lease> current = found.leases().stream().map(OwnedShard::leaseOf).collect(Collectors.toSet());
+        shards.values().stream()
+                .filter(shard -> !current.contains(shard.lease()))
+                .forEach(this::lose);
+        shards.keySet().retainAll(current);
+        for (ShardLease stored : found.leases()) {
+            Lease lease = OwnedShard.leaseOf(stored);
+            OwnedShard shard = shards.get(lease);
+            if (shard == null) {
+                shard = new OwnedShard(stored);
+                shards.put(lease, shard);
+                peer.send(ConsumeStreamResponse.newBuilder().setAssigned(lease).build());
+            }
+            if (stored.state() == LeaseState.REVOKING && shard.takesRecords()) {
+                shard.revoke(ageMillis);
+                peer.send(ConsumeStreamResponse.newBuilder().setRevoking(lease).build());
+            }
+        }
+    }
+
+    private void lose(OwnedShard shard) {
+        if (shard.release()) {
+            peer.send(ConsumeStreamResponse.newBuilder().setLost(shard.lease()).build());
+        }
+    }
+
+    /** Leaves the group. If that fails, the leader misses the heartbeats. */
+    CompletableFuture<?> leave() {
+        if (ended) {
+            return CompletableFuture.allOf();
+        }
+        ended = true;
+        shards.values().forEach(OwnedShard::release);
+        polls.release();
+        return services.execute(new ConsumerCommand.Leave(stream.id(), join.group(), memberId()));
+    }
+
+    void end(ApiError reason) {
+        if (!ended) {
+            var unused = leave();
+            peer.ended(reason);
+        }
+    }
+
+    private Optional<OwnedShard> held(Lease lease) {
+        return Optional.ofNullable(shards.get(lease)).filter(shard -> !shard.isReleased());
+    }
+
+    private void when(CompletableFuture<Reply> step, Consumer<Reply> then) {
+        var unused = step.whenCompleteAsync(
+                (reply, thrown) -> {
+                    if (thrown != null) {
+                        end(Failures.error(thrown));
+                    } else if (!ended) {
+                        then.accept(reply);
+                    }
+                },
+                serial);
+    }
+}

@@ -1,0 +1,57 @@
+package io.sluice.node.edge.stream.group;
+
+import io.sluice.node.command.ConsumerCommand;
+import io.sluice.node.command.ConsumerReply;
+import io.sluice.node.edge.call.ApiOperation;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.model.stream.GroupMember;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+
+/** The members that this node serves. One heartbeat speaks for all, and its answer tells whose group has changed. */
+final class GroupSessions {
+    private final GroupServices services;
+    private final ShardReleases releases;
+    private final Set<GroupSession> open = ConcurrentHashMap.newKeySet();
+    private CompletableFuture<Void> heartbeat = CompletableFuture.allOf();
+
+    GroupSessions(GroupServices services) {
+        this.services = services;
+        this.releases = new ShardReleases(services::execute);
+    }
+
+    ConsumerCommand.Join joining(LocatedResource stream, String group, String name, int timeoutMillis) {
+        long id = services.parts().ids().fresh(ApiOperation.CONSUME_STREAM).number(0) & Long.MAX_VALUE;
+        return new ConsumerCommand.Join(stream.id(), group, new GroupMember(id, name, timeoutMillis));
+    }
+
+    /** Serves a member that has joined. Call it on {@code serial}. */
+    GroupSession open(LocatedResource stream, ConsumerCommand.Join join, SessionPeer peer, Executor serial) {
+        GroupSession session = new GroupSession(services, releases, stream, join, peer, serial);
+        open.add(session);
+        session.refresh();
+        return session;
+    }
+
+    /** From one thread. */
+    void tick() {
+        open.removeIf(GroupSession::hasEnded);
+        List<GroupSession> sessions = List.copyOf(open);
+        services.meters().members().set(sessions.size());
+        sessions.forEach(GroupSession::tick);
+        if (!sessions.isEmpty() && heartbeat.isDone()) {
+            heartbeat = services.execute(new ConsumerCommand.Heartbeat(
+                            sessions.stream().map(GroupSession::memberId).toList()))
+                    .thenAccept(reply -> {
+                        if (reply instanceof ConsumerReply.Versions answer) {
+                            for (int i = 0; i < sessions.size(); i++) {
+                                sessions.get(i).confirm(answer.versions().get(i));
+                            }
+                        }
+                    });
+        }
+    }
+}

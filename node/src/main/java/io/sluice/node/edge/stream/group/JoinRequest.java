@@ -1,0 +1,131 @@
+package io.sluice.node.edge.stream.group;
+
+import io.sluice.api.v1.GroupJoin;
+import io.sluice.api.v1.ShardCheckpoint;
+import io.sluice.api.v1.ShardRecord;
+import io.sluice.node.cluster.routing.Futures;
+import io.sluice.node.command.ConsumerCommand;
+import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.RejectionCode;
+import io.sluice.node.command.Reply;
+import io.sluice.node.edge.access.Caller;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.ApiOperation;
+import io.sluice.node.edge.call.CallId;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.stream.read.ReadOperations;
+import io.sluice.node.edge.stream.shard.SequenceNumber;
+import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.model.DeliveryItem;
+import io.sluice.node.model.queue.Outgoing;
+import io.sluice.node.model.stream.ShardPosition;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** The first request of ConsumeStream, checked, and what is done under the caller's permissions. */
+record JoinRequest(GroupServices services, Supplier<CompletableFuture<Caller>> caller, GroupJoin given) {
+    private static final int TIMEOUT_SECONDS_MAX = 300;
+    private static final int RECORDS_DEFAULT = 1_000;
+
+    JoinRequest {
+        GroupServices.checked("groupName", given.getGroupName());
+        GroupServices.checked("memberName", given.getMemberName());
+        range(
+                "timeoutSeconds",
+                given.getTimeoutSeconds(),
+                GroupSession.TIMEOUT_MILLIS_MIN / 1_000,
+                TIMEOUT_SECONDS_MAX);
+        range("maxRecords", given.getMaxRecords(), 1, ReadOperations.RECORDS_MAX);
+    }
+
+    private static void range(String field, int value, int min, int max) {
+        if (value != 0 && (value < min || value > max)) {
+            throw StreamErrors.violation(field, "have value between " + min + " and " + max);
+        }
+    }
+
+    int timeoutMillis() {
+        return Math.max(GroupSession.TIMEOUT_MILLIS_MIN, given.getTimeoutSeconds() * 1_000);
+    }
+
+    int recordsMax() {
+        return given.getMaxRecords() == 0 ? RECORDS_DEFAULT : given.getMaxRecords();
+    }
+
+    /** Repeated while the call lasts, because keys and policies change. */
+    CompletableFuture<LocatedResource> authorize() {
+        return caller.get().thenCompose(known -> services.readableStream(services.step(known), given.getStreamName()));
+    }
+
+    /** Creates the group if it is missing. */
+    CompletableFuture<Reply> join(LocatedResource stream, ConsumerCommand.Join join) {
+        CompletableFuture<?> checked =
+                given.getDeadLetterQueue().isEmpty() ? CompletableFuture.allOf() : deadLetterQueue();
+        return checked.thenCompose(allowed -> services.execute(join))
+                .thenCompose(reply -> StreamErrors.isRejected(reply, RejectionCode.CONSUMER_GROUP_MISSING)
+                        ? create(stream).thenCompose(created -> services.execute(join))
+                        : CompletableFuture.completedFuture(reply))
+                .thenApply(reply -> StreamErrors.expect(Reply.class, reply, stream.name()));
+    }
+
+    private CompletableFuture<Reply> create(LocatedResource stream) {
+        return services.beginning(services.step(), stream, given.getStartingPosition())
+                .thenCompose(positions ->
+                        services.execute(new ConsumerCommand.Create(stream.id(), given.getGroupName(), positions)))
+                .thenApply(reply -> StreamErrors.isRejected(reply, RejectionCode.CONSUMER_GROUP_EXISTS)
+                        ? reply
+                        : StreamErrors.expect(Reply.class, reply, stream.name()));
+    }
+
+    /** Sends the record of a checkpoint to the dead-letter queue, if it has failed and not expired. */
+    CompletableFuture<?> deadLetter(LocatedResource stream, ShardCheckpoint checkpoint) {
+        if (checkpoint.getFailure().isEmpty()) {
+            return CompletableFuture.allOf();
+        }
+        StreamErrors.require(!given.getDeadLetterQueue().isEmpty(), "A failure needs a dead-letter queue.");
+        SequenceNumber failed =
+                SequenceNumber.parse(checkpoint.getSequenceNumber()).orElseThrow();
+        ApiCall call = services.step();
+        return services.read(call, stream, new ShardPosition(failed.shard(), failed.number()), 1)
+                .thenCompose(read -> Futures.each(
+                        read.stream()
+                                .flatMap(page -> page.getRecordsList().stream())
+                                .filter(record -> SequenceNumber.of(record).equals(failed))
+                                .toList(),
+                        record -> send(stream, record, checkpoint)))
+                .whenComplete((sent, thrown) -> call.end());
+    }
+
+    private CompletableFuture<Void> send(LocatedResource stream, ShardRecord record, ShardCheckpoint checkpoint) {
+        DeliveryItem item =
+                new RecordMessages(stream.name(), given.getDeadLetterQueue()).item(record, checkpoint.getFailure());
+        // Each failure is a message: the same record may fail in another group, or again after a reset.
+        CallId id = services.parts().ids().fresh(ApiOperation.CONSUME_STREAM);
+        Outgoing message = new Outgoing(
+                item.payload(),
+                0,
+                OptionalLong.empty(),
+                item.groupId(),
+                item.groupId().isEmpty() ? "" : Long.toHexString(id.number(0)),
+                false);
+        return deadLetterQueue()
+                .thenCompose(queue -> services.queues()
+                        .execute(
+                                services.step(), queue, id.only(), new QueueCommand.Send(queue.id(), List.of(message))))
+                .thenAccept(reply -> {
+                    if (!(reply instanceof QueueReply.Sent sent)
+                            || sent.messages().get(0) instanceof Reply.Rejected) {
+                        throw new ApiFailure(GroupSession.unavailable("The dead-letter queue refused a record."));
+                    }
+                    services.meters().deadLetters().increment();
+                });
+    }
+
+    private CompletableFuture<LocatedResource> deadLetterQueue() {
+        return caller.get().thenCompose(known -> services.queue(services.step(known), given.getDeadLetterQueue()));
+    }
+}

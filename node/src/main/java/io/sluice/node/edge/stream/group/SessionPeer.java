@@ -1,0 +1,17 @@
+package io.sluice.node.edge.stream.group;
+
+import io.sluice.api.v1.ConsumeStreamResponse;
+import io.sluice.node.edge.call.ApiError;
+
+/** The member that a session serves: a caller of ConsumeStream, or a pipe. Called on the session's executor. */
+interface SessionPeer {
+    int recordsMax();
+
+    /** Whether it takes records now. */
+    boolean isReady();
+
+    void send(ConsumeStreamResponse response);
+
+    /** The last call. */
+    void ended(ApiError reason);
+}

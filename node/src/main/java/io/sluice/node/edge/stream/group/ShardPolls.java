@@ -1,0 +1,120 @@
+package io.sluice.node.edge.stream.group;
+
+import io.sluice.api.v1.ConsumeStreamResponse;
+import io.sluice.api.v1.GetRecordsResponse;
+import io.sluice.api.v1.ShardRecords;
+import io.sluice.node.edge.access.Caller;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.resource.LocatedResource;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Answers the polls of one member. Few shards are read at once, and none while the member does not take what it was
+ * sent, so a member with many shards needs little memory. Confined to {@code serial}.
+ */
+final class ShardPolls {
+    private static final int READS_MAX = 4;
+
+    /** After so long an idle shard is read again, in case this node's replica is behind. */
+    private static final long IDLE_MILLIS = 5_000;
+
+    private static final long RETRY_MILLIS = 500;
+
+    private final GroupServices services;
+    private final LocatedResource stream;
+    private final SessionPeer peer;
+    private final Executor serial;
+    private final Set<OwnedShard> due = new LinkedHashSet<>();
+
+    /** Reads whose records are sent, but may not have left this node. */
+    private final List<ApiCall> buffered = new ArrayList<>();
+
+    private int reading;
+
+    ShardPolls(GroupServices services, LocatedResource stream, SessionPeer peer, Executor serial) {
+        this.services = services;
+        this.stream = stream;
+        this.peer = peer;
+        this.serial = serial;
+    }
+
+    void add(OwnedShard shard) {
+        due.add(shard);
+        resume();
+    }
+
+    /** Stops counting what was sent as buffered. */
+    void release() {
+        buffered.forEach(ApiCall::end);
+        buffered.clear();
+    }
+
+    void resume() {
+        if (peer.isReady()) {
+            release();
+        }
+        while (reading < READS_MAX && !due.isEmpty() && peer.isReady()) {
+            OwnedShard shard = due.iterator().next();
+            due.remove(shard);
+            if (shard.takesRecords()) {
+                read(shard);
+            }
+        }
+    }
+
+    private void read(OwnedShard shard) {
+        reading++;
+        CompletableFuture<Void> change = services.local()
+                .watch()
+                .nextChange(stream.id(), List.of(shard.position().shard()), IDLE_MILLIS);
+        ApiCall call = services.step(Caller.development(stream.name().account()));
+        var unused = services.read(call, stream, shard.position(), peer.recordsMax())
+                .whenCompleteAsync(
+                        (read, thrown) -> {
+                            reading--;
+                            if (shard.takesRecords()) {
+                                buffered.add(call);
+                            } else {
+                                call.end();
+                            }
+                            if (thrown != null) {
+                                // A stream that is gone ends the session by its group.
+                                addAfter(change.completeOnTimeout(null, RETRY_MILLIS, TimeUnit.MILLISECONDS), shard);
+                            } else if (!shard.takesRecords() || send(shard, read)) {
+                                change.complete(null);
+                            } else {
+                                addAfter(change, shard);
+                            }
+                            resume();
+                        },
+                        serial);
+    }
+
+    private void addAfter(CompletableFuture<Void> change, OwnedShard shard) {
+        var unused = change.thenRunAsync(() -> add(shard), serial);
+    }
+
+    private boolean send(OwnedShard shard, Optional<GetRecordsResponse> read) {
+        GetRecordsResponse page = read.orElse(GetRecordsResponse.getDefaultInstance());
+        boolean end = page.getNextShardIterator().isEmpty();
+        if (page.getRecordsCount() == 0 && !end) {
+            return false;
+        }
+        ShardRecords batch = ShardRecords.newBuilder()
+                .setLease(shard.lease())
+                .addAllRecords(page.getRecordsList())
+                .setRecordsBehindLatest(page.getRecordsBehindLatest())
+                .setEndOfShard(end)
+                .build();
+        shard.sent(batch);
+        peer.send(ConsumeStreamResponse.newBuilder().setRecords(batch).build());
+        return true;
+    }
+}

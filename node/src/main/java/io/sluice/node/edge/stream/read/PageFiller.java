@@ -1,0 +1,134 @@
+package io.sluice.node.edge.stream.read;
+
+import io.sluice.node.command.Query;
+import io.sluice.node.command.StreamQuery;
+import io.sluice.node.command.StreamReply;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.stream.shard.BacklogPacer;
+import io.sluice.node.edge.stream.shard.LocalShards;
+import io.sluice.node.edge.stream.shard.ShardMap;
+import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.edge.stream.shard.StreamRouting;
+import io.sluice.node.model.TabletId;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+/**
+ * Reads the records of one response, a page for each of its shards in turn. They come from this node's replicas, so a
+ * backlog does not travel between nodes. The pages share the limits of the response, so the last may not be read.
+ */
+final class PageFiller {
+    private final StreamRouting routing;
+    private final LocalShards local;
+    private final ResponseBuffers buffers;
+    private final ApiCall call;
+    private final ShardMap map;
+    private final List<RecordPage> pages;
+    private int reached;
+    private int count;
+    private long bytes;
+
+    PageFiller(
+            StreamRouting routing,
+            LocalShards local,
+            ResponseBuffers buffers,
+            ApiCall call,
+            ShardMap map,
+            List<RecordPage> pages) {
+        this.routing = routing;
+        this.local = local;
+        this.buffers = buffers;
+        this.call = call;
+        this.map = map;
+        this.pages = pages;
+    }
+
+    /** The pages that have been read, at least one. */
+    List<RecordPage> reached() {
+        return pages.subList(0, reached);
+    }
+
+    /** Reads each page, and then asks the leader for the rest of it where needed. */
+    CompletableFuture<Void> fill(Predicate<RecordPage> needsLeader) {
+        return fillFrom(0, needsLeader);
+    }
+
+    /** Waits for any record or the end of a shard, and asks the leaders only before it ends with neither. */
+    CompletableFuture<Void> await(int waitMillis) {
+        // Before the first read, so that no change falls in between.
+        CompletableFuture<Void> change = local.watch()
+                .nextChange(
+                        map.stream().id(), pages.stream().map(RecordPage::shard).toList(), waitMillis);
+        return fill(RecordPage::isAhead)
+                .thenCompose(done -> hasNews() ? done() : change.thenCompose(woken -> fill(page -> false)))
+                .thenCompose(done -> hasNews() ? done() : fill(page -> true))
+                .whenComplete((done, thrown) -> change.complete(null));
+    }
+
+    private boolean hasNews() {
+        return count > 0 || pages.stream().anyMatch(RecordPage::hasEnded);
+    }
+
+    private CompletableFuture<Void> fillFrom(int first, Predicate<RecordPage> needsLeader) {
+        return first == pages.size()
+                ? done()
+                : done().thenComposeAsync(ready -> readFrom(first, needsLeader), local.readers());
+    }
+
+    private CompletableFuture<Void> readFrom(int first, Predicate<RecordPage> needsLeader) {
+        for (int i = first; i < pages.size() && (i == 0 || !pages.get(i - 1).isFull()); i++) {
+            RecordPage page = pages.get(i);
+            page.leave(count - page.count());
+            reached = i + 1;
+            while (local.read(tablet(page), page.nextRead(), StreamReply.Batches.class)
+                    .map(batches -> add(page, batches))
+                    .orElse(false)) {
+                if (local.pacer().holds(page.ageMillis())) {
+                    return local.pacer().turn(bytes, heldMillisMax(page));
+                }
+            }
+            if (!page.hasEnded() && needsLeader.test(page)) {
+                return readAtLeader(page).thenCompose(done -> fillFrom(reached, needsLeader));
+            }
+        }
+        return done();
+    }
+
+    private CompletableFuture<Void> readAtLeader(RecordPage page) {
+        return routing.query(call, tablet(page), page.nextRead())
+                .thenApply(reply -> StreamErrors.expect(
+                        StreamReply.Batches.class, reply, map.stream().name()))
+                .thenCompose(batches -> add(page, batches) ? readAtLeader(page) : done());
+    }
+
+    /** Returns whether the same replica has more that fits. */
+    private boolean add(RecordPage page, StreamReply.Batches batches) {
+        int countOfOthers = count - page.count();
+        long bytesOfOthers = bytes - page.bytes();
+        boolean more = page.add(batches, buffers.responseBytesMax(call) - bytesOfOthers);
+        buffers.hold(call, bytes, bytesOfOthers + page.bytes());
+        count = countOfOthers + page.count();
+        bytes = bytesOfOthers + page.bytes();
+        return more;
+    }
+
+    /** A shard that is still written must be read faster than it was written, or its reader never catches up. */
+    private long heldMillisMax(RecordPage page) {
+        StreamQuery.Read next = page.nextRead();
+        Query newest = new StreamQuery.Read(next.stream(), next.shard(), next.from() + page.unread() - 1, 1);
+        boolean written = local.read(tablet(page), newest, StreamReply.Batches.class)
+                .filter(tail -> tail.batches().stream()
+                        .anyMatch(batch -> tail.nowMillis() - batch.millis() < BacklogPacer.OLD_MILLIS))
+                .isPresent();
+        return Math.min(BacklogPacer.HELD_MILLIS_MAX, written ? page.spanMillis() / 2 : Long.MAX_VALUE);
+    }
+
+    private TabletId tablet(RecordPage page) {
+        return map.tabletOf(page.shard());
+    }
+
+    private static CompletableFuture<Void> done() {
+        return CompletableFuture.allOf();
+    }
+}

@@ -1,0 +1,160 @@
+package io.sluice.node.edge.stream.read;
+
+import com.google.protobuf.ByteString;
+import io.sluice.api.v1.ChildShard;
+import io.sluice.api.v1.GetRecordsResponse;
+import io.sluice.api.v1.RecordBatch;
+import io.sluice.api.v1.ShardRecord;
+import io.sluice.node.command.StreamQuery;
+import io.sluice.node.command.StreamReply;
+import io.sluice.node.command.codec.BytesCodec;
+import io.sluice.node.edge.stream.shard.SequenceNumber;
+import io.sluice.node.model.JournalBatch;
+import io.sluice.record.v1.StoredRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongFunction;
+
+/** Collects the records of one response from several reads. */
+public final class RecordPage {
+    private final ShardIterator start;
+    private final int limit;
+    private final String encryption;
+    private final boolean packed;
+    private final List<JournalBatch> batches = new ArrayList<>();
+    private int room;
+    private long next;
+    private int count;
+    private long bytes;
+    private long ageMillis;
+    private long unread;
+    private boolean full;
+    private boolean ended;
+    private boolean ahead = true;
+
+    public RecordPage(ShardIterator start, int limit, String encryption) {
+        this(start, limit, encryption, false);
+    }
+
+    /** A {@code packed} page answers with batches as they are stored, instead of single records. */
+    RecordPage(ShardIterator start, int limit, String encryption, boolean packed) {
+        this.start = start;
+        this.limit = limit;
+        this.room = limit;
+        this.encryption = encryption;
+        this.packed = packed;
+        this.next = start.number();
+    }
+
+    int shard() {
+        return start.shard();
+    }
+
+    /** Leaves so many records of the limit to the pages before this one in the response. */
+    void leave(int records) {
+        room = limit - records;
+    }
+
+    boolean isFull() {
+        return full;
+    }
+
+    StreamQuery.Read nextRead() {
+        return new StreamQuery.Read(start.id(), start.shard(), next, room - count);
+    }
+
+    /** Adds records until the page has {@code bytesMax}. Returns whether the same replica has more that fit. */
+    boolean add(StreamReply.Batches read, long bytesMax) {
+        for (JournalBatch stored : read.batches()) {
+            if (full) {
+                break;
+            }
+            JournalBatch batch =
+                    StoredBatches.slice(stored, Math.max(next, stored.first()), room - count, bytesMax - bytes);
+            batches.add(batch);
+            next = batch.next();
+            count += batch.count();
+            bytes += batch.size();
+            full = count == room || bytes >= bytesMax;
+            // Clients take 0 for the end of the shard.
+            ageMillis = Math.max(1, read.nowMillis() - batch.millis());
+        }
+        unread = read.batches().isEmpty() ? 0 : read.next() - next;
+        ended = read.closed() && unread == 0;
+        ahead = next > read.next();
+        return unread > 0 && !full;
+    }
+
+    boolean isEmpty() {
+        return count == 0;
+    }
+
+    /** Whether the shard is closed and has no further records. */
+    boolean hasEnded() {
+        return ended;
+    }
+
+    /** Whether no replica that was read has reached this position. */
+    boolean isAhead() {
+        return ahead;
+    }
+
+    long ageMillis() {
+        return ageMillis;
+    }
+
+    /** The time between the first and the last record of a page that is not empty. */
+    long spanMillis() {
+        return batches.get(batches.size() - 1).millis() - batches.get(0).millis();
+    }
+
+    long unread() {
+        return unread;
+    }
+
+    int count() {
+        return count;
+    }
+
+    /** As stored: keys, data and a few bytes for each record. */
+    long bytes() {
+        return bytes;
+    }
+
+    ShardIterator position(long nowMillis) {
+        return start.at(next, nowMillis);
+    }
+
+    /** A response has either the children of an ended shard or the next iterator. */
+    GetRecordsResponse.Builder finish(List<ChildShard> children, long nowMillis) {
+        GetRecordsResponse.Builder response = GetRecordsResponse.newBuilder();
+        LongFunction<ByteString> sequence = SequenceNumber.writer(start.id(), start.shard());
+        for (JournalBatch batch : batches) {
+            if (packed) {
+                response.addBatches(RecordBatch.newBuilder()
+                        .setFirstSequenceNumberBytes(sequence.apply(batch.first()))
+                        .setApproximateArrivalTimestamp(batch.millis())
+                        .setRecords(BytesCodec.wrap(batch.records())));
+            } else {
+                unpack(batch, sequence, response);
+            }
+        }
+        return response.setMillisBehindLatest(ageMillis)
+                .setRecordsBehindLatest(unread)
+                .addAllChildShards(children)
+                .setNextShardIterator(children.isEmpty() ? position(nowMillis).text() : "");
+    }
+
+    private void unpack(JournalBatch batch, LongFunction<ByteString> sequence, GetRecordsResponse.Builder response) {
+        ShardRecord.Builder unpacked = ShardRecord.newBuilder()
+                .setApproximateArrivalTimestamp(batch.millis())
+                .setEncryptionTypeBytes(ByteString.copyFromUtf8(encryption));
+        long number = batch.first();
+        for (StoredRecord record : StoredBatches.decode(batch)) {
+            response.addRecords(unpacked.setSequenceNumberBytes(sequence.apply(number++))
+                    .setPartitionKeyBytes(record.getPartitionKey())
+                    .setData(record.getData())
+                    .build());
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.sluice.node.edge.stream.read;
+
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.sluice.node.command.codec.BytesCodec;
+import io.sluice.node.model.JournalBatch;
+import io.sluice.record.v1.StoredRecord;
+import io.sluice.record.v1.StoredRecords;
+import java.io.IOException;
+import java.util.List;
+
+/** Opens the batches of a shard, without copying their data. */
+public final class StoredBatches {
+    private StoredBatches() {}
+
+    public static List<StoredRecord> decode(JournalBatch batch) {
+        try {
+            return BytesCodec.parse(StoredRecords.parser(), batch.records()).getRecordsList();
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("unreadable records", e);
+        }
+    }
+
+    /**
+     * The part of a batch that begins with record {@code from}. It has that record, and ends with the first that
+     * reaches a limit.
+     */
+    static JournalBatch slice(JournalBatch batch, long from, int countMax, long bytesMax) {
+        if (from == batch.first() && batch.count() <= countMax && batch.size() <= bytesMax) {
+            return batch;
+        }
+        try {
+            CodedInputStream records = BytesCodec.wrap(batch.records()).newCodedInput();
+            for (long skipped = batch.first(); skipped < from; skipped++) {
+                records.skipField(records.readTag());
+            }
+            int start = records.getTotalBytesRead();
+            int count = 0;
+            do {
+                records.skipField(records.readTag());
+                count++;
+            } while (count < countMax && records.getTotalBytesRead() - start < bytesMax && !records.isAtEnd());
+            return new JournalBatch(
+                    from, count, batch.millis(), batch.records().slice(start, records.getTotalBytesRead()));
+        } catch (IOException e) {
+            throw new IllegalStateException("unreadable records", e);
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.sluice.node.edge.stream.shard;
+
+import io.sluice.node.command.Query;
+import io.sluice.node.command.Reply;
+import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.TabletId;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
+
+/**
+ * This node's replicas, which may be behind their leaders.
+ *
+ * @param answered whether a replica keeps a reply for a request id
+ * @param readers runs what reads records
+ */
+public record LocalShards(
+        BiFunction<TabletId, Query, Optional<Reply>> replicas,
+        BiPredicate<TabletId, RequestId> answered,
+        Watch watch,
+        Executor readers,
+        BacklogPacer pacer) {
+    /** Waits for one of some shards to grow or close, at most for a time. */
+    public interface Watch {
+        CompletableFuture<Void> nextChange(ResourceId stream, List<Integer> shards, long millisMax);
+    }
+
+    /** Empty if the replica is closed or rejects the query. */
+    public <R extends Reply> Optional<R> read(TabletId tablet, Query query, Class<R> type) {
+        return replicas.apply(tablet, query).filter(type::isInstance).map(type::cast);
+    }
+}

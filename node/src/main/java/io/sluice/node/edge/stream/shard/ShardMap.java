@@ -1,0 +1,136 @@
+package io.sluice.node.edge.stream.shard;
+
+import io.sluice.api.v1.ChildShard;
+import io.sluice.api.v1.HashKeyRange;
+import io.sluice.api.v1.SequenceNumberRange;
+import io.sluice.api.v1.Shard;
+import io.sluice.node.command.ShardLayout;
+import io.sluice.node.command.StreamReply;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.model.Limits;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.ShardPlacement;
+import io.sluice.node.model.stream.StreamDefinition;
+import io.sluice.node.model.stream.StreamSetting;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+
+/** The settings and shards of a stream at one moment. Shards of a reshard that is under way are not shown. */
+public final class ShardMap {
+    /** A call that began under an older layout can no longer be recognized as a retry. */
+    private static final long RECENT_MILLIS = Limits.REPLY_KEPT_MILLIS + 30_000;
+
+    private final LocatedResource stream;
+    private final StreamReply.Described described;
+    private final long millis;
+    private final int layout;
+    private final SortedMap<Integer, ShardPlacement> shards = new TreeMap<>();
+    private final List<ShardLayout> recent;
+
+    ShardMap(LocatedResource stream, StreamReply.Described described, long millis) {
+        this.stream = stream;
+        this.described = described;
+        this.millis = millis;
+        this.layout = described.definition().revision().layout();
+        this.recent = ShardLayout.since(millis - RECENT_MILLIS, described);
+        described.shards().stream()
+                .filter(shard -> shard.fromLayout() <= layout)
+                .forEach(shard -> shards.put(shard.index(), shard));
+    }
+
+    ShardMap at(long nowMillis) {
+        return new ShardMap(stream, described, nowMillis);
+    }
+
+    public LocatedResource stream() {
+        return stream;
+    }
+
+    public StreamDefinition definition() {
+        return described.definition();
+    }
+
+    long millis() {
+        return millis;
+    }
+
+    int size() {
+        return described.shards().size();
+    }
+
+    public ShardLayout current() {
+        return recent.get(recent.size() - 1);
+    }
+
+    /** The oldest recent layout after a given one, or else the current one. */
+    public ShardLayout after(int number) {
+        return recent.stream().filter(one -> one.number() > number).findFirst().orElse(current());
+    }
+
+    public boolean has(int shard) {
+        return shards.containsKey(shard);
+    }
+
+    public TabletId tabletOf(int index) {
+        ShardPlacement shard = shards.get(index);
+        if (shard == null) {
+            throw StreamErrors.missingShard(stream.name(), index);
+        }
+        return shard.tablet();
+    }
+
+    public long horizonMillis() {
+        return Math.max(0, millis - definition().retentionMillis());
+    }
+
+    /** By index, without the shards whose records have all expired. */
+    public Stream<ShardPlacement> retained() {
+        return shards.values().stream().filter(shard -> shard.closedMillis() >= horizonMillis());
+    }
+
+    /** For responses with records, which leave it out unless a key is set. */
+    public String encryption() {
+        return definition().has(StreamSetting.KEY_ID) ? "KMS" : "";
+    }
+
+    public List<ChildShard> children(int parent) {
+        return shards.values().stream()
+                .filter(shard -> shard.parents().contains(parent))
+                .map(shard -> ChildShard.newBuilder()
+                        .setShardId(ShardIds.of(shard.index()))
+                        .addAllParentShards(
+                                shard.parents().stream().map(ShardIds::of).toList())
+                        .setHashKeyRange(range(shard))
+                        .build())
+                .toList();
+    }
+
+    public Shard describe(ShardPlacement shard) {
+        LongFunction<String> sequence = number -> new SequenceNumber(stream.id(), shard.index(), number).text();
+        List<Integer> parents = shard.parents();
+        return Shard.newBuilder()
+                .setShardId(ShardIds.of(shard.index()))
+                .setParentShardId(parents.isEmpty() ? "" : ShardIds.of(parents.get(0)))
+                .setAdjacentParentShardId(parents.size() < 2 ? "" : ShardIds.of(parents.get(1)))
+                .setHashKeyRange(range(shard))
+                .setSequenceNumberRange(SequenceNumberRange.newBuilder()
+                        .setStartingSequenceNumber(sequence.apply(0))
+                        .setEndingSequenceNumber(shard.isOpenIn(layout) ? "" : sequence.apply(SequenceNumber.END)))
+                .build();
+    }
+
+    private static HashKeyRange range(ShardPlacement shard) {
+        return HashKeyRange.newBuilder()
+                .setStartingHashKey(shard.firstHashKey())
+                .setEndingHashKey(shard.lastHashKey())
+                .build();
+    }
+
+    /** Of all shards, also those that have expired and are not forgotten yet. */
+    public List<Integer> indexes() {
+        return List.copyOf(shards.keySet());
+    }
+}

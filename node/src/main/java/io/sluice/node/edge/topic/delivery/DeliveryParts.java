@@ -1,0 +1,24 @@
+package io.sluice.node.edge.topic.delivery;
+
+import io.sluice.node.cluster.routing.Router;
+import io.sluice.node.edge.keys.SecretSeal;
+import io.sluice.node.edge.out.Providers;
+import io.sluice.node.edge.resource.PolicyCache;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/**
+ * What the deliveries of all topics share.
+ *
+ * @param queuePolicies empty in development mode, where every delivery is allowed
+ * @param seal protects the credentials of platform applications
+ */
+public record DeliveryParts(
+        Router router,
+        String region,
+        String publicUrl,
+        EnvelopeSigner signer,
+        Optional<PolicyCache> queuePolicies,
+        Providers providers,
+        SecretSeal seal,
+        LongSupplier clockMillis) {}

@@ -1,0 +1,71 @@
+package io.sluice.node.edge.topic.delivery;
+
+import io.sluice.api.v1.PublishBatchRequestEntry;
+import io.sluice.node.edge.resource.Digests;
+import io.sluice.node.edge.resource.MessageText;
+import io.sluice.node.edge.resource.Names;
+import io.sluice.node.edge.resource.Payloads;
+import io.sluice.node.edge.resource.SequenceNumbers;
+import io.sluice.node.edge.resource.UserAttribute;
+import io.sluice.node.edge.topic.settings.PublishedAttributes;
+import io.sluice.node.edge.topic.settings.TopicErrors;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.topic.Publication;
+import io.sluice.record.v1.NotificationRecord;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Validates and encodes the messages that are published. */
+public final class Publications {
+    private static final Pattern SUBJECT = Pattern.compile("[\\t\\P{Cc}]{1,100}");
+    private static final String ID_RULE =
+            " parameter can only include alphanumeric and punctuation characters. 1 to 128 in length";
+
+    private final Digests digests = new Digests();
+
+    public static boolean hasValidSubject(PublishBatchRequestEntry entry) {
+        String subject = entry.getSubject();
+        return !entry.hasSubject()
+                || (!subject.isBlank() && SUBJECT.matcher(subject).matches() && MessageText.isLegal(subject));
+    }
+
+    /** Does not check subject and size; {@code path} names the batch entry in errors. */
+    public Publication of(PublishBatchRequestEntry entry, boolean fifo, String sender, String path) {
+        TopicErrors.require(!entry.getMessage().isEmpty(), "Empty message");
+        List<UserAttribute> attributes = PublishedAttributes.check(entry.getMessageAttributesMap(), path);
+        checkIds(entry, fifo);
+        boolean structured = entry.getMessageStructure().equals("json");
+        TopicErrors.require(
+                structured ? MessageStructure.check(entry.getMessage()) : MessageText.isLegal(entry.getMessage()),
+                "Message Reason: it contains characters that a queue cannot carry");
+        byte[] whole = entry.getMessage().getBytes(StandardCharsets.UTF_8);
+
+        boolean byContent = fifo && entry.getMessageDeduplicationId().isEmpty();
+        String id = byContent ? digests.deduplicationId(whole) : entry.getMessageDeduplicationId();
+        String group = entry.getMessageGroupId();
+        Bytes payload = Payloads.seal(whole, digests.ofBody(whole), attributes, "", sender, group, id)
+                .concat(Payloads.suffix(NotificationRecord.newBuilder()
+                        .setSubject(entry.getSubject())
+                        .setStructured(structured)
+                        .build()));
+        return new Publication(payload, whole.length + UserAttribute.sizeBytes(attributes), group, id, byContent);
+    }
+
+    private static void checkIds(PublishBatchRequestEntry entry, boolean fifo) {
+        TopicErrors.require(
+                !fifo || !entry.getMessageGroupId().isEmpty(),
+                "The MessageGroupId parameter is required for FIFO topics");
+        TopicErrors.require(
+                fifo || entry.getMessageDeduplicationId().isEmpty(),
+                "MessageDeduplicationId Reason: The request includes MessageDeduplicationId parameter"
+                        + " that is not valid for this topic type");
+        TopicErrors.require(Names.isId(entry.getMessageGroupId()), "The MessageGroupId" + ID_RULE);
+        TopicErrors.require(Names.isId(entry.getMessageDeduplicationId()), "The MessageDeduplicationId" + ID_RULE);
+    }
+
+    /** Twenty digits without a leading zero, so that texts and numbers have the same order. */
+    public static String sequenceNumber(boolean fifo, long number) {
+        return fifo ? "1" + SequenceNumbers.of(number).substring(1) : "";
+    }
+}

@@ -1,0 +1,71 @@
+package io.sluice.node.edge.topic.settings;
+
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.out.Mailer;
+import io.sluice.node.edge.out.Providers;
+import io.sluice.node.edge.out.Urls;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.topic.Subscriber;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** Checks the protocol and endpoint of a new subscription. */
+public record SubscriptionEndpoints(TopicArns arns, Providers providers) {
+    private static final Pattern PHONE = Pattern.compile("\\+?[0-9]([-/.]?[0-9]){0,14}");
+    private static final Pattern PASSWORD = Pattern.compile("^(https?://[^/?#:@]*):[^/?#@]*@");
+
+    /** The endpoint without a password. */
+    public static String shown(Subscriber subscriber) {
+        return PASSWORD.matcher(subscriber.endpoint()).replaceFirst("$1:****@");
+    }
+
+    /** Returns the endpoint as it is stored. */
+    public String check(ApiCall call, String protocol, String endpoint) {
+        switch (protocol) {
+            case Subscriber.QUEUE -> {
+                return resource(
+                        arns.complete(call, ResourceKind.QUEUE, endpoint), TopicArns::queue, "SQS endpoint ARN");
+            }
+            case Subscriber.STREAM -> {
+                return resource(
+                        arns.complete(call, ResourceKind.STREAM, endpoint), TopicArns::stream, "Kinesis endpoint ARN");
+            }
+            case "http", "https" -> {
+                TopicErrors.require(
+                        endpoint.startsWith(protocol + "://"), "Endpoint must match the specified protocol");
+                if (!providers.mayPost(
+                        Urls.parse(endpoint).orElseThrow(() -> TopicErrors.invalid("Unreachable Endpoint")))) {
+                    throw new ApiFailure(ErrorShape.ACCESS_DENIED, "Not authorized to subscribe internal endpoints");
+                }
+            }
+            case "email", "email-json" -> TopicErrors.require(Mailer.isAddress(endpoint), "Email address");
+            case PhoneNumbers.PROTOCOL -> {
+                if (!PHONE.matcher(endpoint).matches()) {
+                    throw new ApiFailure(ErrorShape.INVALID_PARAMETER, "Invalid SMS endpoint: " + endpoint);
+                }
+            }
+            case PlatformArn.PROTOCOL -> {
+                try {
+                    PlatformArn.device(arns, call, endpoint, "Endpoint");
+                } catch (ApiFailure malformed) {
+                    throw TopicErrors.invalid("Application endpoint arn invalid:" + endpoint);
+                }
+            }
+            case "lambda", "firehose" ->
+                throw TopicErrors.invalid(
+                        "Protocol Reason: Sluice has no " + protocol + "; subscribe a URL, a queue or a stream");
+            default -> throw TopicErrors.invalid("Amazon SNS does not support this protocol string: " + protocol);
+        }
+        return endpoint;
+    }
+
+    private String resource(String arn, Function<String, Optional<ResourceName>> parse, String what) {
+        ResourceName name = parse.apply(arn).orElseThrow(() -> TopicErrors.invalid(what));
+        TopicErrors.require(arn.equals(arns.of(name)), what + " Reason: the region must be " + arns.region());
+        return arn;
+    }
+}

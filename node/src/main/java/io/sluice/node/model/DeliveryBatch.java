@@ -1,0 +1,17 @@
+package io.sluice.node.model;
+
+import java.util.List;
+
+/**
+ * Records of one journal for resources of one tablet. Each payload travels once.
+ *
+ * @param source owner of the journal
+ * @param items in the order of the journal
+ * @param targets the receivers
+ */
+public record DeliveryBatch(ResourceId source, List<DeliveryItem> items, List<DeliveryTarget> targets) {
+    public DeliveryBatch {
+        items = List.copyOf(items);
+        targets = List.copyOf(targets);
+    }
+}

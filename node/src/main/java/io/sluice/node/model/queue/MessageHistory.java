@@ -1,0 +1,60 @@
+package io.sluice.node.model.queue;
+
+import io.sluice.node.model.Limits;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Additional data about a message: its own lifetime, its consumer and its failed receives. Most messages have none.
+ *
+ * @param endMillis log time at which the message's own lifetime ends; 0 if only the queue's retention applies
+ * @param holder name that the consumer holding the lease gave; empty if there is none
+ * @param failed failed receives, oldest first; the newest {@link Limits#ATTEMPTS_KEPT_MAX}
+ */
+public record MessageHistory(long endMillis, String holder, List<ReceiveFailure> failed) {
+    public static final MessageHistory PLAIN = new MessageHistory(0, "", List.of());
+
+    public MessageHistory {
+        failed = List.copyOf(failed);
+    }
+
+    /** History of a message with its own lifetime. */
+    public static MessageHistory until(long endMillis) {
+        return endMillis == 0 ? PLAIN : new MessageHistory(endMillis, "", List.of());
+    }
+
+    /** True if the message has its own lifetime. */
+    public boolean isLimited() {
+        return endMillis != 0;
+    }
+
+    /** True if the message's own lifetime has ended. */
+    public boolean isOver(long nowMillis) {
+        return endMillis != 0 && endMillis <= nowMillis;
+    }
+
+    /** Copy with this lease holder; empty for none. */
+    public MessageHistory heldBy(String newHolder) {
+        return holder.equals(newHolder) ? this : new MessageHistory(endMillis, newHolder, failed);
+    }
+
+    /** Copy with this failure added and without a lease holder. Each receive fails at most once. */
+    public MessageHistory failed(ReceiveFailure failure) {
+        if (!failed.isEmpty() && failed.get(failed.size() - 1).receive() == failure.receive()) {
+            return heldBy("");
+        }
+        List<ReceiveFailure> all = new ArrayList<>(failed);
+        all.add(failure);
+        int tooMany = Math.max(0, all.size() - Limits.ATTEMPTS_KEPT_MAX);
+        return new MessageHistory(endMillis, "", all.subList(tooMany, all.size()));
+    }
+
+    /** Approximate additional memory in bytes. */
+    public int weight() {
+        int bytes = holder.length();
+        for (ReceiveFailure failure : failed) {
+            bytes += 96 + failure.consumer().length() + failure.reason().length();
+        }
+        return bytes;
+    }
+}

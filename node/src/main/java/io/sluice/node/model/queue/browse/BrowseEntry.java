@@ -1,0 +1,40 @@
+package io.sluice.node.model.queue.browse;
+
+import io.sluice.codegen.Proto;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Limits;
+import io.sluice.node.model.queue.MessageOrigin;
+import io.sluice.node.model.queue.ReceiveFailure;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A message in a queue, as browsing shows it.
+ *
+ * @param firstReceivedMillis 0 if never received
+ * @param lastReceivedMillis 0 if never received
+ * @param dueMillis log time at which the lease or the delay ends; 0 if the message is visible
+ * @param holder consumer that holds the lease, if known; otherwise empty
+ * @param origin present if the message was sent to another queue
+ * @param endMillis log time at which the message's own lifetime ends; 0 if only the queue's retention applies
+ * @param failed failed receives from this queue, oldest first
+ * @param priority {@link io.sluice.node.model.Limits#PRIORITY_DEFAULT} unless the sender set another
+ */
+public record BrowseEntry(
+        long sequence,
+        BrowsedState state,
+        long receives,
+        long firstReceivedMillis,
+        long lastReceivedMillis,
+        long dueMillis,
+        String holder,
+        long sentMillis,
+        Bytes payload,
+        Optional<MessageOrigin> origin,
+        long endMillis,
+        List<ReceiveFailure> failed,
+        @Proto(absent = "" + Limits.PRIORITY_DEFAULT) int priority) {
+    public BrowseEntry {
+        failed = List.copyOf(failed);
+    }
+}

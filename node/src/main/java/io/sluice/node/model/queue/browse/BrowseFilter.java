@@ -1,0 +1,42 @@
+package io.sluice.node.model.queue.browse;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Selects the messages of a queue to browse.
+ *
+ * @param states wanted states; empty for all
+ * @param group only messages of this group; empty for all messages
+ * @param ageMillisMin minimum time since the send
+ * @param ageMillisMax maximum time since the send
+ * @param expression CEL expression that must be true, evaluated by the {@code edge} layer's filter; empty for none
+ * @param selection restricts the result to these dead letters; absent for no restriction
+ */
+public record BrowseFilter(
+        List<BrowsedState> states,
+        String group,
+        long ageMillisMin,
+        long ageMillisMax,
+        String expression,
+        Optional<Selection> selection) {
+    public static final BrowseFilter ALL = new BrowseFilter(List.of(), "", 0, Long.MAX_VALUE, "");
+
+    /** Filter without a restriction to dead letters. */
+    public BrowseFilter(
+            List<BrowsedState> states, String group, long ageMillisMin, long ageMillisMax, String expression) {
+        this(states, group, ageMillisMin, ageMillisMax, expression, Optional.empty());
+    }
+
+    public BrowseFilter {
+        states = List.copyOf(states);
+    }
+
+    public boolean wants(BrowsedState state) {
+        return states.isEmpty() || states.contains(state);
+    }
+
+    public boolean wants(long ageMillis) {
+        return ageMillisMin <= ageMillis && ageMillis <= ageMillisMax;
+    }
+}

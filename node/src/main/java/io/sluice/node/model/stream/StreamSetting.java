@@ -1,0 +1,14 @@
+package io.sluice.node.model.stream;
+
+/** The optional settings of a stream. Their names are stored; a flag is on if it has any value. */
+public enum StreamSetting {
+    ON_DEMAND,
+    /** Records are spread evenly, whatever their keys. */
+    AUTO_DISTRIBUTION,
+    RECORD_KIB_MAX,
+    KEY_ID,
+    POLICY,
+    /** Shards have the rate limits of Kinesis. */
+    RATE_LIMITS,
+    PERMANENT_ITERATORS
+}

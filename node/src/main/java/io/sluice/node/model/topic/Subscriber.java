@@ -1,0 +1,29 @@
+package io.sluice.node.model.topic;
+
+/**
+ * Who subscribed, and where messages go.
+ *
+ * @param owner the subscribing account
+ * @param principal ARN of the caller that subscribed
+ * @param protocol as SNS names it, or kinesis
+ * @param endpoint an ARN, a URL, an email address or a phone number
+ * @param secret random text from which the ARN, the tokens and the signing key are derived
+ */
+public record Subscriber(String owner, String principal, String protocol, String endpoint, String secret) {
+
+    public static final String QUEUE = "sqs";
+    public static final String STREAM = "kinesis";
+
+    /** Whether messages leave the cluster. */
+    public boolean isOutside() {
+        return !protocol.equals(QUEUE) && !protocol.equals(STREAM);
+    }
+
+    public boolean isHttp() {
+        return protocol.startsWith("http");
+    }
+
+    public boolean needsConfirmation() {
+        return isHttp() || protocol.startsWith("email");
+    }
+}

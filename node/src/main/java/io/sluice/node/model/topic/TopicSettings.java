@@ -1,0 +1,52 @@
+package io.sluice.node.model.topic;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Name and attributes of a topic.
+ *
+ * @param attributes those that differ from their defaults
+ */
+public record TopicSettings(String account, String name, SortedMap<String, String> attributes) {
+    public static final String FIFO = "FifoTopic";
+    public static final String CONTENT_DEDUPLICATION = "ContentBasedDeduplication";
+    public static final String THROUGHPUT_SCOPE = "FifoThroughputScope";
+    public static final String SIZE_MAX = "MaximumMessageSize";
+    public static final String POLICY = "Policy";
+
+    /** Stored as a number of days. */
+    public static final String ARCHIVE = "ArchivePolicy";
+
+    private static final int SIZE_BYTES_DEFAULT = 262_144;
+
+    public TopicSettings {
+        attributes = new TreeMap<>(attributes);
+    }
+
+    /** The value of an attribute; empty if it has its default. */
+    public String attribute(String attribute) {
+        return attributes.getOrDefault(attribute, "");
+    }
+
+    public boolean isFifo() {
+        return attributes.containsKey(FIFO);
+    }
+
+    public boolean deduplicatesByGroup() {
+        return attribute(THROUGHPUT_SCOPE).equals("MessageGroup");
+    }
+
+    public int sizeBytesMax() {
+        return attributes.containsKey(SIZE_MAX) ? Integer.parseInt(attribute(SIZE_MAX)) : SIZE_BYTES_DEFAULT;
+    }
+
+    public TopicSettings with(SortedMap<String, String> changed) {
+        return new TopicSettings(account, name, changed);
+    }
+
+    /** How long messages are archived; 0 without an archive. */
+    public long archiveMillis() {
+        return attributes.containsKey(ARCHIVE) ? Long.parseLong(attribute(ARCHIVE)) * 86_400_000L : 0;
+    }
+}

@@ -1,0 +1,192 @@
+package io.sluice.node.raft.ratis;
+
+import io.sluice.node.raft.api.PeerTls;
+import io.sluice.node.raft.api.RaftConfig;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.RaftServerConfigKeys.Log;
+import org.apache.ratis.server.RaftServerConfigKeys.Read;
+import org.apache.ratis.server.RaftServerConfigKeys.Rpc;
+import org.apache.ratis.server.RaftServerConfigKeys.Snapshot;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
+import org.apache.ratis.util.SizeInBytes;
+import org.apache.ratis.util.TimeDuration;
+
+/**
+ * Settings of Ratis, each with its reason. Never enable {@code log.async-flush} (3.3.0 ignores a failed fsync) or
+ * {@code log.unsafe-flush}: both report entries as durable that are not.
+ */
+public final class RaftSettings {
+    /** Largest entry and largest append request; a larger entry would make the leader step down. */
+    public static final SizeInBytes APPEND_BYTES_MAX = SizeInBytes.valueOf("4MB");
+
+    /** Maximum number of entries in an append request. Small entries use far more heap than their encoded size. */
+    static final int APPEND_ENTRIES_MAX = 1_000;
+
+    /** Pauses after failed appends, each with the number of attempts that use it. */
+    static final String APPEND_RETRIES =
+            "MultipleLinearRandomRetry,20ms,1,40ms,1,80ms,1,160ms,1,320ms,1,500ms,2147483647";
+
+    private RaftSettings() {}
+
+    /**
+     * Settings that Ratis takes as objects: the request filter, sockets and TLS. The property {@code
+     * raft.grpc.tls.enabled} has no effect in 3.3.0.
+     */
+    public static Parameters parameters(RaftConfig config, ServerInterceptor filter) {
+        Parameters parameters = new Parameters();
+        Optional<GrpcTlsConfig> tls = config.tls().map(RaftSettings::mutualTls);
+        tls.ifPresent(used -> GrpcConfigKeys.TLS.setConf(parameters, used));
+        RaftSockets.enlargeWrites();
+        GrpcConfigKeys.Server.setServicesCustomizer(
+                parameters, (server, types) -> RaftSockets.enlargeReads(server.intercept(filter), tls));
+        return parameters;
+    }
+
+    private static GrpcTlsConfig mutualTls(PeerTls tls) {
+        return GrpcTlsConfig.newBuilder()
+                .setName("peers")
+                .setKeyManager(tls.keys())
+                .setTrustManager(tls.trust())
+                .setMutualTls(true)
+                // The native library in Ratis's shaded copy would be one more thing to patch.
+                .setSslProvider(SslProvider.JDK)
+                .build();
+    }
+
+    public static RaftProperties of(RaftConfig config) {
+        RaftProperties settings = new RaftProperties();
+        network(settings, config);
+        elections(settings, config);
+        log(settings);
+        appending(settings);
+        snapshots(settings);
+        requests(settings);
+        return settings;
+    }
+
+    private static void network(RaftProperties settings, RaftConfig config) {
+        RaftServerConfigKeys.setStorageDir(settings, List.of(config.directory().toFile()));
+        GrpcConfigKeys.Server.setHost(settings, config.bindHost());
+        GrpcConfigKeys.Server.setPort(settings, config.port());
+        // Must exceed the append limit by a megabyte, or the start fails.
+        GrpcConfigKeys.setMessageSizeMax(settings, SizeInBytes.valueOf("16MB"));
+        // All tablets of a pair of nodes share one HTTP/2 window.
+        GrpcConfigKeys.setFlowControlWindow(settings, SizeInBytes.valueOf("4MB"));
+        // Heartbeats must not queue behind appends.
+        GrpcConfigKeys.Server.setHeartbeatChannel(settings, true);
+        // No separate event loops (worker-group.size): each would take two seconds of silence to close.
+    }
+
+    private static void elections(RaftProperties settings, RaftConfig config) {
+        // A dead leader is detected after one such timeout, which keeps the interruption below 3 s on a busy small
+        // machine.
+        Rpc.setTimeoutMin(settings, time(config.electionMin()));
+        Rpc.setTimeoutMax(settings, time(config.electionMax()));
+        // At startup there is no leader to disturb, so the first election may begin earlier.
+        Rpc.setFirstElectionTimeoutMin(settings, time(config.electionMin().dividedBy(2)));
+        Rpc.setFirstElectionTimeoutMax(settings, time(config.electionMax()));
+        // An append without an answer is sent again after this time: longer than an fsync on a busy disk, but short
+        // enough that a lost append does not delay a follower by more than 3 s.
+        Rpc.setRequestTimeout(settings, millis(2_000));
+        // Only triggers notifications about slow followers, which are not used; rare enough not to flood the log file.
+        Rpc.setSlownessTimeout(settings, millis(10_000));
+        // Only triggers notifications that there is no leader, after several elections; /readyz and the replica lag
+        // show this anyway.
+        RaftServerConfigKeys.Notification.setNoLeaderTimeout(settings, millis(5_000));
+        // Also how long a leader may be isolated, or paused by its JVM, before it steps down.
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(settings, millis(1_000));
+        // Ask the others before starting a term, so that a node which was isolated does not depose the leader when it
+        // returns.
+        RaftServerConfigKeys.LeaderElection.setPreVote(settings, true);
+        // Ratis closes itself after a longer JVM pause. Set high, because ReplicaWatchdog decides when the process
+        // ends.
+        RaftServerConfigKeys.setCloseThreshold(settings, TimeDuration.valueOf(600, TimeUnit.SECONDS));
+        // A new member without progress for this long is given up; the checkpoint of a large tablet takes a while to
+        // start.
+        RaftServerConfigKeys.setStagingTimeout(settings, millis(30_000));
+        // Maximum lag at which a new member may vote, in entries. Entries hold many commands, so this is below the
+        // default of 1000.
+        RaftServerConfigKeys.setStagingCatchupGap(settings, 200);
+    }
+
+    private static void log(RaftProperties settings) {
+        // Direct memory per tablet; must hold the largest append plus three blocks of the disk.
+        Log.setWriteBufferSize(settings, SizeInBytes.valueOf((4L << 20) + 65_536));
+        // Ratis purges only closed segments, and keeps the open one on the heap.
+        Log.setSegmentSizeMax(settings, SizeInBytes.valueOf("8MB"));
+        // Closed segments on the heap, per tablet. Each collection copies the cached entries, so more of them mean
+        // longer pauses. At startup this many segments are also read into the heap, whatever their size.
+        Log.setSegmentCacheNumMax(settings, 1);
+        Log.setSegmentCacheSizeMax(settings, SizeInBytes.valueOf("32MB"));
+        // Unlimited: an append that waits for space holds the log's lock, which applying needs, while the thread that
+        // frees space waits for applying. AppendThrottle bounds this queue, because it counts unapplied entries.
+        Log.setQueueElementLimit(settings, Integer.MAX_VALUE);
+        Log.setQueueByteLimit(settings, SizeInBytes.valueOf("1TB"));
+        // Entries that may share an fsync. The fsync also runs as soon as no other write waits, so this is never
+        // reached with the few entries that a proposer has in flight.
+        Log.setForceSyncNum(settings, 128);
+        // Otherwise every advance of the commit index costs another entry with its own fsync and request.
+        Log.setLogMetadataEnabled(settings, false);
+        // An incomplete tail after a crash must not stop all tablets of the node; LogGuard distinguishes it from lost
+        // entries.
+        Log.setCorruptionPolicy(settings, Log.CorruptionPolicy.WARN_AND_RETURN);
+    }
+
+    private static void appending(RaftProperties settings) {
+        Log.Appender.setBufferByteLimit(settings, APPEND_BYTES_MAX);
+        Log.Appender.setBufferElementLimit(settings, APPEND_ENTRIES_MAX);
+        // Composing append entries is slow (RATIS-2387, RATIS-2505).
+        Log.setAppendEntriesComposeEnabled(settings, false);
+        // Any pause between requests would delay every commit.
+        Log.Appender.setWaitTimeMin(settings, millis(0));
+        // The default policy sleeps for up to 5 s after a peer was away, and cannot be woken. Ratis's exponential
+        // policy overflows the stack once a peer has been away for some minutes.
+        Log.Appender.setRetryPolicy(settings, APPEND_RETRIES);
+        // Checkpoints are sent over our own peer service, because Ratis would hold the division's lock meanwhile.
+        Log.Appender.setInstallSnapshotEnabled(settings, false);
+    }
+
+    private static void snapshots(RaftProperties settings) {
+        // SnapshotScheduler decides when to flush while the node runs. Ratis takes a snapshot at a stop only if the
+        // automatic trigger is on.
+        Snapshot.setAutoTriggerEnabled(settings, true);
+        Snapshot.setAutoTriggerThreshold(settings, Long.MAX_VALUE);
+        Snapshot.setTriggerWhenStopEnabled(settings, true);
+        // SnapshotScheduler decides when; by default Ratis ignores requests until 1024 entries were applied.
+        Snapshot.setCreationGap(settings, 1);
+        // LogRetention decides what is purged. Ratis counts only entries, and ignores checkpoints that are being sent.
+        Log.setPurgeGap(settings, 1);
+        Log.setPurgePreservationLogNum(settings, 0);
+    }
+
+    private static void requests(RaftProperties settings) {
+        // The proposer has only a few entries in flight; this limit only catches its bugs.
+        RaftServerConfigKeys.Write.setElementLimit(settings, 64);
+        RaftServerConfigKeys.Write.setByteLimit(settings, SizeInBytes.valueOf("32MB"));
+        // Retries are recognised by request ids, not by this cache. What it keeps makes collections longer.
+        RaftServerConfigKeys.RetryCache.setExpiryTime(settings, millis(100));
+        // A read reflects every write that was acknowledged before it, by whatever node.
+        Read.setOption(settings, Read.Option.LINEARIZABLE);
+        // Without the lease, an isolated leader in 3.3.0 answers reads based on earlier acknowledgements.
+        Read.setLeaderLeaseEnabled(settings, true);
+        // A read whose leadership cannot be confirmed fails before its caller times out, and is routed again.
+        Read.setTimeout(settings, millis(3_000));
+    }
+
+    private static TimeDuration time(Duration duration) {
+        return millis(duration.toMillis());
+    }
+
+    private static TimeDuration millis(long count) {
+        return TimeDuration.valueOf(count, TimeUnit.MILLISECONDS);
+    }
+}

@@ -1,0 +1,126 @@
+package io.sluice.node.storage.segment;
+
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.state.Keys;
+import io.sluice.node.storage.buffer.KeyRange;
+import io.sluice.node.storage.buffer.RowIterator;
+import io.sluice.node.storage.buffer.SegmentPointer;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.LongPredicate;
+import org.rocksdb.RocksDBException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds damaged rows in small steps: at once in a file where a read failed, and in all files once a week. */
+public final class SegmentScrubber {
+    private static final Logger LOG = LoggerFactory.getLogger(SegmentScrubber.class);
+    private static final int STEP_ROWS_MAX = 100_000;
+    private static final int URGENT_STEP_BYTES = 64 << 20;
+    private static final int ROUTINE_STEP_BYTES = 1 << 20;
+    public static final long FIRST_PASS_NANOS = TimeUnit.HOURS.toNanos(1);
+    public static final long PASS_INTERVAL_NANOS = TimeUnit.DAYS.toNanos(7);
+
+    private final SegmentIndex index;
+    private final SegmentFiles files;
+    /** For each suspected file, where its check goes on. */
+    private final Map<Long, Keys.InLine> suspects = new ConcurrentHashMap<>();
+
+    private long checkedBytes;
+    private Keys.InLine routine = SegmentIndex.FIRST;
+    private long routineNanos = System.nanoTime() + FIRST_PASS_NANOS;
+
+    SegmentScrubber(SegmentIndex index, SegmentFiles files) {
+        this.index = index;
+        this.files = files;
+    }
+
+    void suspect(long file, ResourceId resource) {
+        if (suspects.putIfAbsent(file, new Keys.InLine(resource, 0, 0)) == null) {
+            LOG.error(
+                    "a segment file is damaged or missing, repairing it from other replicas file={}", files.path(file));
+        }
+    }
+
+    /** Only one thread may take steps. */
+    public List<Keys.InLine> step(long nowNanos) {
+        List<Keys.InLine> damaged = new ArrayList<>();
+        suspects.entrySet().stream().findFirst().ifPresent(suspect -> {
+            long file = suspect.getKey();
+            checkStream(suspect.getValue(), id -> id == file, (key, id) -> damaged.add(key))
+                    .ifPresentOrElse(next -> suspects.put(file, next), () -> suspects.remove(file));
+        });
+        if (nowNanos - routineNanos >= 0) {
+            routine = check(
+                            new KeyRange<>(routine, SegmentIndex.END),
+                            id -> true,
+                            ROUTINE_STEP_BYTES,
+                            (key, file) -> suspect(file, key.resource()))
+                    .orElse(SegmentIndex.FIRST);
+            if (routine.equals(SegmentIndex.FIRST)) {
+                routineNanos = nowNanos + PASS_INTERVAL_NANOS;
+            }
+        }
+        return damaged;
+    }
+
+    /** Checks the next rows of one stream in the wanted files. Returns where to go on; empty at the stream's end. */
+    public Optional<Keys.InLine> checkStream(
+            Keys.InLine from, LongPredicate wanted, BiConsumer<Keys.InLine, Long> damaged) {
+        return check(
+                new KeyRange<>(from, new Keys.InLine(from.resource(), -1L, 0)), wanted, URGENT_STEP_BYTES, damaged);
+    }
+
+    public long checkedBytes() {
+        return checkedBytes;
+    }
+
+    /** Writes copies of rows back to their places, and returns how many had the expected checksum. */
+    public int repair(Map<Keys.InLine, Bytes> copies) throws IOException, RocksDBException {
+        List<Long> written = new ArrayList<>();
+        for (Map.Entry<Keys.InLine, Bytes> copy : copies.entrySet()) {
+            Optional<SegmentPointer> place = index.value(copy.getKey())
+                    .flatMap(SegmentPointer::decode)
+                    .filter(pointer -> pointer.matches(copy.getValue()));
+            if (place.isPresent()) {
+                files.repair(place.get().file(), place.get().offset(), copy.getValue());
+                written.add(place.get().file());
+            }
+        }
+        for (long file : Set.copyOf(written)) {
+            files.sync(file);
+            files.syncDirectory();
+        }
+        return written.size();
+    }
+
+    /** Returns where to go on; empty at the end of the range. */
+    private Optional<Keys.InLine> check(
+            KeyRange<Keys.InLine> range, LongPredicate wanted, int bytesMax, BiConsumer<Keys.InLine, Long> damaged) {
+        try (RowIterator<Keys.InLine, Bytes> values = index.values(range.from(), range.to())) {
+            long bytes = 0;
+            for (int rows = 0; values.valid() && rows < STEP_ROWS_MAX && bytes < bytesMax; rows++) {
+                Bytes value = values.row();
+                SegmentPointer pointer = SegmentPointer.decode(value.array()).orElse(null);
+                bytes += value.size();
+                if (pointer != null && wanted.test(pointer.file())) {
+                    bytes += pointer.length();
+                    if (files.read(pointer).isEmpty()) {
+                        damaged.accept(values.key(), pointer.file());
+                    }
+                }
+                values.next();
+            }
+            checkedBytes += bytes;
+            return values.valid() ? Optional.of(values.key()) : Optional.empty();
+        }
+    }
+}

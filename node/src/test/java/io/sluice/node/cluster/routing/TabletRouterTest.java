@@ -1,0 +1,148 @@
+package io.sluice.node.cluster.routing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.util.HashedWheelTimer;
+import io.sluice.node.cluster.peer.ForwardedCommand;
+import io.sluice.node.cluster.peer.Members;
+import io.sluice.node.cluster.peer.PeerLinks;
+import io.sluice.node.cluster.peer.Reachability;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.Command;
+import io.sluice.node.command.Query;
+import io.sluice.node.command.Reply;
+import io.sluice.node.machine.Effect;
+import io.sluice.node.model.Format;
+import io.sluice.node.model.NodeId;
+import io.sluice.node.model.RequestId;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.NodeAddress;
+import io.sluice.node.raft.api.ProposeFailure;
+import io.sluice.node.raft.api.Tablets;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class TabletRouterTest {
+    private static final Members MEMBERS = new Members(
+            new NodeId("n1"),
+            Stream.of("n1", "n2", "n3")
+                    .map(id -> new NodeAddress(new NodeId(id), "127.0.0.1", 1, 2, 3, 4))
+                    .toList());
+
+    @Test
+    void aNodeThatIsCutOffRefusesACallLongBeforeItsDeadline() {
+        AtomicLong nanos = new AtomicLong();
+        Reachability reachability = new Reachability(MEMBERS, nanos::get);
+        nanos.set(TimeUnit.MILLISECONDS.toNanos(Reachability.SILENT_MILLIS));
+        Leaderless tablets = new Leaderless();
+        HashedWheelTimer timer = new HashedWheelTimer();
+        try (PeerLinks links = new PeerLinks(MEMBERS, Optional.empty())) {
+            TabletRouter router =
+                    new TabletRouter(MEMBERS, tablets, tablets, links, new CatalogCache(tablets), reachability, timer);
+
+            CompletableFuture<Reply> answer = router.query(
+                    TabletId.CATALOG,
+                    new CatalogQuery.DescribeCluster(),
+                    System.nanoTime() + TimeUnit.HOURS.toNanos(1));
+
+            assertThat(answer)
+                    .failsWithin(1, TimeUnit.MINUTES)
+                    .withThrowableThat()
+                    .havingCause()
+                    .isInstanceOfSatisfying(
+                            ProposeFailure.class,
+                            failure -> assertThat(failure.kind()).isEqualTo(ProposeFailure.Kind.CUT_OFF))
+                    .withMessageContaining("reaches [n1]");
+        } finally {
+            timer.stop();
+        }
+    }
+
+    /** Replicas of tablets that nobody is known to lead. */
+    private static final class Leaderless implements Tablets, LocalTablets {
+        private static <T> CompletableFuture<T> refused() {
+            return CompletableFuture.failedFuture(ProposeFailure.notLeader("no leader", Optional.empty()));
+        }
+
+        @Override
+        public long logMillis(TabletId tablet) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public List<TabletId> held() {
+            return List.of(TabletId.CATALOG);
+        }
+
+        @Override
+        public boolean diskLow() {
+            return false;
+        }
+
+        @Override
+        public Optional<Replica> replica(TabletId tablet) {
+            return Optional.empty();
+        }
+
+        @Override
+        public int format(TabletId tablet) {
+            return Format.NEWEST;
+        }
+
+        @Override
+        public boolean leads(TabletId tablet) {
+            return false;
+        }
+
+        @Override
+        public Optional<NodeId> leaderOf(TabletId tablet) {
+            return Optional.empty();
+        }
+
+        @Override
+        public CompletableFuture<Reply> propose(
+                TabletId tablet, RequestId requestId, Command command, byte[] encodedItem) {
+            return refused();
+        }
+
+        @Override
+        public CompletableFuture<Reply> execute(TabletId tablet, ForwardedCommand call) {
+            return refused();
+        }
+
+        @Override
+        public CompletableFuture<Reply> query(TabletId tablet, Query query) {
+            return refused();
+        }
+
+        @Override
+        public Optional<Reply> queryStale(TabletId tablet, Query query) {
+            return Optional.empty();
+        }
+
+        @Override
+        public List<Effect> hints(TabletId tablet) {
+            return List.of();
+        }
+
+        @Override
+        public boolean answered(TabletId tablet, RequestId requestId) {
+            return false;
+        }
+
+        @Override
+        public CompletableFuture<Void> create(TabletId tablet, List<NodeId> members) {
+            return refused();
+        }
+
+        @Override
+        public CompletableFuture<Void> transfer(TabletId tablet, NodeId to) {
+            return refused();
+        }
+    }
+}

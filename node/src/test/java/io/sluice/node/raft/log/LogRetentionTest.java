@@ -1,0 +1,129 @@
+package io.sluice.node.raft.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.node.model.NodeId;
+import io.sluice.node.raft.TestCluster;
+import io.sluice.node.raft.api.RaftLimits;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Segments of 100 entries and 10 bytes; 250 entries or 50 bytes are kept, and 80 bytes for followers. */
+class LogRetentionTest {
+    private static final long FLUSHED = 1_050;
+    private static final long ENTRIES_KEPT = 250;
+    private static final long SILENT_MILLIS_MAX = 1_000;
+
+    private final AtomicBoolean diskLow = new AtomicBoolean();
+    private final LogRetention retention = retention(ENTRIES_KEPT, 50);
+
+    @Test
+    void keepsSoManyEntriesBelowTheFlush() {
+        assertThat(retention.lastPurgeable(log(0, 10), FLUSHED, List.of())).hasValue(799);
+        assertThat(retention.keepsMore()).isFalse();
+    }
+
+    @Test
+    void keepsNoMoreBytesThanAllowedHoweverFewEntriesTheyAre() {
+        assertThat(retention(1_000_000, 50).lastPurgeable(log(0, 10), FLUSHED, List.of()))
+                .hasValue(499);
+    }
+
+    @Test
+    void keepsWhatIsNotFlushed() {
+        assertThat(retention.lastPurgeable(log(0, 10), 98, List.of())).isEmpty();
+        assertThat(retention.lastPurgeable(log(0, 10), 399, List.of())).hasValue(399);
+    }
+
+    @Test
+    void keepsWhatAFollowerLacksWhileItAnswers() {
+        assertThat(retention.lastPurgeable(log(0, 10), FLUSHED, List.of(follower(0, 450))))
+                .hasValue(399);
+        assertThat(retention.keepsMore()).isTrue();
+        assertThat(retention.lastPurgeable(log(0, 10), FLUSHED, List.of(follower(SILENT_MILLIS_MAX + 1, 450))))
+                .hasValue(799);
+    }
+
+    @Test
+    void keepsWhatFollowsACheckpointWhileItTravels() {
+        retention.checkpointGiven(620);
+        List<Follower> behind = List.of(follower(0, 5), follower(0, 1_040));
+
+        assertThat(retention.lastPurgeable(log(3, 10), FLUSHED, behind)).hasValue(599);
+        assertThat(retention.lastPurgeable(log(6, 10), FLUSHED, behind)).isEmpty();
+        assertThat(retention.lastPurgeable(log(6, 10), FLUSHED, List.of(follower(0, 1_045))))
+                .as("once nobody is behind the log")
+                .hasValue(799);
+    }
+
+    @Test
+    void keepsForFollowersNoMoreEntriesThanTheHeapBears() {
+        List<Follower> lacking = List.of(follower(0, 350));
+        long most = 299 + LogRetention.FOLLOWERS_ENTRIES_MAX;
+
+        assertThat(retention.lastPurgeable(log(0, 5), most, lacking)).hasValue(299);
+        assertThat(retention.lastPurgeable(log(3, 5), most + 100, lacking)).hasValue(399);
+    }
+
+    @Test
+    void keepsForFollowersNoMoreBytesThanAllowedAndNothingOnAFullDisk() {
+        List<Follower> lacking = List.of(follower(0, 10));
+
+        assertThat(retention.lastPurgeable(log(0, 10), FLUSHED, lacking)).hasValue(199);
+        diskLow.set(true);
+        assertThat(retention.lastPurgeable(log(0, 10), FLUSHED, lacking)).hasValue(799);
+        assertThat(retention.keepsMore()).isFalse();
+    }
+
+    @Test
+    void aStartReadsNoMoreThanWouldBeKept(@TempDir Path folder) throws IOException {
+        for (LogRetention.Segment each : log(0, 10)) {
+            Files.write(folder.resolve(each.path()), new byte[(int) each.bytes()]);
+        }
+        Files.write(folder.resolve("log_inprogress_1000"), new byte[10]);
+        Files.write(folder.resolve("raft-meta"), new byte[10]);
+
+        retention.trim(folder, FLUSHED);
+
+        try (Stream<Path> left = Files.list(folder)) {
+            assertThat(left.map(path -> path.getFileName().toString()))
+                    .containsExactlyInAnyOrder("log_800-899", "log_900-999", "log_inprogress_1000", "raft-meta");
+        }
+    }
+
+    private LogRetention retention(long entries, long bytes) {
+        RaftLimits defaults = TestCluster.LIMITS;
+        RaftLimits limits = new RaftLimits(
+                defaults.waitingBytesMax(),
+                defaults.entriesInFlightMax(),
+                defaults.unansweredMax(),
+                defaults.snapshotEntries(),
+                defaults.snapshotLogBytes(),
+                defaults.snapshotInterval(),
+                entries,
+                defaults.freeBytesMin(),
+                defaults.replyThreads(),
+                defaults.closeMax());
+        return new LogRetention(limits.withLogKept(bytes, 80, Duration.ofMillis(SILENT_MILLIS_MAX)), diskLow::get);
+    }
+
+    private static Follower follower(long silentMillis, long match) {
+        return new Follower(new NodeId("n2"), silentMillis, match);
+    }
+
+    /** Closed segments, by the hundreds that they hold. */
+    private static List<LogRetention.Segment> log(long first, long end) {
+        return LongStream.range(first, end)
+                .mapToObj(i -> new LogRetention.Segment(
+                        Path.of("log_" + i * 100 + "-" + (i * 100 + 99)), i * 100, i * 100 + 99, 10))
+                .toList();
+    }
+}

@@ -1,0 +1,46 @@
+package io.sluice.node.raft.ratis;
+
+import static org.awaitility.Awaitility.await;
+
+import io.sluice.node.model.NodeId;
+import io.sluice.node.raft.TestCluster;
+import io.sluice.node.raft.api.RaftConfig;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+final class CommitNoticeTest {
+    @TempDir
+    private Path folder;
+
+    /** With a heartbeat every two seconds, waiting for one after each write would take twice the timeout. */
+    @Test
+    @Timeout(50)
+    void followersApplyALoneEntryWithoutWaitingForTheNextHeartbeat() throws Exception {
+        try (TestCluster cluster =
+                new TestCluster(folder, CommitNoticeTest::withRareHeartbeats).startAll(TestCluster.LIMITS)) {
+            for (int write = 0; write < 50; write++) {
+                cluster.proposeAnywhere();
+                long applied = cluster.appliedIndex(cluster.leader());
+                for (NodeId follower : cluster.followers()) {
+                    await().pollInterval(Duration.ofMillis(5)).until(() -> cluster.appliedIndex(follower) >= applied);
+                }
+            }
+        }
+    }
+
+    private static RaftConfig withRareHeartbeats(RaftConfig usual) {
+        return new RaftConfig(
+                usual.node(),
+                usual.clusterId(),
+                usual.peers(),
+                usual.bindHost(),
+                usual.directory(),
+                Duration.ofSeconds(4),
+                Duration.ofSeconds(6),
+                usual.limits(),
+                usual.tls());
+    }
+}
