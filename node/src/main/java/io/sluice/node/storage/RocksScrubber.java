@@ -1,11 +1,11 @@
 package io.sluice.node.storage;
 
-import java.util.List;
 import io.sluice.node.storage.file.RocksFiles;
 import io.sluice.node.storage.segment.SegmentScrubber;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -14,12 +14,19 @@ import javax.lang.model.util.ElementFilter;
 /** Implements the interfaces that have {@link GenerateCodec}. */
 @SupportedAnnotationTypes("io.sluice.codegen.GenerateCodec")
 public final class CodecProcessor extends AbstractProcessor {
-    @Override public SourceVersion getSupportedSourceVersion() { return SourceVersion.latestSupported(); }
+    @Override
+    public SourceVersion getSupportedSourceVersion() {
+        return SourceVersion.latestSupported();
+    }
 
-    @Override public boolean process(Set<? extends TypeElement> annotations, RoundEnvironment round) {
+    @Override
+    public boolean process(Set<? extends TypeElement> annotations, RoundEnvironment round) {
         for (TypeElement codec : ElementFilter.typesIn(round.getElementsAnnotatedWith(GenerateCodec.class))) {
             String name = "Generated" + codec.getSimpleName();
-            try (Writer out = processingEnv.getFiler().createSourceFile(codec.getEnclosingElement() + "." + name, codec).openWriter()) {
+            try (Writer out = processingEnv
+                    .getFiler()
+                    .createSourceFile(codec.getEnclosingElement() + "." + name, codec)
+                    .openWriter()) {
                 out.write(new CodecSource(processingEnv, codec).text(name));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

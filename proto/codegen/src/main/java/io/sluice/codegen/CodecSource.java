@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
@@ -42,24 +41,44 @@ final class CodecSource implements MessageSource.Context {
                             public %1$s %2$s() {
                                 return new %1$s(value -> %3$s, message -> %4$s, %5$s.parser());
                             }
-                        """.formatted(result, method.getSimpleName(), root.encode("value"), root.decode("message"), argument(result, 1)));
+                        """.formatted(
+                                result,
+                                method.getSimpleName(),
+                                root.encode("value"),
+                                root.decode("message"),
+                                argument(result, 1)));
             }
         }
-        return "package %s;\n\nfinal class %s implements %s {%s}\n".formatted(codec.getEnclosingElement(), name, codec, members);
+        return "package %s;\n\nfinal class %s implements %s {%s}\n"
+                .formatted(codec.getEnclosingElement(), name, codec, members);
     }
 
-    @Override public void error(Element where, String text) { compiler.getMessager().printMessage(Diagnostic.Kind.ERROR, text, where); }
+    @Override
+    public void error(Element where, String text) {
+        compiler.getMessager().printMessage(Diagnostic.Kind.ERROR, text, where);
+    }
 
-    @Override public Conversion between(TypeMirror value, TypeMirror stored) {
-        if (same(value, stored)) { return Conversion.NONE; }
+    @Override
+    public Conversion between(TypeMirror value, TypeMirror stored) {
+        if (same(value, stored)) {
+            return Conversion.NONE;
+        }
         Optional<String> encoder = declared("encode", value, stored);
         Optional<String> decoder = declared("decode", stored, value);
-        if (encoder.isPresent() && decoder.isPresent()) { return Conversion.calling(encoder.get(), decoder.get()); }
-        if (stored.toString().endsWith(".ProtocolStringList")) { return between(value, element(stored).getInterfaces().get(0)); } TypeElement type = element(value);
-        if (element(stored).getSuperclass().toString().startsWith("com.google.protobuf.") || (isList(value) && isList(stored))) {
+        if (encoder.isPresent() && decoder.isPresent()) {
+            return Conversion.calling(encoder.get(), decoder.get());
+        }
+        if (stored.toString().endsWith(".ProtocolStringList")) {
+            return between(value, element(stored).getInterfaces().get(0));
+        }
+        TypeElement type = element(value);
+        if (element(stored).getSuperclass().toString().startsWith("com.google.protobuf.")
+                || (isList(value) && isList(stored))) {
             return methodsFor(value, stored);
         }
-        if (type.getKind() == ElementKind.ENUM) { return new Conversion("%s.number()", type + ".of(%s)"); }
+        if (type.getKind() == ElementKind.ENUM) {
+            return new Conversion("%s.number()", type + ".of(%s)");
+        }
         if (type.getRecordComponents().size() == 1) {
             Element only = type.getRecordComponents().get(0);
             Conversion inner = between(only.asType(), stored);
@@ -72,8 +91,11 @@ final class CodecSource implements MessageSource.Context {
     private Conversion methodsFor(TypeMirror value, TypeMirror stored) {
         String name = element(value).getSimpleName().toString() + generated.size();
         Conversion calls = Conversion.calling("encode" + name, "decode" + name);
-        Conversion known = generated.putIfAbsent(value + " " + stored, calls); // first, because a type may contain itself
-        if (known != null) { return known; }
+        Conversion known =
+                generated.putIfAbsent(value + " " + stored, calls); // first, because a type may contain itself
+        if (known != null) {
+            return known;
+        }
         if (isList(value)) {
             Conversion each = between(argument(value, 0), argument(stored, 0));
             addMethod(stored + " encode" + name + "(" + value + " list)", loop(stored, each.encode("one")));
@@ -94,23 +116,40 @@ final class CodecSource implements MessageSource.Context {
                 """.formatted(result, element);
     }
 
-    private void addMethod(String signature, String body) { members.append("\n    private %s {\n%s    }\n".formatted(signature, body.indent(8))); }
+    private void addMethod(String signature, String body) {
+        members.append("\n    private %s {\n%s    }\n".formatted(signature, body.indent(8)));
+    }
 
     private Optional<String> declared(String prefix, TypeMirror from, TypeMirror to) {
         return declared.stream()
-                .filter(method -> method.getParameters().size() == 1 && same(method.getParameters().get(0).asType(), from) && same(method.getReturnType(), to))
-                .map(method -> method.getSimpleName().toString()).filter(name -> name.startsWith(prefix)).findFirst();
+                .filter(method -> method.getParameters().size() == 1
+                        && same(method.getParameters().get(0).asType(), from)
+                        && same(method.getReturnType(), to))
+                .map(method -> method.getSimpleName().toString())
+                .filter(name -> name.startsWith(prefix))
+                .findFirst();
     }
 
-    private boolean same(TypeMirror one, TypeMirror other) { return compiler.getTypeUtils().isSameType(boxed(one), boxed(other)); }
+    private boolean same(TypeMirror one, TypeMirror other) {
+        return compiler.getTypeUtils().isSameType(boxed(one), boxed(other));
+    }
 
     private TypeMirror boxed(TypeMirror type) {
-        return type.getKind().isPrimitive() ? compiler.getTypeUtils().boxedClass((PrimitiveType) type).asType() : type;
+        return type.getKind().isPrimitive()
+                ? compiler.getTypeUtils().boxedClass((PrimitiveType) type).asType()
+                : type;
     }
 
-    @Override public TypeElement element(TypeMirror type) { return (TypeElement) ((DeclaredType) boxed(type)).asElement(); }
+    @Override
+    public TypeElement element(TypeMirror type) {
+        return (TypeElement) ((DeclaredType) boxed(type)).asElement();
+    }
 
-    private boolean isList(TypeMirror type) { return element(type).toString().equals("java.util.List"); }
+    private boolean isList(TypeMirror type) {
+        return element(type).toString().equals("java.util.List");
+    }
 
-    private static TypeMirror argument(TypeMirror generic, int index) { return ((DeclaredType) generic).getTypeArguments().get(index); }
+    private static TypeMirror argument(TypeMirror generic, int index) {
+        return ((DeclaredType) generic).getTypeArguments().get(index);
+    }
 }

@@ -4,9 +4,15 @@ package io.sluice.codegen;
 record Conversion(String encoding, String decoding) {
     static final Conversion NONE = new Conversion("%s", "%s");
 
-    static Conversion calling(String encoder, String decoder) { return new Conversion(encoder + "(%s)", decoder + "(%s)"); }
+    static Conversion calling(String encoder, String decoder) {
+        return new Conversion(encoder + "(%s)", decoder + "(%s)");
+    }
 
-    String encode(String value) { return encoding.formatted(value); }
+    String encode(String value) {
+        return encoding.formatted(value);
+    }
 
-    String decode(String stored) { return decoding.formatted(stored); }
+    String decode(String stored) {
+        return decoding.formatted(stored);
+    }
 }

@@ -22,39 +22,64 @@ final class MessageFields {
 
     /** {@code stem} follows "get" or "set" in the names of its methods. A repeated field's type is a list. */
     record Field(String stem, TypeMirror type, boolean repeated) {
-        String get() { return "message.get" + stem + (repeated ? "List()" : "()"); }
+        String get() {
+            return "message.get" + stem + (repeated ? "List()" : "()");
+        }
 
-        String has() { return "message.has" + stem + "()"; }
+        String has() {
+            return "message.has" + stem + "()";
+        }
 
-        String set(String value) { return "builder." + (repeated ? "addAll" : "set") + stem + "(" + value + ");"; }
+        String set(String value) {
+            return "builder." + (repeated ? "addAll" : "set") + stem + "(" + value + ");";
+        }
     }
 
     MessageFields(Element message) {
-        ElementFilter.methodsIn(message.getEnclosedElements()).stream().filter(method -> method.getParameters().isEmpty())
+        ElementFilter.methodsIn(message.getEnclosedElements()).stream()
+                .filter(method -> method.getParameters().isEmpty())
                 .forEach(method -> getters.put(method.getSimpleName().toString(), method.getReturnType()));
-        ElementFilter.fieldsIn(message.getEnclosedElements()).stream().map(Object::toString).filter(name -> name.endsWith(NUMBER_SUFFIX))
+        ElementFilter.fieldsIn(message.getEnclosedElements()).stream()
+                .map(Object::toString)
+                .filter(name -> name.endsWith(NUMBER_SUFFIX))
                 .forEach(name -> unmatched.add(name.replace(NUMBER_SUFFIX, "").toLowerCase(Locale.ROOT)));
-ElementFilter.methodsIn(message.getEnclosedElements()).stream().filter(method -> method.getAnnotation(Deprecated.class) != null)
- .forEach(getter -> unmatched.remove(snake(getter.getSimpleName()).replaceFirst("^get_", ""))); }
+        ElementFilter.methodsIn(message.getEnclosedElements()).stream()
+                .filter(method -> method.getAnnotation(Deprecated.class) != null)
+                .forEach(
+                        getter -> unmatched.remove(snake(getter.getSimpleName()).replaceFirst("^get_", "")));
+    }
 
-    Set<String> unmatched() { return unmatched; }
+    Set<String> unmatched() {
+        return unmatched;
+    }
 
     /** Empty if there is no such field, or if it was taken before. */
     Optional<Field> take(String name) {
-        if (!unmatched.remove(name)) { return Optional.empty(); }
+        if (!unmatched.remove(name)) {
+            return Optional.empty();
+        }
         String stem = upperCamel(name);
         boolean repeated = !getters.containsKey("get" + stem);
-        return Optional.of(new Field(stem, Objects.requireNonNull(getters.get("get" + stem + (repeated ? "List" : ""))), repeated));
+        return Optional.of(new Field(
+                stem, Objects.requireNonNull(getters.get("get" + stem + (repeated ? "List" : ""))), repeated));
     }
 
     /** The name of the message's {@code oneof}. */
     String oneof() {
-        return getters.keySet().stream().filter(name -> name.matches("get.+Case")).map(name -> snake(name.replaceAll("^get|Case$", ""))).findFirst().orElse("oneof");
+        return getters.keySet().stream()
+                .filter(name -> name.matches("get.+Case"))
+                .map(name -> snake(name.replaceAll("^get|Case$", "")))
+                .findFirst()
+                .orElse("oneof");
     }
 
-    static String snake(CharSequence camel) { return camel.toString().replaceAll("(?<=.)(?=[A-Z])", "_").toLowerCase(Locale.ROOT); }
+    static String snake(CharSequence camel) {
+        return camel.toString().replaceAll("(?<=.)(?=[A-Z])", "_").toLowerCase(Locale.ROOT);
+    }
 
     static String upperCamel(CharSequence name) {
-        return Stream.of(name.toString().split("_")).map(word -> Character.toUpperCase(word.charAt(0)) + word.substring(1)).collect(Collectors.joining());
+        return Stream.of(name.toString().split("_"))
+                .map(word -> Character.toUpperCase(word.charAt(0)) + word.substring(1))
+                .collect(Collectors.joining());
     }
 }

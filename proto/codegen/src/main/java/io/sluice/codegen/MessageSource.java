@@ -47,7 +47,9 @@ final class MessageSource {
         writes.add("return builder.build();");
         fields.unmatched().removeAll(names(type, Proto::unused));
         if (!fields.unmatched().isEmpty()) {
-            context.error(type, type.getSimpleName() + " has nothing for " + fields.unmatched() + " of " + message.getSimpleName());
+            context.error(
+                    type,
+                    type.getSimpleName() + " has nothing for " + fields.unmatched() + " of " + message.getSimpleName());
         }
         return new Bodies(String.join("\n", writes), "return " + read + ";");
     }
@@ -56,12 +58,17 @@ final class MessageSource {
         if (type.getKind() == ElementKind.INTERFACE) {
             String cases = alternatives(type, value) + "default -> throw unknown(\"" + fields.oneof() + "\");";
             writes.add("throw new AssertionError(" + value + ");");
-            return "switch (message.get" + MessageFields.upperCamel(fields.oneof()) + "Case()) {\n" + cases.indent(4) + "}";
+            return "switch (message.get" + MessageFields.upperCamel(fields.oneof()) + "Case()) {\n" + cases.indent(4)
+                    + "}";
         }
-        List<VariableElement> components = ElementFilter.fieldsIn(type.getEnclosedElements()).stream().filter(field -> !field.getModifiers().contains(Modifier.STATIC)).toList();
+        List<VariableElement> components = ElementFilter.fieldsIn(type.getEnclosedElements()).stream()
+                .filter(field -> !field.getModifiers().contains(Modifier.STATIC))
+                .toList();
         List<String> reads = new ArrayList<>();
         for (Element component : components) {
-            String name = components.size() == 1 && fields.unmatched().size() == 1 ? fields.unmatched().iterator().next() : prefix + nameOf(component);
+            String name = components.size() == 1 && fields.unmatched().size() == 1
+                    ? fields.unmatched().iterator().next()
+                    : prefix + nameOf(component);
             reads.add(part(component, name, value, value + "." + component + "()"));
         }
         return "new " + type + "(\n" + String.join(",\n", reads).indent(4) + ")";
@@ -72,7 +79,8 @@ final class MessageSource {
         StringBuilder cases = new StringBuilder();
         for (TypeMirror permitted : family.getPermittedSubclasses()) {
             TypeElement type = context.element(permitted);
-            if (type.getKind() == ElementKind.INTERFACE && text(type, Proto::value).isEmpty()) {
+            if (type.getKind() == ElementKind.INTERFACE
+                    && text(type, Proto::value).isEmpty()) {
                 cases.append(alternatives(type, value));
                 continue;
             }
@@ -96,7 +104,9 @@ final class MessageSource {
             return parts(context.element(part.asType()), value, text(part, Proto::value));
         }
         Optional<Field> field = fields.take(name);
-        if (field.isEmpty()) { context.error(part, message.getSimpleName() + " has no field " + name); }
+        if (field.isEmpty()) {
+            context.error(part, message.getSimpleName() + " has no field " + name);
+        }
         return field.map(found -> field(part, found, value)).orElse("null");
     }
 
@@ -104,9 +114,14 @@ final class MessageSource {
         TypeMirror type = part.asType();
         String className = context.element(type).toString();
         if (className.startsWith("java.util.Optional")) {
-            Conversion content = ((DeclaredType) type).getTypeArguments().stream().map(argument -> context.between(argument, field.type())).findFirst().orElse(Conversion.NONE);
+            Conversion content = ((DeclaredType) type)
+                    .getTypeArguments().stream()
+                            .map(argument -> context.between(argument, field.type()))
+                            .findFirst()
+                            .orElse(Conversion.NONE);
             writes.add("if (" + value + ".isPresent()) " + field.set(content.encode(value + ".orElseThrow()")));
-            return "%s ? %s.of(%s) : %s.empty()".formatted(field.has(), className, content.decode(field.get()), className);
+            return "%s ? %s.of(%s) : %s.empty()"
+                    .formatted(field.has(), className, content.decode(field.get()), className);
         }
         Conversion conversion = context.between(type, field.type());
         String reader = text(part, Proto::readBy);
@@ -118,7 +133,8 @@ final class MessageSource {
             return read;
         }
         String constant = Character.isDigit(absent.charAt(0)) ? absent : className + "." + absent;
-        writes.add((type.getKind().isPrimitive() ? "if (%s != %s) %s" : "if (!%s.equals(%s)) %s").formatted(value, constant, write));
+        writes.add((type.getKind().isPrimitive() ? "if (%s != %s) %s" : "if (!%s.equals(%s)) %s")
+                .formatted(value, constant, write));
         return field.has() + " ? " + read + " : " + constant;
     }
 
@@ -127,9 +143,15 @@ final class MessageSource {
         return given.isEmpty() ? MessageFields.snake(part.getSimpleName()) : given;
     }
 
-    private static String text(Element part, Function<Proto, String> option) { return options(part).map(option).orElse(""); }
+    private static String text(Element part, Function<Proto, String> option) {
+        return options(part).map(option).orElse("");
+    }
 
-    private static List<String> names(Element part, Function<Proto, String[]> option) { return options(part).map(option).map(List::of).orElse(List.of()); }
+    private static List<String> names(Element part, Function<Proto, String[]> option) {
+        return options(part).map(option).map(List::of).orElse(List.of());
+    }
 
-    private static Optional<Proto> options(Element part) { return Optional.ofNullable(part.getAnnotation(Proto.class)); }
+    private static Optional<Proto> options(Element part) {
+        return Optional.ofNullable(part.getAnnotation(Proto.class));
+    }
 }

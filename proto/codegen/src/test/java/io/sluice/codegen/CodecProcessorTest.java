@@ -31,11 +31,21 @@ final class CodecProcessorTest {
             long seconds, int nanos, int zoneId    | Duration has no field zone_id
             int seconds, int nanos                 | nothing converts int to long and back
             """)
-    void everyComponentNeedsItsFieldAndEveryFieldItsComponent(String components, String error, @TempDir Path folder) throws IOException {
+    void everyComponentNeedsItsFieldAndEveryFieldItsComponent(String components, String error, @TempDir Path folder)
+            throws IOException {
         Path file = Files.writeString(folder.resolve("TimeCodec.java"), SOURCE.formatted(components));
         ByteArrayOutputStream said = new ByteArrayOutputStream();
 
-        int exitCode = ToolProvider.getSystemJavaCompiler().run(null, said, said, "-d", folder.toString(), "-processor", CodecProcessor.class.getName(), file.toString());
+        int exitCode = ToolProvider.getSystemJavaCompiler()
+                .run(
+                        null,
+                        said,
+                        said,
+                        "-d",
+                        folder.toString(),
+                        "-processor",
+                        CodecProcessor.class.getName(),
+                        file.toString());
 
         assertThat(said.toString(StandardCharsets.UTF_8)).contains(error);
         assertThat(exitCode).as(said.toString(StandardCharsets.UTF_8)).isEqualTo(error.isEmpty() ? 0 : 1);

@@ -26,7 +26,7 @@ public final class LocalDefaults implements IExecutionStrategy {
             return helped;
         }
         List<CommandLine> path = parsed.asCommandLineList();
-CommandLine command = path.get(path.size() - 1);
+        CommandLine command = path.get(path.size() - 1);
         GlobalOptions options = GlobalOptions.of(command.getCommandSpec());
         try {
             if (Installation.ofProcess().isPresent() || options.data().isPresent()) {

@@ -1,10 +1,11 @@
-package io.sluice.client;
+package io.sluice.client.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sluice.api.v1.QueueServiceGrpc;
+import io.sluice.client.SluiceClient;
 import java.io.IOException;
 import java.io.InputStream;
 import org.junit.jupiter.api.Test;
