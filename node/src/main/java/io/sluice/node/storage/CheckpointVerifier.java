@@ -30,8 +30,8 @@ public final class CheckpointVerifier {
     private final Deque<Path> rocksFiles = new ArrayDeque<>();
     private final Set<Long> segmentFiles = new HashSet<>();
 
-    /** For each stream with such a file, the first row that is not verified. */
-    private final NavigableSet<Keys.InLine> streams = new TreeSet<>();
+    /** For each resource with such a file, the first row that is not verified. */
+    private final NavigableSet<Keys.InLine> resources = new TreeSet<>();
 
     private long verifiedBytes;
 
@@ -54,7 +54,7 @@ public final class CheckpointVerifier {
             disk.segments().index().segments().forEach((file, segment) -> {
                 if (due.test(files.path(file))) {
                     segmentFiles.add(file);
-                    streams.add(new Keys.InLine(segment.resource(), 0, 0));
+                    resources.add(new Keys.InLine(segment.resource(), 0, 0));
                 }
             });
         } catch (RocksDBException e) {
@@ -63,7 +63,7 @@ public final class CheckpointVerifier {
     }
 
     public boolean isDone() {
-        return rocksFiles.isEmpty() && streams.isEmpty();
+        return rocksFiles.isEmpty() && resources.isEmpty();
     }
 
     public long verifiedBytes() {
@@ -81,23 +81,23 @@ public final class CheckpointVerifier {
                 return List.of(new Damage(file, Optional.empty()));
             }
         }
-        if (rocksFiles.isEmpty() && !streams.isEmpty()) {
+        if (rocksFiles.isEmpty() && !resources.isEmpty()) {
             try (Disk disk = Disk.openToRead(engine, checkpoint, tables)) {
                 do {
                     verifyRows(disk.segments().scrubber(), found);
-                } while (!streams.isEmpty() && found.isEmpty() && System.nanoTime() - endNanos < 0);
+                } while (!resources.isEmpty() && found.isEmpty() && System.nanoTime() - endNanos < 0);
             }
         }
         return found;
     }
 
     private void verifyRows(SegmentScrubber scrubber, List<Damage> found) {
-        Keys.InLine from = streams.first();
+        Keys.InLine from = resources.first();
         long before = scrubber.checkedBytes();
-        Optional<Keys.InLine> next = scrubber.checkStream(
+        Optional<Keys.InLine> next = scrubber.checkResource(
                 from, segmentFiles::contains, (key, file) -> found.add(new Damage(files.path(file), Optional.of(key))));
         verifiedBytes += scrubber.checkedBytes() - before;
-        streams.remove(from);
-        next.ifPresent(streams::add);
+        resources.remove(from);
+        next.ifPresent(resources::add);
     }
 }

@@ -25,7 +25,16 @@ class NodeSettingsTest {
 
     @Test
     void theDefaultsOfTheFileAreThoseOfTheFloors() {
-        assertThat(NodeSettings.store(defaults.storage())).isEqualTo(StoreConfig.defaults());
+        StoreConfig store = NodeSettings.store(defaults.storage());
+        assertThat(store)
+                .usingRecursiveComparison()
+                .ignoringFields("blockCacheBytes")
+                .isEqualTo(StoreConfig.defaults());
+        assertThat(store.blockCacheBytes())
+                .as("follows the heap")
+                .isBetween(
+                        StoreConfig.defaults().blockCacheBytes(),
+                        Runtime.getRuntime().maxMemory());
         assertThat(raft().limits()).isEqualTo(RaftLimits.defaults());
         assertThat(NodeSettings.edge(defaults, new ConnectionBudget(65_536)))
                 .isEqualTo(EdgeConfig.listening("127.0.0.1", 4565, "http://127.0.0.1:4566"));

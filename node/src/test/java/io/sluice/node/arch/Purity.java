@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 final class Purity {
     static final List<String> PURE_FLOORS = List.of("model", "command", "state", "machine");
 
-    private static final List<String> ALLOWED = List.of("java.", "org.jspecify.annotations.");
+    private static final List<String> ALLOWED =
+            List.of("java.", "org.jspecify.annotations.", "io.sluice.codegen.Proto");
     private static final List<String> ALLOWED_IN_CODECS =
             List.of("com.google.protobuf.", "io.sluice.record.v1.", "java.io.IOException");
 

@@ -55,7 +55,7 @@ public final class SegmentScrubber {
         List<Keys.InLine> damaged = new ArrayList<>();
         suspects.entrySet().stream().findFirst().ifPresent(suspect -> {
             long file = suspect.getKey();
-            checkStream(suspect.getValue(), id -> id == file, (key, id) -> damaged.add(key))
+            checkResource(suspect.getValue(), id -> id == file, (key, id) -> damaged.add(key))
                     .ifPresentOrElse(next -> suspects.put(file, next), () -> suspects.remove(file));
         });
         if (nowNanos - routineNanos >= 0) {
@@ -72,8 +72,8 @@ public final class SegmentScrubber {
         return damaged;
     }
 
-    /** Checks the next rows of one stream in the wanted files. Returns where to go on; empty at the stream's end. */
-    public Optional<Keys.InLine> checkStream(
+    /** Checks the next rows of one resource in the wanted files. Returns where to go on; empty at its end. */
+    public Optional<Keys.InLine> checkResource(
             Keys.InLine from, LongPredicate wanted, BiConsumer<Keys.InLine, Long> damaged) {
         return check(
                 new KeyRange<>(from, new Keys.InLine(from.resource(), -1L, 0)), wanted, URGENT_STEP_BYTES, damaged);
