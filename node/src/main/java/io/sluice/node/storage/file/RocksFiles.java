@@ -69,7 +69,7 @@ public final class RocksFiles {
     /** RocksDB's Java API has no reader for single blob files. */
     private static boolean isWholeBlobFile(Path file) throws IOException {
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file), 1 << 16))) {
-            boolean whole = Arrays.equals(read(in, BLOB_HEADER.length).array(), BLOB_HEADER);
+            boolean whole = Arrays.equals(in.readNBytes(BLOB_HEADER.length), BLOB_HEADER);
             long left = Files.size(file) - BLOB_HEADER.length - FOOTER_BYTES;
             while (whole && left > 0) {
                 ByteBuffer header = read(in, RECORD_HEADER_BYTES);
@@ -94,7 +94,7 @@ public final class RocksFiles {
     /** CRC-32C, masked as RocksDB stores it. */
     private static int checksum(ByteBuffer bytes, int length) {
         CRC32C sum = new CRC32C();
-        sum.update(bytes.array(), 0, length);
+        sum.update(bytes.slice(0, length));
         return Integer.rotateRight((int) sum.getValue(), 15) + 0xa282ead8;
     }
 }
