@@ -69,6 +69,7 @@ class AddsDataTest {
             "Purge",
             "RaiseFormat",
             "Receive",
+            "Release",
             "ReplacePolicy",
             "Reschedule",
             "Retire",
