@@ -44,8 +44,8 @@ final class TenantsTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.shared(SharedCluster.WITH_KEYS);
 
-    private static final String FIRST = "333333333333";
-    private static final String SECOND = "444444444444";
+    private static final String FIRST = "313131313131";
+    private static final String SECOND = "414141414141";
 
     private final Cluster cluster = CLUSTER.get();
     private final AccessCredentials key =
