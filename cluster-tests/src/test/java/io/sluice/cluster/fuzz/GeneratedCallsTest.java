@@ -13,10 +13,8 @@ import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
-import io.sluice.cluster.harness.ClustersInTurn;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.Requests;
-import io.sluice.cluster.harness.SharedCluster;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -29,7 +27,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,10 +37,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * expressions and schedules too. {@code -Dfuzz.seed} and {@code -Dfuzz.rounds} make other runs.
  */
 @Tag("ci")
-@Order(ClustersInTurn.DAMAGES_CLUSTER)
 final class GeneratedCallsTest {
     @RegisterExtension
-    static final ClusterExtension CLUSTER = ClusterExtension.shared(SharedCluster.SHORT_LOGS);
+    static final ClusterExtension CLUSTER = ClusterExtension.ofThree();
 
     private static final int ROUNDS = Integer.getInteger("fuzz.rounds", 20);
 
