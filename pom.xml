@@ -25,6 +25,7 @@
     <module>node</module>
     <module>client</module>
     <module>client/cli</module>
+    <module>client/junit</module>
     <module>client/aws-bench</module>
     <module>cluster-tests/foreign-clients</module>
     <module>cluster-tests</module>
@@ -165,6 +166,11 @@
       <dependency>
         <groupId>io.sluice</groupId>
         <artifactId>sluice-codegen</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sluice</groupId>
+        <artifactId>sluice-junit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -373,6 +379,18 @@
     <pluginManagement>
       <plugins>
         <plugin>
+          <artifactId>maven-source-plugin</artifactId>
+          <version>3.3.1</version>
+        </plugin>
+        <plugin>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <version>3.11.2</version>
+          <configuration>
+            <doclint>none</doclint>
+            <skippedModules>sluice-proto</skippedModules>
+          </configuration>
+        </plugin>
+        <plugin>
           <artifactId>maven-clean-plugin</artifactId>
           <version>3.5.0</version>
         </plugin>
@@ -397,6 +415,7 @@
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <sim.percent>${sim.percent}</sim.percent>
+              <aws.disableEc2Metadata>true</aws.disableEc2Metadata>
               <sluice.root>${maven.multiModuleProjectDirectory}</sluice.root>
               <java.util.logging.manager>java.util.logging.LogManager</java.util.logging.manager>
             </systemPropertyVariables>

@@ -7,7 +7,9 @@ RUN groupadd --system --gid 10001 sluice \
 COPY node/target/lib /opt/sluice/lib/node/lib
 COPY node/target/sluice-node.jar /opt/sluice/lib/node/
 COPY deploy/launcher /opt/sluice/lib/launcher
-COPY deploy/sluice-node /opt/sluice/bin/
+COPY client/cli/target/lib /opt/sluice/lib/client/lib
+COPY client/cli/target/sluice-cli.jar /opt/sluice/lib/client/
+COPY deploy/sluice deploy/sluice-node /opt/sluice/bin/
 USER sluice
 VOLUME /var/lib/sluice
 # Within a container every address is its own; who reaches it is decided by the published ports.

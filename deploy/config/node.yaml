@@ -183,6 +183,10 @@ edge:
   # How long running calls may take to finish when the node stops, 0ms to 60s. Counts towards stopTimeout.
   stopTime: 5s
 
+  # Whether AWS's protocols show the attributes that Sluice adds to a subscription, such as SigningSecret and
+  # DeliveriesWaiting. gRPC and the command line always do.
+  showAddedAttributes: true
+
 # Deliveries of topics that leave the cluster; the same on every node. Email, SMS and push are only captured until
 # their provider is named here.
 topics:
@@ -213,6 +217,12 @@ topics:
 
   # The sender of SMS where the account names none: a number, or up to 11 letters and digits.
   smsSender: Sluice
+
+  # Further numbers that any account may name in the attribute AWS.MM.SMS.OriginationNumber, such as "+15555550100".
+  smsOriginationNumbers: []
+
+  # How SMPP carries a text that is longer than one SMS: in parts with a header (UDH), or as one message_payload.
+  smsInParts: false
 
   # Firebase Cloud Messaging: https://fcm.googleapis.com
   fcmUrl: ""

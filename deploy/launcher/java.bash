@@ -7,7 +7,8 @@ if [[ $launcher == "$root/lib/launcher" ]]; then
     cli_jar=$root/lib/client/sluice-cli.jar
     usual_data=${XDG_DATA_HOME:-${HOME:-}/.local/share}/sluice
     ((EUID != 0)) || usual_data=/var/lib/sluice
-    archives=$usual_data # the release itself may be read-only
+    archives=$root/lib/archives # only the image has them; elsewhere the release may be read-only
+    [[ -d $archives ]] || archives=$usual_data
 else
     node_jar=$root/node/target/sluice-node.jar
     cli_jar=$root/client/cli/target/sluice-cli.jar
@@ -21,6 +22,9 @@ if ! java=$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java"); then
 fi
 release=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$(dirname "$(readlink -f "$java")")/../release" 2>/dev/null ||
     "$java" -version 2>&1 | sed -n '1s/[^"]*"\([0-9]*\).*/\1/p')
+
+# Java opens files by names that the locale can write; without one, as under cron, that is ASCII.
+[[ $(locale charmap 2>/dev/null) == UTF-8 ]] || export LC_ALL=C.UTF-8
 
 # With an archive of its classes, a JVM starts with half of the work or less.
 node_archive=$archives/classes-java$release.jsa

@@ -36,13 +36,29 @@ public final class AccessKeyClient {
      * @param resources ARNs that the actions are allowed on, 1 to 50 patterns
      */
     public NewAccessKey create(String account, String name, List<String> actions, List<String> resources) {
-        CreateAccessKeyRequest request = CreateAccessKeyRequest.newBuilder()
+        return create(request(account, name, actions, resources));
+    }
+
+    /** Creates a key with an id and a secret of your own, for programs that already have them. */
+    public NewAccessKey create(
+            String account, String name, List<String> actions, List<String> resources, AccessCredentials chosen) {
+        return create(request(account, name, actions, resources)
+                .setKeyId(chosen.keyId())
+                .setSecret(chosen.secret()));
+    }
+
+    static CreateAccessKeyRequest.Builder request(
+            String account, String name, List<String> actions, List<String> resources) {
+        return CreateAccessKeyRequest.newBuilder()
                 .setAccount(account)
                 .setName(name)
                 .addAllActions(actions)
-                .addAllResources(resources)
-                .setRequestId(transport.nextRequestId())
-                .build();
+                .addAllResources(resources);
+    }
+
+    private NewAccessKey create(CreateAccessKeyRequest.Builder given) {
+        CreateAccessKeyRequest request =
+                given.setRequestId(transport.nextRequestId()).build();
         return call(
                 AdminServiceGrpc.getCreateAccessKeyMethod(),
                 request,

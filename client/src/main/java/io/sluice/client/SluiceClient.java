@@ -25,6 +25,7 @@ public final class SluiceClient implements AutoCloseable {
     private final Transport transport;
     private final QueueClient queues;
     private final TopicClient topics;
+    private final DefinitionClient definitions;
     private final StreamClient streams;
     private final ConsumerGroupClient consumerGroups;
     private final GroupClient groups;
@@ -38,6 +39,7 @@ public final class SluiceClient implements AutoCloseable {
         this.transport = Transports.open(config, config.addresses());
         PromptCalls calls = new PromptCalls(transport, config);
         this.queues = new QueueClient(calls, transport, config);
+        this.definitions = new DefinitionClient(calls);
         this.topics = new TopicClient(calls, config.callbacks());
         this.streams = new StreamClient(calls, config.callbacks());
         this.consumerGroups = new ConsumerGroupClient(calls, transport);
@@ -90,6 +92,10 @@ public final class SluiceClient implements AutoCloseable {
     /** Returns the client that inspects and redrives dead letters. */
     public DeadLetterClient deadLetters() {
         return deadLetters;
+    }
+
+    public DefinitionClient definitions() {
+        return definitions;
     }
 
     /** Returns the client for access keys. */

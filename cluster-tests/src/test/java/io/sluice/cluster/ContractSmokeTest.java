@@ -75,15 +75,15 @@ final class ContractSmokeTest {
         Message first = Requests.receiveNow(any, url).get(0);
         Requests.hide(any, url, first.getReceiptHandle(), 0);
         Message second = Requests.receiveNow(any, url).get(0);
-        Requests.delete(any, url, first.getReceiptHandle()); // outdated: succeeds and changes nothing
 
         assertThat(first.getMessageId()).isEqualTo(id).isEqualTo(second.getMessageId());
         assertThat(first.getBody()).isEqualTo("hello");
         assertThat(first.getMd5OfBody()).isEqualTo("5d41402abc4b2a76b9719d911017c592");
         assertThat(second.getAttributesMap()).containsEntry("ApproximateReceiveCount", "2");
         assertThat(Requests.counters(any, url)).containsExactly(0L, 1L, 0L);
-        Requests.delete(any, url, second.getReceiptHandle());
+        Requests.delete(any, url, first.getReceiptHandle());
         assertThat(Requests.counters(any, url)).containsExactly(0L, 0L, 0L);
+        Requests.delete(any, url, second.getReceiptHandle()); // succeeds, though the message is gone
     }
 
     @Test

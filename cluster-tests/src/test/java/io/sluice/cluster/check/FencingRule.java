@@ -3,7 +3,7 @@ package io.sluice.cluster.check;
 import java.util.function.Consumer;
 
 /**
- * Q5: a delete with an outdated receipt changes nothing. A message that only such deletes can have
+ * Q5: in a FIFO queue, a delete with an outdated receipt changes nothing. A message that only such deletes can have
  * removed is proof of the contrary. (Changes of visibility are judged in {@link LeaseRule}.)
  */
 final class FencingRule implements Rule {
@@ -14,6 +14,7 @@ final class FencingRule implements Rule {
         }
         for (MessageTimeline story : stories.all()) {
             boolean onlyOutdated = story.isMaybeDeleted()
+                    && !story.places().isEmpty()
                     && !stories.isMaybePurged(story)
                     && story.deletes().stream()
                             .filter(delete -> delete.call().mayHaveActed())

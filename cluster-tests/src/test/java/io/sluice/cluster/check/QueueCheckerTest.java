@@ -160,8 +160,17 @@ final class QueueCheckerTest {
     }
 
     @Test
-    void q5CatchesAnOutdatedDeleteThatDeleted() {
+    void anEarlierReceiptMayDeleteFromAStandardQueue() {
         given.send(0, "a").receive(100, 1, "a", 1).receive(2000, 1, "a", 2).delete(2100, "a", 1);
+        given.count(5000, 0, 0, 0);
+
+        assertThat(rules()).isEmpty();
+    }
+
+    @Test
+    void q5CatchesAnOutdatedDeleteThatDeleted() {
+        given.in("g", 1).send(0, "a").in("g", 1).receive(100, 1, "a", 1);
+        given.in("g", 1).receive(2000, 1, "a", 2).delete(2100, "a", 1);
         given.count(5000, 0, 0, 0);
 
         assertThat(rules()).containsExactly("Q5");

@@ -38,7 +38,7 @@ public final class Commands {
     }
 
     /** The output goes to a file, because reading a pipe has no deadline. */
-    static Result attempt(ProcessBuilder command, Duration timeMax) {
+    public static Result attempt(ProcessBuilder command, Duration timeMax) {
         try {
             Path output = Files.createTempFile("sluice-command", ".txt");
             try {

@@ -1,5 +1,6 @@
 package io.sluice.node.app;
 
+import com.google.common.collect.Streams;
 import io.grpc.BindableService;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -21,8 +22,10 @@ import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.CertificateAuthenticator;
+import io.sluice.node.edge.definition.DefinitionEndpoint;
 import io.sluice.node.edge.item.ItemEndpoint;
 import io.sluice.node.edge.keys.AccessKeyOperations;
+import io.sluice.node.edge.keys.IdentityEndpoint;
 import io.sluice.node.edge.out.ProviderClients;
 import io.sluice.node.edge.out.Providers;
 import io.sluice.node.edge.queue.Pauses;
@@ -30,6 +33,7 @@ import io.sluice.node.edge.queue.QueueEndpoint;
 import io.sluice.node.edge.queue.message.Receipts;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.PolicyCache;
+import io.sluice.node.edge.resource.ServiceEndpoint;
 import io.sluice.node.edge.resource.ServiceParts;
 import io.sluice.node.edge.stream.ShardScaler;
 import io.sluice.node.edge.stream.StreamEndpoint;
@@ -43,6 +47,7 @@ import io.sluice.node.edge.topic.delivery.TopicFanouts;
 import io.sluice.node.edge.wire.Proxies;
 import io.sluice.node.edge.wire.WireEndpoint;
 import io.sluice.node.edge.wire.shape.Models;
+import io.sluice.node.edge.wire.shape.ServiceModel;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.Processors;
 import io.sluice.node.raft.api.ProposeFailure;
@@ -52,6 +57,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -59,6 +65,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -79,7 +86,9 @@ final class ApiServers {
             ShutdownSequence shutdown,
             HttpApiServer http)
             throws StartException {
-        EdgeConfig edge = NodeSettings.edge(config, ConnectionBudget.ofProcess());
+        EdgeConfig edge = NodeSettings.edge(config, http.bindAddress(), ConnectionBudget.ofProcess());
+        CompletableFuture<List<ServiceModel>> models = CompletableFuture.supplyAsync(
+                () -> List.of(Models.sqs(), Models.sns(), Models.kinesis(), Models.dynamodb(), Models.sts()));
         ScheduledThreadPoolExecutor timer = timer(shutdown);
         SecureRandom random = new SecureRandom();
         CallIds ids = new CallIds(random);
@@ -103,15 +112,26 @@ final class ApiServers {
         QueueEndpoint queues = queues(parts, edge, running, NodeSettings.pauses(config.edge(), access.mode()));
         ProviderClients providers = ProviderSetup.open(config.topics(), running.members(), tasks);
         shutdown.add("providers", providers::close);
-        TopicEndpoint topics = topics(parts, edge, running, access, providers, http);
+        TopicEndpoint topics = new TopicEndpoint(
+                parts,
+                deliveries(parts, edge, running, access, providers, http),
+                config.edge().showAddedAttributes());
         StreamEndpoint streams = streams(parts, running, meters, tasks, shutdown);
         GroupEndpoint groups = streams.groups(running.members().self(), QueueRouting.POLICIES, meters);
         ItemEndpoint items = new ItemEndpoint(parts);
+        IdentityEndpoint identity = new IdentityEndpoint(parts);
         ApiMetrics metrics = new ApiMetrics(meters);
         EdgeServer server = new EdgeServer(
                 edge,
                 tls,
-                List.of(queues, topics, streams, groups, items),
+                List.of(
+                        queues,
+                        topics,
+                        streams,
+                        groups,
+                        items,
+                        identity,
+                        new DefinitionEndpoint(parts, queues, providers)),
                 administration(parts, running, access, new LastBackup(dataDir, meters), shutdown),
                 metrics,
                 running.memory());
@@ -123,11 +143,12 @@ final class ApiServers {
                 metrics,
                 running.memory(),
                 http,
-                List.of(
-                        new WireEndpoint.Served(Models.sqs(), queues.bindService()),
-                        new WireEndpoint.Served(Models.sns(), topics.bindService()),
-                        new WireEndpoint.Served(Models.kinesis(), streams.bindService()),
-                        new WireEndpoint.Served(Models.dynamodb(), items.bindService())));
+                Streams.zip(
+                                models.join().stream(),
+                                Stream.of(queues, topics, streams, items, identity)
+                                        .map(ServiceEndpoint::bindService),
+                                WireEndpoint.Served::new)
+                        .toList());
         shutdown.add("aws", http::stopServingAws);
         return server;
     }
@@ -139,16 +160,18 @@ final class ApiServers {
             MemoryBudget memory,
             HttpApiServer http,
             List<WireEndpoint.Served> services) {
-        http.serve(new WireEndpoint(new WireEndpoint.Parts(
-                services,
-                metrics,
-                new SecureRandom(),
-                config.edge().publicUrl().isEmpty() ? NodeSettings.scheme(config) : "",
-                access.verifier(),
-                access.developmentCaller(),
-                new Proxies(config.http().trustedProxies()),
-                config.edge().messageBytesMax().bytesAsInt(),
-                memory)));
+        http.serve(new WireEndpoint(
+                new WireEndpoint.Parts(
+                        services,
+                        metrics,
+                        new SecureRandom(),
+                        config.edge().publicUrl().isEmpty() ? NodeSettings.scheme(config) : "",
+                        access.verifier(),
+                        access.developmentCaller(),
+                        new Proxies(config.http().trustedProxies()),
+                        config.edge().messageBytesMax().bytesAsInt(),
+                        memory),
+                config.edge().region()));
         LOG.atInfo()
                 .addKeyValue("access", access.mode())
                 .addKeyValue("port", config.self().httpPort())
@@ -182,8 +205,8 @@ final class ApiServers {
                 parts.memory()));
     }
 
-    /** Also lets the deliveries of topics begin. */
-    private static TopicEndpoint topics(
+    /** Lets the deliveries of topics begin. */
+    private static DeliveryParts deliveries(
             ServiceParts parts,
             EdgeConfig edge,
             ReplicationServices.Running running,
@@ -205,7 +228,7 @@ final class ApiServers {
                 access.seal(),
                 parts.clockMillis());
         running.fanouts().complete(new TopicFanouts(delivery));
-        return new TopicEndpoint(parts, delivery);
+        return delivery;
     }
 
     private static StreamEndpoint streams(

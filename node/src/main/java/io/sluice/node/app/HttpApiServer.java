@@ -61,6 +61,7 @@ final class HttpApiServer implements AutoCloseable {
     private volatile Supplier<Optional<String>> certificate = Optional::empty;
     private final MetricsAccess metricsAccess = new MetricsAccess();
     private final Server server;
+    private final String bindAddress;
 
     /**
      * @param tls empty to serve plaintext
@@ -74,6 +75,7 @@ final class HttpApiServer implements AutoCloseable {
             PrometheusMeterRegistry registry,
             Supplier<List<String>> alive,
             Readiness ready) {
+        this.bindAddress = address.getHostString();
         EventLoopGroup loop = eventLoop();
         Supplier<HttpResponse> scrape = () -> HttpResponse.of(HttpStatus.OK, PROMETHEUS, registry.scrape());
         ServerBuilder builder = Server.builder();
@@ -100,7 +102,10 @@ final class HttpApiServer implements AutoCloseable {
                 .service("/metrics", settings.metricsNeedKey() ? withKey(scrape) : offLoop(scrape))
                 .service("/healthz", offLoop(() -> verdict("live", alive.get(), List.of())))
                 .service("/readyz", offLoop(() -> verdict("ready", ready.reasons(), ready.notices())))
-                .service(EnvelopeSigner.CERTIFICATE_PATH, offLoop(this::certificate))
+                .service(
+                        EmulatorHealth.PATHS,
+                        offLoop(() -> EmulatorHealth.answer(ready.reasons().isEmpty())))
+                .service("regex:" + EnvelopeSigner.CERTIFICATE_PATHS, offLoop(this::certificate))
                 .serviceUnder("/", (context, request) -> aws.serve(context, request))
                 .build();
     }
@@ -122,6 +127,11 @@ final class HttpApiServer implements AutoCloseable {
         } catch (CompletionException refused) {
             throw new StartException(ExitCode.UNAVAILABLE, "cannot open the HTTP port: " + refused.getCause(), refused);
         }
+    }
+
+    /** Where the public APIs listen. */
+    String bindAddress() {
+        return bindAddress;
     }
 
     MetricsAccess metricsAccess() {

@@ -49,11 +49,14 @@ public final class Main {
                 }
                 default -> config = new ConfigLoader(environment).load(arguments.config());
             }
+            if (arguments.action() == Arguments.Action.CHECK_CONFIG) {
+                ProviderSetup.read(config.topics());
+            }
         } catch (IllegalArgumentException senseless) {
             err.println("sluice-node: " + senseless.getMessage());
             err.print(Arguments.USAGE);
             return Optional.of(ExitCode.USAGE.code());
-        } catch (ConfigException refused) {
+        } catch (ConfigException | StartException refused) {
             err.println("sluice-node: configuration" + source + ": " + refused.getMessage());
             return Optional.of(ExitCode.CONFIG.code());
         }
@@ -118,7 +121,7 @@ public final class Main {
         }
     }
 
-    private static String version() {
+    static String version() {
         String version = Main.class.getPackage().getImplementationVersion();
         return version == null ? "development" : version;
     }

@@ -12,6 +12,7 @@ import io.sluice.node.app.meters.ProcessMeters;
 import io.sluice.node.app.recovery.Recovery;
 import io.sluice.node.app.tls.NodeTls;
 import io.sluice.node.app.tls.TlsException;
+import io.sluice.node.cluster.Formation;
 import io.sluice.node.cluster.peer.FormerMembers;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.edge.EdgeServer;
@@ -23,9 +24,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,9 +62,26 @@ final class Node {
 
     /** Starts all components and returns when the node runs; it may not be ready yet. */
     void start() throws StartException {
+        start(bindAddress(), false);
+    }
+
+    /**
+     * Starts a node that never has others. Only its public APIs listen on the address.
+     *
+     * @param preparation tells why the node is not ready beyond its own reasons
+     */
+    void startAlone(InetAddress apis, Supplier<Optional<String>> preparation) throws StartException {
+        readiness.require(preparation);
+        start(apis, true);
+    }
+
+    List<String> reasonsNotReady() {
+        return readiness.reasons();
+    }
+
+    private void start(InetAddress bind, boolean alone) throws StartException {
         long began = System.nanoTime();
-        InetAddress bind = bindAddress();
-        NodeTls tls = certificates(bind);
+        NodeTls tls = certificates(bindAddress());
         DataDir dataDir = DataDir.open(config.dataDir(), config.nodeId());
         shutdown.add("data-dir", dataDir::close);
         registry.config().commonTags("node", config.nodeId().value()).meterFilter(new Histograms());
@@ -76,6 +96,9 @@ final class Node {
         // The HTTP port starts first and stops last, so that /readyz can report a long recovery or shutdown.
         HttpApiServer http = startHttp(bind, tls.edge());
         recover(dataDir);
+        if (alone) {
+            Formation.foundAlone(dataDir.path(), config.nodeId());
+        }
         ReplicationServices replication = new ReplicationServices(
                 config, members, formerMembers, tls.peers(), dataDir.path(), version, registry, fatal, shutdown);
         readiness.startWaitsFor(replication::waitsFor);

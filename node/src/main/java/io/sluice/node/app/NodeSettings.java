@@ -89,12 +89,12 @@ final class NodeSettings {
         };
     }
 
-    static EdgeConfig edge(NodeConfig config, ConnectionBudget connections) {
+    static EdgeConfig edge(NodeConfig config, String bindAddress, ConnectionBudget connections) {
         EdgeSettings settings = config.edge();
         MemberSettings self = config.self();
         String own = scheme(config) + "://" + self.host() + ":" + self.httpPort();
         return new EdgeConfig(
-                config.bindAddress(),
+                bindAddress,
                 self.grpcPort(),
                 settings.publicUrl().isEmpty() ? own : settings.publicUrl(),
                 settings.accountId(),

@@ -3,11 +3,14 @@ package io.sluice.node.app;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 
 /** Runs tasks periodically, several at the same time. A failed run does not cancel the following ones. */
 final class PeriodicTasks implements AutoCloseable {
     private static final int THREADS = 8;
+    private static final long HURRIED_MILLIS = 20;
+    private static final int HURRIED_RUNS_MAX = 250;
 
     private final Logger log;
     private final ScheduledThreadPoolExecutor executor;
@@ -23,6 +26,23 @@ final class PeriodicTasks implements AutoCloseable {
 
     void every(long millis, String name, Runnable round) {
         var unused = executor.scheduleWithFixedDelay(() -> run(name, round), millis, millis, TimeUnit.MILLISECONDS);
+    }
+
+    /** The first runs follow each other quickly, as long as the start of the node waits for them. */
+    void every(long millis, String name, Runnable round, BooleanSupplier awaited) {
+        hurry(HURRIED_RUNS_MAX, () -> run(name, round), awaited, () -> every(millis, name, round));
+    }
+
+    private void hurry(int runsLeft, Runnable round, BooleanSupplier awaited, Runnable afterwards) {
+        if (runsLeft == 0 || !awaited.getAsBoolean()) {
+            afterwards.run();
+            return;
+        }
+        Runnable step = () -> {
+            round.run();
+            hurry(runsLeft - 1, round, awaited, afterwards);
+        };
+        var unused = executor.schedule(step, HURRIED_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void run(String name, Runnable round) {

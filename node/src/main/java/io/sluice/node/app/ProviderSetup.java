@@ -26,23 +26,25 @@ final class ProviderSetup {
                 () -> guard.protect(members.all().stream().map(members::address).toList());
         follow.run();
         tasks.every(MEMBERS_MILLIS, "member-addresses", follow);
+        return new ProviderClients(read(settings), guard);
+    }
+
+    /** Reads the files that the settings name. */
+    static ProviderConfig read(ProviderSettings settings) throws StartException {
         try {
-            return new ProviderClients(
-                    new ProviderConfig(
-                            settings.timeout(),
-                            settings.caFile().isEmpty()
-                                    ? Optional.empty()
-                                    : Optional.of(TrustedAuthorities.systemAnd(Path.of(settings.caFile()))),
-                            login(settings.smtpUrl(), settings.smtpPasswordFile()),
-                            settings.mailFrom(),
-                            smsLogin(settings),
-                            settings.smsSender(),
-                            new ProviderConfig.PushUrls(
-                                    settings.fcmUrl(),
-                                    settings.fcmTokenUrl(),
-                                    settings.apnsUrl(),
-                                    settings.apnsSandboxUrl())),
-                    guard);
+            return new ProviderConfig(
+                    settings.timeout(),
+                    settings.caFile().isEmpty()
+                            ? Optional.empty()
+                            : Optional.of(TrustedAuthorities.systemAnd(Path.of(settings.caFile()))),
+                    login(settings.smtpUrl(), settings.smtpPasswordFile()),
+                    settings.mailFrom(),
+                    smsLogin(settings),
+                    settings.smsSender(),
+                    settings.smsOriginationNumbers(),
+                    settings.smsInParts(),
+                    new ProviderConfig.PushUrls(
+                            settings.fcmUrl(), settings.fcmTokenUrl(), settings.apnsUrl(), settings.apnsSandboxUrl()));
         } catch (IOException e) {
             throw new StartException(ExitCode.CONFIG, "topics: " + e.getMessage(), e);
         }

@@ -43,6 +43,7 @@ import io.sluice.node.leader.FormatDuty;
 import io.sluice.node.leader.KindDuties;
 import io.sluice.node.leader.Leadership;
 import io.sluice.node.leader.MemberDuty;
+import io.sluice.node.leader.item.ExpiryDuty;
 import io.sluice.node.leader.queue.QueueDuties;
 import io.sluice.node.leader.stream.ShardWatch;
 import io.sluice.node.leader.stream.StreamDuties;
@@ -317,7 +318,8 @@ final class ReplicationServices {
         on.tasks.every(
                 KEEPER_MILLIS,
                 "replica-keeper",
-                new ReplicaKeeper(members, on.formation, on.host, on.catalog, on.router)::createMissingReplicas);
+                new ReplicaKeeper(members, on.formation, on.host, on.catalog, on.router)::createMissingReplicas,
+                () -> isFoundingAlone(on));
     }
 
     private Running startDuties(
@@ -332,11 +334,13 @@ final class ReplicationServices {
                 DUTIES_MILLIS,
                 "catalog-duties",
                 new CatalogDuties(members, on.host, on.router, status, transfers, () -> form(clusterId, members))
-                        ::round);
+                        ::round,
+                () -> isFoundingAlone(on));
         on.tasks.every(
                 FORMAT_MILLIS,
                 "formats",
-                new FormatDuty(members, on.host, on.router, status, on.formation.foundingFormat())::round);
+                new FormatDuty(members, on.host, on.router, status, on.formation.foundingFormat())::round,
+                () -> isFoundingAlone(on));
         on.tasks.every(MEMBERS_MILLIS, "members", new MemberDuty(members, on.host, changes)::round);
         on.tasks.every(METERS_MILLIS, "backup-snapshots", snapshots::expire);
         ReplicaComparison comparison = new ReplicaComparison(members, on.links, digests, on.timer);
@@ -369,7 +373,8 @@ final class ReplicationServices {
         List<KindDuties> kinds = List.of(
                 queues,
                 new TopicDuties(fanoutsLater, delivering, DeliveryMeters.of(meters), memory),
-                new StreamDuties(shardWatch));
+                new StreamDuties(shardWatch),
+                ExpiryDuty.ofItemTablet());
         return new Leadership(tabletsLater::join, catalogLater::join, routerLater::join, timer, leading, kinds);
     }
 
@@ -413,6 +418,16 @@ final class ReplicationServices {
                         tablet,
                         (position, rows) -> StateDigest.of(rows, Machines.TABLES, wanted)
                                 .map(state -> new ReplicaDigest(position, state)));
+    }
+
+    private boolean isFoundingAlone(Started on) {
+        return members.others().isEmpty()
+                && (on.catalog
+                                .cluster()
+                                .filter(cluster -> cluster.tablets().stream().anyMatch(KnownTablet::servesData))
+                                .isEmpty()
+                        || on.host.held().stream()
+                                .anyMatch(tablet -> on.router.format(tablet) < on.formation.foundingFormat()));
     }
 
     private Formation formation(Members members, PeerLinks links) throws StartException {

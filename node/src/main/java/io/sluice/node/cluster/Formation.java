@@ -257,6 +257,13 @@ public final class Formation {
         return Identity.read(directory).map(Identity::clusterId).filter(id -> !id.isEmpty());
     }
 
+    /** Founds a cluster in a new data directory without listening for another first. */
+    public static void foundAlone(Path directory, NodeId node) {
+        if (Identity.read(directory).isEmpty()) {
+            Identity.founding(UUID.randomUUID().toString(), node, Phase.FORMED).write(directory);
+        }
+    }
+
     /** Makes a data directory with recovered replicas the first member of a new cluster. */
     public static void refound(Path directory, String clusterId, NodeId node, Membership membership) {
         MembersFile.write(directory, membership);

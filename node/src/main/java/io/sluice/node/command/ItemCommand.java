@@ -2,11 +2,14 @@ package io.sluice.node.command;
 
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.Format;
+import io.sluice.node.model.item.ExpressionWrite;
 import io.sluice.node.model.item.Item;
 import io.sluice.node.model.item.ItemIndex;
 import io.sluice.node.model.item.ItemTable;
 import io.sluice.node.model.item.ItemWrite;
+import io.sluice.node.model.item.TableSettings;
 import java.util.List;
+import java.util.Optional;
 
 /** Commands of item tables. A table is named account/name; all live on one tablet. */
 @Proto("item")
@@ -30,6 +33,10 @@ public sealed interface ItemCommand extends Command {
         R deleteTable(DeleteTable command, T context);
 
         R write(Write command, T context);
+
+        R defineTable(DefineTable command, T context);
+
+        R evaluate(Evaluate command, T context);
     }
 
     /** Creates an empty table. */
@@ -91,6 +98,55 @@ public sealed interface ItemCommand extends Command {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.write(this, context);
+        }
+    }
+
+    /**
+     * Creates or changes a table.
+     *
+     * @param created empty if the table must exist
+     * @param removed names of settings
+     */
+    record DefineTable(
+            String table,
+            Optional<ItemTable> created,
+            TableSettings set,
+            List<String> removed,
+            List<ItemIndex> addedIndexes,
+            List<String> removedIndexes,
+            Optional<Boolean> deletionProtected)
+            implements ItemCommand {
+        @Override
+        public int formatMin() {
+            return Format.SEVENTH;
+        }
+
+        @Override
+        public boolean addsData() {
+            return created.isPresent();
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.defineTable(this, context);
+        }
+    }
+
+    /** Like {@link Write}, with any expressions. */
+    record Evaluate(List<ExpressionWrite> writes, boolean returnsItems) implements ItemCommand {
+        @Override
+        public int formatMin() {
+            return Format.SEVENTH;
+        }
+
+        @Override
+        public long rowBytesMax() {
+            return (long) writes.size() * Item.HEAP_BYTES_MAX;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.evaluate(this, context);
         }
     }
 }

@@ -4,6 +4,7 @@ import io.sluice.codegen.Proto;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.item.Item;
 import io.sluice.node.model.item.ItemCondition;
+import io.sluice.node.model.item.ItemExpressions;
 import java.util.List;
 
 /** Queries of item tables. A table is named account/name; all live on one tablet. */
@@ -26,6 +27,12 @@ public sealed interface ItemQuery extends Query {
         R get(Get query, T context);
 
         R scan(Scan query, T context);
+
+        R describeSettings(DescribeSettings query, T context);
+
+        R select(Select query, T context);
+
+        R findExpired(FindExpired query, T context);
     }
 
     /** Reads the definition of a table. */
@@ -69,6 +76,58 @@ public sealed interface ItemQuery extends Query {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.scan(this, context);
+        }
+    }
+
+    /** Reads a table with its settings. */
+    record DescribeSettings(String table) implements ItemQuery {
+        @Override
+        public int formatMin() {
+            return Format.SEVENTH;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.describeSettings(this, context);
+        }
+    }
+
+    /**
+     * Reads the items that meet a key condition, in the order of the range key.
+     *
+     * @param key the key attributes of the table or of an index
+     * @param after key of the last item of the page before
+     */
+    record Select(
+            String table,
+            List<String> key,
+            ItemExpressions selection,
+            Item after,
+            boolean descending,
+            int countMax,
+            boolean scans)
+            implements ItemQuery {
+        @Override
+        public int formatMin() {
+            return Format.SEVENTH;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.select(this, context);
+        }
+    }
+
+    /** Looks through some rows of all tables for items whose time to live is over. The first row is "". */
+    record FindExpired(String from) implements ItemQuery {
+        @Override
+        public int formatMin() {
+            return Format.SEVENTH;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.findExpired(this, context);
         }
     }
 }

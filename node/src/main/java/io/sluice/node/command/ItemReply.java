@@ -3,6 +3,8 @@ package io.sluice.node.command;
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.item.Item;
 import io.sluice.node.model.item.ItemTable;
+import io.sluice.node.model.item.ItemWrite;
+import io.sluice.node.model.item.TableSettings;
 import java.util.List;
 
 /** Replies of item tables. */
@@ -54,4 +56,25 @@ public sealed interface ItemReply extends Reply {
             return false;
         }
     }
+
+    /** A table with its settings. */
+    record Configured(ItemTable table, TableSettings settings) implements ItemReply {
+        /** The hash key, and the range key if there is one. */
+        public List<String> key() {
+            return settings.keyOf(table);
+        }
+
+        @Override
+        public int carriedBytes() {
+            return settings.heapBytes();
+        }
+    }
+
+    /**
+     * Items whose time to live is over.
+     *
+     * @param deletes each on the condition that the time has not changed
+     * @param next the row at which to go on; after the last, the first again
+     */
+    record Expired(List<ItemWrite> deletes, String next) implements ItemReply {}
 }

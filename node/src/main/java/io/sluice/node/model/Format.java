@@ -26,8 +26,14 @@ public final class Format {
      */
     public static final int SIXTH = 6;
 
+    /**
+     * Item tables have settings, range keys and all expressions. Any receipt deletes a message of a standard queue.
+     * Access keys can have a chosen id. Policies of archives and replays keep their text.
+     */
+    public static final int SEVENTH = 7;
+
     /** The newest version that this release supports. */
-    public static final int NEWEST = SIXTH;
+    public static final int NEWEST = SEVENTH;
 
     private Format() {}
 

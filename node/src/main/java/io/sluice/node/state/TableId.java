@@ -150,7 +150,8 @@ public enum TableId {
     PIPES(121, false),
 
     ITEM_TABLES(144, false),
-    ITEMS(145, false);
+    ITEMS(145, false),
+    ITEM_TABLE_SETTINGS(150, false);
 
     private final int number;
     private final boolean packed;

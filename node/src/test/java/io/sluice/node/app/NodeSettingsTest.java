@@ -36,7 +36,7 @@ class NodeSettingsTest {
                         StoreConfig.defaults().blockCacheBytes(),
                         Runtime.getRuntime().maxMemory());
         assertThat(raft().limits()).isEqualTo(RaftLimits.defaults());
-        assertThat(NodeSettings.edge(defaults, new ConnectionBudget(65_536)))
+        assertThat(NodeSettings.edge(defaults, defaults.bindAddress(), new ConnectionBudget(65_536)))
                 .isEqualTo(EdgeConfig.listening("127.0.0.1", 4565, "http://127.0.0.1:4566"));
     }
 

@@ -46,10 +46,10 @@ final class QueueOracleTest {
     }
 
     @Test
-    void anOutdatedReceiptMayNotDelete() {
+    void aReceiptThatWasNeverGivenOutMayNotDelete() {
         says(2_000, visibleAtOnce(), received(1, 1, 2_000));
         says(3_000, visibleAtOnce(), received(1, 2, 2_000));
-        says(4_000, new QueueCommand.Delete(QUEUE, List.of(new Receipt(1, 1))), settled());
+        says(4_000, new QueueCommand.Delete(QUEUE, List.of(new Receipt(1, 3))), settled());
 
         breaks(Rule.Q1_NO_ACKED_LOSS, 5_000, receive(), new QueueReply.Received(List.of()));
     }

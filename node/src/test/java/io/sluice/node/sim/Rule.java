@@ -18,7 +18,7 @@ enum Rule {
     Q3_LEASE_EXCLUSION,
     /** What was deleted never comes back. */
     Q4_DELETE_IS_FINAL,
-    /** An outdated receipt changes nothing. */
+    /** An outdated receipt changes nothing in a FIFO queue, nor one that was never given out in any. */
     Q5_FENCING,
     /** The receive count is the number of leases, and decides when a message is moved, not before and not after. */
     Q6_COUNTING,

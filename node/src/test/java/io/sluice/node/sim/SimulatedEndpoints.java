@@ -117,4 +117,14 @@ final class SimulatedEndpoints implements Providers {
     public String smsSender() {
         return "";
     }
+
+    @Override
+    public boolean maySendFrom(String number) {
+        return false;
+    }
+
+    @Override
+    public Optional<String> credentialProblem(String platform, String credential) {
+        return Optional.empty();
+    }
 }

@@ -62,11 +62,11 @@ final class StandardChecker {
         return ((QueueReply.Sent) reply).messages();
     }
 
-    /** An outdated receipt deletes nothing, and is told nothing of that. */
+    /** Any receipt that was given out deletes. */
     void delete(Receipt receipt, Reply result) {
         Rule.CONTRACT.is(receipt, result, Reply.Done.DONE);
         Message message = queue.messages.get(receipt.sequence());
-        if (message != null && message.receives == receipt.lease()) {
+        if (message != null && receipt.lease() >= 1 && receipt.lease() <= message.receives) {
             queue.leave(message, Fate.DELETED, nowMillis);
         } else if (message != null) {
             queue.touched.fenced.add(receipt.sequence());

@@ -10,20 +10,20 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
-import software.amazon.awssdk.auth.credentials.EnvironmentVariableCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.exception.RetryableException;
+import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.exception.SdkServiceException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.HttpStatusCode;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.utils.Md5Utils;
 
 /**
  * Objects in a bucket of S3 or a compatible server. Credentials come from the environment or from AWS's profile files.
@@ -44,9 +44,7 @@ final class S3Store implements ObjectStore {
         this.prefix = parts.group(2).isEmpty() ? "" : parts.group(2) + "/";
         S3ClientBuilder builder = S3Client.builder()
                 .httpClientBuilder(UrlConnectionHttpClient.builder())
-                .region(Region.of(System.getenv().getOrDefault("AWS_REGION", "us-east-1")))
-                .credentialsProvider(AwsCredentialsProviderChain.of(
-                        EnvironmentVariableCredentialsProvider.create(), ProfileCredentialsProvider.create()))
+                .region(region())
                 // Many compatible servers lack AWS's newer checksums; every object carries its own.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED);
         endpoint.ifPresent(url -> builder.endpointOverride(url).forcePathStyle(true));
@@ -59,7 +57,8 @@ final class S3Store implements ObjectStore {
                 "write",
                 key,
                 () -> s3.putObject(
-                        request -> request.bucket(bucket).key(prefix + key), RequestBody.fromBytes(content)));
+                        request -> request.bucket(bucket).key(prefix + key).contentMD5(Md5Utils.md5AsBase64(content)),
+                        RequestBody.fromBytes(content)));
     }
 
     @Override
@@ -126,5 +125,14 @@ final class S3Store implements ObjectStore {
         return failure instanceof SdkServiceException answer
                 ? answer.statusCode() >= HttpStatusCode.INTERNAL_SERVER_ERROR || answer.isThrottlingException()
                 : Throwables.getCausalChain(failure).stream().anyMatch(IOException.class::isInstance);
+    }
+
+    /** Compatible servers need no region, so their users often have none. */
+    private static Region region() {
+        try {
+            return new DefaultAwsRegionProviderChain().getRegion();
+        } catch (SdkClientException none) {
+            return Region.US_EAST_1;
+        }
     }
 }

@@ -9,6 +9,9 @@ import io.sluice.client.cli.admin.KeyCommands;
 import io.sluice.client.cli.admin.LeaderCommands;
 import io.sluice.client.cli.admin.NodeCommands;
 import io.sluice.client.cli.admin.StatusCommand;
+import io.sluice.client.cli.apply.ApplyCommand;
+import io.sluice.client.cli.apply.ExportCommand;
+import io.sluice.client.cli.local.DevCommand;
 import io.sluice.client.cli.local.LocalDefaults;
 import io.sluice.client.cli.local.ProcessCommands;
 import io.sluice.client.cli.local.UpCommand;
@@ -70,6 +73,7 @@ import picocli.CommandLine.Spec;
         })
 public final class Main implements Runnable {
     private static final List<Class<?>> COMMANDS = List.of(
+            DevCommand.class,
             UpCommand.class,
             ProcessCommands.Down.class,
             ProcessCommands.Logs.class,
@@ -77,6 +81,8 @@ public final class Main implements Runnable {
             ProcessCommands.Restart.class,
             ProcessCommands.Pause.class,
             ProcessCommands.Resume.class,
+            ApplyCommand.class,
+            ExportCommand.class,
             QueueCommands.class,
             TopicCommands.class,
             StreamCommands.class,

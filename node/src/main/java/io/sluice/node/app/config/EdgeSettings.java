@@ -17,6 +17,7 @@ import java.time.Duration;
  * @param pauseAfterPurge whether a queue can be purged again only after 60 seconds, as on AWS
  * @param pauseAfterDeletion whether the name of a deleted queue can be reused only after 60 seconds, as on AWS
  * @param stopTime how long running calls may take to finish when the node stops
+ * @param showAddedAttributes whether AWS's protocols show the attributes that Sluice adds to a subscription
  */
 public record EdgeSettings(
         String publicUrl,
@@ -30,7 +31,8 @@ public record EdgeSettings(
         int callsPerConnectionMax,
         Pause pauseAfterPurge,
         Pause pauseAfterDeletion,
-        Duration stopTime)
+        Duration stopTime,
+        boolean showAddedAttributes)
         implements Section {
     /** When one of AWS's 60-second waits is enforced. */
     public enum Pause {
@@ -70,6 +72,7 @@ public record EdgeSettings(
                 10_000,
                 Pause.AUTO,
                 Pause.AUTO,
-                Duration.ofSeconds(5));
+                Duration.ofSeconds(5),
+                true);
     }
 }

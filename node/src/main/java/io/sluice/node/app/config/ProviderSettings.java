@@ -21,6 +21,8 @@ public record ProviderSettings(
         String smsUrl,
         String smsPasswordFile,
         String smsSender,
+        List<String> smsOriginationNumbers,
+        boolean smsInParts,
         String fcmUrl,
         String fcmTokenUrl,
         String apnsUrl,
@@ -33,6 +35,8 @@ public record ProviderSettings(
         RangeCheck.range("timeout", timeout, "1s", "1m");
         RangeCheck.holds(Mailer.isAddress(mailFrom), "mailFrom", "must be an email address");
         RangeCheck.text("smsSender", smsSender, Sms.SENDER, "a number, or up to 11 letters and digits");
+        smsOriginationNumbers.forEach(number ->
+                RangeCheck.text("smsOriginationNumbers", number, "\\+[0-9]{1,15}", "numbers such as \"+15555550100\""));
         url("smtpUrl", smtpUrl, "smtp", "smtp+starttls", "smtps");
         url("smsUrl", smsUrl, "smpp", "http", "https");
         url("fcmUrl", fcmUrl, "http", "https");
@@ -52,6 +56,8 @@ public record ProviderSettings(
                 "",
                 "",
                 "Sluice",
+                List.of(),
+                false,
                 "",
                 "https://oauth2.googleapis.com/token",
                 "",
@@ -66,5 +72,11 @@ public record ProviderSettings(
                                 .isPresent(),
                 key,
                 "must be a URL with one of the schemes " + String.join(", ", schemes));
+        RangeCheck.holds(
+                value.startsWith("http")
+                        || Urls.parse(value).filter(Urls::hasPassword).isEmpty(),
+                key,
+                "must not contain a password; put that in a file, and name it in "
+                        + key.replace("Url", "PasswordFile"));
     }
 }

@@ -12,6 +12,8 @@ import java.util.Set;
  */
 public record Action(String name, String comparable) {
 
+    public static final Action GET_CALLER_IDENTITY = new Action("sts:GetCallerIdentity");
+
     private static final String ADMINISTRATION = "sluice:";
     private static final String BATCH = "Batch";
 

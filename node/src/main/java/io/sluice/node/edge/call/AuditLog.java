@@ -35,7 +35,7 @@ public final class AuditLog {
     /** Whoever knows the end of a subscription's ARN can unsubscribe it. */
     private static final Pattern SUBSCRIPTION_SECRET = Pattern.compile("(?<=:\\p{XDigit}{8})-[-\\p{XDigit}]{27}");
 
-    private static final Pattern CLAIMED_KEY = Pattern.compile("(?:Bearer |Credential=)(\\w{1,128})(?:[:/]|%2F)");
+    private static final Pattern CLAIMED_KEY = Pattern.compile("(?:Bearer |Credential=)([\\w-]{1,128})(?:[:/]|%2F)");
 
     private AuditLog() {}
 

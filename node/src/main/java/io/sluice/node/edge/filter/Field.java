@@ -1,7 +1,6 @@
 package io.sluice.node.edge.filter;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -71,9 +70,16 @@ public final class Field {
         if (UserAttribute.isOf("Number", attribute.dataType())) {
             return DecimalNode.valueOf(new BigDecimal(text));
         }
-        return attribute.dataType().equals("String.Array") && JsonObjects.parseValue(text) instanceof ArrayNode array
-                ? array
-                : TextNode.valueOf(text);
+        if (!attribute.dataType().equals("String.Array")) {
+            return TextNode.valueOf(text);
+        }
+        JsonNode parsed = JsonObjects.parseValue(text);
+        // A bare number matches rules for numbers as well as those for its text.
+        return parsed.isArray()
+                ? parsed
+                : parsed.isNumber()
+                        ? JsonNodeFactory.instance.arrayNode().add(parsed).add(text)
+                        : TextNode.valueOf(text);
     }
 
     private void add(JsonNode node, boolean inArray) {

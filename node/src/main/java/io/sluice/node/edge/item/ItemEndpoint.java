@@ -14,6 +14,7 @@ public record ItemEndpoint(ServiceParts parts) implements ServiceEndpoint {
     public ServerServiceDefinition bindService() {
         ItemRouting routing = new ItemRouting(parts);
         TableOperations tables = new TableOperations(routing);
+        SettingOperations settings = new SettingOperations(routing);
         ItemReads reads = new ItemReads(routing);
         ItemWrites writes = new ItemWrites(routing);
         ServiceBinder service = parts.binder(ItemServiceGrpc.getServiceDescriptor(), ResourceKind.ITEMS);
@@ -22,7 +23,13 @@ public record ItemEndpoint(ServiceParts parts) implements ServiceEndpoint {
         service.unary(ItemServiceGrpc.getUpdateTableMethod(), tables::update);
         service.unary(ItemServiceGrpc.getDeleteTableMethod(), tables::delete);
         service.unary(ItemServiceGrpc.getListTablesMethod(), tables::list);
-        service.unary(ItemServiceGrpc.getUpdateContinuousBackupsMethod(), tables::backups);
+        service.unary(ItemServiceGrpc.getUpdateContinuousBackupsMethod(), settings::updateBackups);
+        service.unary(ItemServiceGrpc.getDescribeContinuousBackupsMethod(), settings::describeBackups);
+        service.unary(ItemServiceGrpc.getUpdateTimeToLiveMethod(), settings::updateTimeToLive);
+        service.unary(ItemServiceGrpc.getDescribeTimeToLiveMethod(), settings::describeTimeToLive);
+        service.unary(ItemServiceGrpc.getTagResourceMethod(), settings::tag);
+        service.unary(ItemServiceGrpc.getUntagResourceMethod(), settings::untag);
+        service.unary(ItemServiceGrpc.getListTagsOfResourceMethod(), settings::listTags);
         service.unary(ItemServiceGrpc.getGetItemMethod(), reads::get);
         service.unary(ItemServiceGrpc.getQueryMethod(), reads::query);
         service.unary(ItemServiceGrpc.getScanMethod(), reads::scan);

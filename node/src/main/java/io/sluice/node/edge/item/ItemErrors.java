@@ -3,6 +3,8 @@ package io.sluice.node.edge.item;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.machine.item.expression.ExpressionException;
+import java.util.function.Supplier;
 
 /** DynamoDB's errors. */
 final class ItemErrors {
@@ -15,6 +17,15 @@ final class ItemErrors {
     static void require(boolean condition, String text) {
         if (!condition) {
             throw invalid(text);
+        }
+    }
+
+    /** Turns what is wrong with an expression into the caller's error. */
+    static <T> T parsed(Supplier<T> parser) {
+        try {
+            return parser.get();
+        } catch (ExpressionException e) {
+            throw invalid(String.valueOf(e.getMessage()));
         }
     }
 
@@ -32,6 +43,8 @@ final class ItemErrors {
             case RESOURCE_EXISTS -> new ApiFailure(ErrorShape.RESOURCE_IN_USE, "Table already exists: " + table);
             // SDKs take LimitExceededException for throttling and retry it.
             case LIMIT_REACHED, ATTRIBUTE_INVALID -> invalid(detail);
+            case BROWSE_BUSY ->
+                new ApiFailure(ErrorShape.REQUEST_THROTTLED, "Too many queries of large tables are running.");
             default -> new IllegalStateException("not a rejection of items: " + rejected);
         };
     }

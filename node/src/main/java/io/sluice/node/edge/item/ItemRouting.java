@@ -9,13 +9,18 @@ import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.access.RequestContext;
 import io.sluice.node.edge.call.Access;
 import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
+import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.ServiceParts;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.item.ItemTable;
+import io.sluice.node.model.item.TableSettings;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -24,8 +29,7 @@ import java.util.regex.Pattern;
 
 /** Names tables, checks the caller's scope, and reaches the tablet of items. Rejections become errors. */
 final class ItemRouting {
-    /** Every cluster has it. One tablet for all tables makes a transaction one command. */
-    private static final TabletId TABLET = new TabletId(1);
+    private static final TabletId TABLET = ItemTable.TABLET;
 
     private static final Pattern NAME = Pattern.compile("[\\w.-]{3,255}");
 
@@ -42,9 +46,29 @@ final class ItemRouting {
         return name;
     }
 
+    /** The name of a table that is given by its name or its ARN. */
+    String name(ApiCall call, String table) {
+        Optional<Arn> arn = Arn.parse(table);
+        if (arn.isEmpty()) {
+            return checked(table);
+        }
+        String name = checked(table.substring(table.indexOf('/') + 1));
+        if (!table.equals(arn(call, name))) {
+            throw new ApiFailure(
+                    ErrorShape.RESOURCE_NOT_FOUND,
+                    "Requested resource not found: ResourceArn: " + table + " not found");
+        }
+        return name;
+    }
+
     /** As commands and queries name it. */
-    static String stored(ApiCall call, String table) {
-        return call.account() + "/" + checked(table);
+    static String stored(ApiCall call, String name) {
+        return call.account() + "/" + name;
+    }
+
+    /** False until a cluster from before {@link Format#SEVENTH} is finalized. */
+    boolean hasSettings() {
+        return parts.router().format(TABLET) >= Format.SEVENTH;
     }
 
     String arn(ApiCall call, String table) {
@@ -81,8 +105,20 @@ final class ItemRouting {
                 .thenApply(reply -> type.cast(ItemErrors.accepted(reply)));
     }
 
-    CompletableFuture<ItemReply.Described> describe(ApiCall call, String table) {
-        return query(call, table, new ItemQuery.Describe(stored(call, table)), ItemReply.Described.class);
+    CompletableFuture<ItemReply.Configured> describe(ApiCall call, String table) {
+        String stored = stored(call, table);
+        return query(
+                        call,
+                        table,
+                        hasSettings() ? new ItemQuery.DescribeSettings(stored) : new ItemQuery.Describe(stored),
+                        Reply.class)
+                .thenApply(ItemRouting::configured);
+    }
+
+    static ItemReply.Configured configured(Reply reply) {
+        return reply instanceof ItemReply.Described described
+                ? new ItemReply.Configured(described.table(), TableSettings.NONE)
+                : (ItemReply.Configured) reply;
     }
 
     private static ResourceName resource(ApiCall call, String table) {

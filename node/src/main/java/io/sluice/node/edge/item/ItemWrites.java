@@ -1,7 +1,5 @@
 package io.sluice.node.edge.item;
 
-import io.sluice.api.v1.ExpectedValue;
-import io.sluice.api.v1.ItemValue;
 import io.sluice.api.v1.TransactWriteItemsRequest;
 import io.sluice.api.v1.TransactWriteItemsResponse;
 import io.sluice.api.v1.TransactionWrite;
@@ -18,16 +16,18 @@ import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.machine.item.expression.ConditionExpression;
+import io.sluice.node.machine.item.expression.UpdateExpression;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.item.ExpressionWrite;
 import io.sluice.node.model.item.Item;
 import io.sluice.node.model.item.ItemAction;
-import io.sluice.node.model.item.ItemCondition;
 import io.sluice.node.model.item.ItemWrite;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -35,7 +35,10 @@ import java.util.concurrent.CompletableFuture;
 record ItemWrites(ItemRouting routing) {
     private static final int WRITES_MAX = 100;
     private static final String OLD = "ALL_OLD";
-    private static final String NEW = "ALL_NEW";
+    private static final List<String> OF_UPDATES = List.of("ALL_NEW", "UPDATED_OLD", "UPDATED_NEW");
+
+    /** Bounds the work of one command: each few characters can compare two whole items. */
+    private static final int EXPRESSION_CHARS_MAX = 32 * 1024;
 
     /** A write of a transaction, which needs the permission of the operation that it stands for. */
     private record Part(ItemAction action, String operation, WriteItemRequest request) {
@@ -47,16 +50,17 @@ record ItemWrites(ItemRouting routing) {
     CompletableFuture<WriteItemResponse> write(ApiCall call, ItemAction action, WriteItemRequest request) {
         String returned = request.getReturnValues();
         String onFailure = request.getReturnValuesOnConditionCheckFailure();
-        boolean returns = returned.equals(OLD) || (returned.equals(NEW) && action == ItemAction.UPDATE);
+        boolean returns = returned.equals(OLD) || (OF_UPDATES.contains(returned) && action == ItemAction.UPDATE);
         ItemErrors.require(
                 (returns || isNone(returned)) && (onFailure.equals(OLD) || isNone(onFailure)),
-                "Sluice returns only NONE, ALL_OLD, and from UpdateItem ALL_NEW.");
+                "Values to return are NONE or ALL_OLD, and from UpdateItem also one of " + OF_UPDATES + ".");
+        ExpressionWrite write = parse(call, action, request);
         return routing.execute(
                         call,
-                        request.getTableName(),
+                        routing.name(call, request.getTableName()),
                         ApiOperation.WRITE_ITEMS,
                         request.getRequestId(),
-                        command(List.of(parse(call, action, request)), returns))
+                        command(List.of(write), returns))
                 .thenApply(reply -> {
                     if (reply instanceof ItemReply.ConditionFailed failed) {
                         throw new ApiFailure(new ApiError(
@@ -68,7 +72,10 @@ record ItemWrites(ItemRouting routing) {
                     }
                     WriteItemResponse.Builder response = WriteItemResponse.newBuilder();
                     if (reply instanceof ItemReply.Written written) {
-                        Optional.of(returned.equals(OLD) ? written.before() : written.after())
+                        Optional.of(returned.endsWith("OLD") ? written.before() : written.after())
+                                .map(item -> returned.startsWith("ALL")
+                                        ? item
+                                        : new UpdateExpression(write.expressions()).changedParts(item))
                                 .filter(Item::exists)
                                 .map(StoredValues::shown)
                                 .ifPresent(response::setAttributes);
@@ -90,10 +97,12 @@ record ItemWrites(ItemRouting routing) {
         Part first = parts.get(0);
         return Futures.each(
                         parts,
-                        part -> routing.permit(part.within(call), part.request().getTableName()))
+                        part -> routing.permit(
+                                part.within(call),
+                                routing.name(call, part.request().getTableName())))
                 .thenCompose(allowed -> routing.execute(
                         first.within(call),
-                        first.request().getTableName(),
+                        routing.name(call, first.request().getTableName()),
                         ApiOperation.WRITE_ITEMS,
                         request.getClientRequestToken(),
                         command))
@@ -124,48 +133,59 @@ record ItemWrites(ItemRouting routing) {
                 : new Part(ItemAction.CHECK, "ConditionCheckItem", write.getConditionCheck());
     }
 
-    private static Command command(List<ItemWrite> writes, boolean returnsItems) {
+    /** Plain writes need no parsing on the replicas, and work before a cluster is finalized. */
+    private static Command command(List<ExpressionWrite> writes, boolean returnsItems) {
+        List<ItemWrite> plain = writes.stream()
+                .flatMap(write -> ItemErrors.parsed(() -> plain(write)).stream())
+                .toList();
+        if (plain.size() == writes.size()) {
+            requireSize(plain.stream().mapToLong(EntryCodec::encodedBytes).sum());
+            return new ItemCommand.Write(plain, returnsItems);
+        }
         ItemErrors.require(
-                writes.stream().mapToLong(EntryCodec::encodedBytes).sum() <= Limits.COMBINED_BYTES_MAX,
-                "The writes of a request have at most " + Limits.COMBINED_BYTES_MAX + " bytes.");
-        return new ItemCommand.Write(writes, returnsItems);
+                writes.stream()
+                                .map(ExpressionWrite::expressions)
+                                .mapToInt(one ->
+                                        one.condition().length() + one.update().length())
+                                .sum()
+                        <= EXPRESSION_CHARS_MAX,
+                "The expressions of a request have at most " + EXPRESSION_CHARS_MAX + " characters.");
+        Command command = new ItemCommand.Evaluate(writes, returnsItems);
+        requireSize(EntryCodec.encodeItem(RequestId.NONE, command).length);
+        return command;
     }
 
-    private static ItemWrite parse(ApiCall call, ItemAction action, WriteItemRequest request) {
+    private static Optional<ItemWrite> plain(ExpressionWrite write) {
+        UpdateExpression update = new UpdateExpression(write.expressions());
+        return new ConditionExpression(write.expressions())
+                .asEqualities()
+                .flatMap(conditions -> update.asPlainWrite(write, conditions));
+    }
+
+    private static void requireSize(long bytes) {
+        ItemErrors.require(
+                bytes <= Limits.COMBINED_BYTES_MAX,
+                "The writes of a request have at most " + Limits.COMBINED_BYTES_MAX + " bytes.");
+    }
+
+    private ExpressionWrite parse(ApiCall call, ItemAction action, WriteItemRequest request) {
         ItemErrors.require(
                 request.getExpectedCount() + request.getAttributeUpdatesCount() == 0
                         || (request.getConditionExpression().isEmpty()
                                 && request.getUpdateExpression().isEmpty()),
                 "Can not use both expression and non-expression parameters in the same request");
-        Map<String, String> names = request.getExpressionAttributeNamesMap();
-        Item values = StoredValues.item(request.getExpressionAttributeValues());
-        List<ItemCondition> conditions =
-                new ArrayList<>(new ExpressionParser(request.getConditionExpression(), names, values).conditions());
-        request.getExpectedMap()
-                .forEach((attribute, expected) -> conditions.add(condition(StoredValues.name(attribute), expected)));
-        Updates updates = new ExpressionParser(request.getUpdateExpression(), names, values).updates();
-        request.getAttributeUpdatesMap().forEach(updates::apply);
-        return new ItemWrite(
-                ItemRouting.stored(call, request.getTableName()),
+        RequestExpressions expressions = new RequestExpressions(
+                request.getExpressionAttributeNamesMap(), request.getExpressionAttributeValues());
+        return new ExpressionWrite(
+                ItemRouting.stored(call, routing.name(call, request.getTableName())),
                 action,
                 StoredValues.item(action == ItemAction.PUT ? request.getItem() : request.getKey()),
-                conditions,
-                updates.assigned(),
-                updates.added());
-    }
-
-    private static ItemCondition condition(String attribute, ExpectedValue expected) {
-        String operator = expected.getComparisonOperator();
-        ItemErrors.require(operator.matches("|EQ|NE"), "Sluice supports only the comparison operators EQ and NE.");
-        List<ItemValue> values = new ArrayList<>(expected.getAttributeValueListList());
-        if (expected.hasValue()) {
-            values.add(expected.getValue());
-        }
-        boolean absent = expected.hasExists() && !expected.getExists();
-        ItemErrors.require(
-                values.size() == (absent ? 0 : 1) && (!absent || operator.isEmpty()),
-                "Expected needs either one value, or Exists set to false, for the attribute " + attribute);
-        return new ItemCondition(attribute, !operator.equals("NE"), absent ? "" : StoredValues.text(values.get(0)));
+                expressions.with(
+                        expressions.condition(
+                                request.getConditionExpression(),
+                                request.getExpectedMap(),
+                                request.getConditionalOperator()),
+                        expressions.update(request.getUpdateExpression(), request.getAttributeUpdatesMap())));
     }
 
     private static boolean isNone(String returned) {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.sluice.api.v1.ItemAttributes;
 import io.sluice.api.v1.ItemValue;
+import io.sluice.node.machine.item.expression.AttributeCodec;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.item.Item;
 import java.math.BigDecimal;
@@ -18,10 +19,7 @@ import java.util.stream.Stream;
 
 /** Converts between the values of the API and the canonical texts of an {@link Item}. */
 final class StoredValues {
-    /** Neither string nor number: the rules only compare it. Its message follows in base64. */
-    private static final String OPAQUE = "V";
-
-    private static final int DEPTH_MAX = 16;
+    private static final int DEPTH_MAX = AttributeCodec.DEPTH_MAX;
     private static final int NAME_CHARS_MAX = 255;
     private static final Pattern NUMBER =
             Pattern.compile("[+-]?(\\d{1,200}(\\.\\d{0,200})?|\\.\\d{1,200})([eE][+-]?\\d{1,4})?");
@@ -57,7 +55,7 @@ final class StoredValues {
         }
         return value.hasN()
                 ? Item.NUMBER + value.getN()
-                : OPAQUE + Base64.getEncoder().encodeToString(value.toByteArray());
+                : AttributeCodec.MESSAGE + Base64.getEncoder().encodeToString(value.toByteArray());
     }
 
     private static ItemValue value(String text) {
@@ -126,7 +124,7 @@ final class StoredValues {
     }
 
     /** Half a surrogate pair would not survive the log. */
-    private static String unicode(String text) {
+    static String unicode(String text) {
         ItemErrors.require(
                 text.codePoints().noneMatch(point -> Character.getType(point) == Character.SURROGATE),
                 "A text is not valid Unicode.");

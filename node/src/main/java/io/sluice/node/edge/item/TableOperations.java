@@ -6,18 +6,16 @@ import io.sluice.api.v1.DeleteTableRequest;
 import io.sluice.api.v1.DeleteTableResponse;
 import io.sluice.api.v1.DescribeTableRequest;
 import io.sluice.api.v1.DescribeTableResponse;
-import io.sluice.api.v1.IndexProjection;
 import io.sluice.api.v1.KeyDefinition;
-import io.sluice.api.v1.KeyElement;
 import io.sluice.api.v1.ListTablesRequest;
 import io.sluice.api.v1.ListTablesResponse;
-import io.sluice.api.v1.TableBackups;
 import io.sluice.api.v1.TableBilling;
+import io.sluice.api.v1.TableClass;
 import io.sluice.api.v1.TableDescription;
+import io.sluice.api.v1.TableEncryption;
 import io.sluice.api.v1.TableIndex;
 import io.sluice.api.v1.TableNames;
-import io.sluice.api.v1.UpdateContinuousBackupsRequest;
-import io.sluice.api.v1.UpdateContinuousBackupsResponse;
+import io.sluice.api.v1.TableThroughput;
 import io.sluice.api.v1.UpdateTableRequest;
 import io.sluice.api.v1.UpdateTableResponse;
 import io.sluice.node.command.Command;
@@ -27,79 +25,50 @@ import io.sluice.node.command.ItemReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiOperation;
-import io.sluice.node.model.Limits;
-import io.sluice.node.model.item.Item;
 import io.sluice.node.model.item.ItemIndex;
 import io.sluice.node.model.item.ItemTable;
+import io.sluice.node.model.item.TableSettings;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 
 /** Creates, shows, changes and deletes tables. */
 record TableOperations(ItemRouting routing) {
-    private static final List<String> KEY_TYPES = List.of("HASH", "RANGE");
-    private static final String ACTIVE = "ACTIVE";
-    private static final String KEYS_ONLY = "KEYS_ONLY";
     private static final int PAGE_MAX = 100;
 
     CompletableFuture<CreateTableResponse> create(ApiCall call, CreateTableRequest request) {
-        String name = request.getTableName();
-        List<KeyDefinition> types = request.getAttributeDefinitionsList();
-        ItemErrors.require(request.getKeySchemaCount() == 1, "Sluice supports only tables with one HASH key.");
-        ItemErrors.require(
-                request.getGlobalSecondaryIndexesCount() <= Limits.ITEM_INDEXES_MAX,
-                "A table can have at most " + Limits.ITEM_INDEXES_MAX + " indexes.");
-        ItemTable table = new ItemTable(
-                key(request.getKeySchemaList(), types).get(0),
-                request.getGlobalSecondaryIndexesList().stream()
-                        .map(index -> index(index, types))
-                        .toList(),
-                request.getDeletionProtectionEnabled(),
-                0,
-                0,
-                0);
-        return routing.execute(
-                        call,
-                        name,
-                        ApiOperation.CREATE_TABLE,
-                        request.getRequestId(),
-                        new ItemCommand.CreateTable(ItemRouting.stored(call, name), table))
+        String name = routing.name(call, request.getTableName());
+        Command command =
+                new TableEdit().create(request).command(ItemRouting.stored(call, name), routing.hasSettings());
+        return routing.execute(call, name, ApiOperation.CREATE_TABLE, request.getRequestId(), command)
                 .thenApply(reply -> CreateTableResponse.newBuilder()
                         .setTableDescription(shown(call, name, reply))
                         .build());
     }
 
     CompletableFuture<DescribeTableResponse> describe(ApiCall call, DescribeTableRequest request) {
-        return routing.describe(call, request.getTableName())
+        String name = routing.name(call, request.getTableName());
+        return routing.describe(call, name)
                 .thenApply(reply -> DescribeTableResponse.newBuilder()
-                        .setTable(shown(call, request.getTableName(), reply))
+                        .setTable(shown(call, name, reply))
                         .build());
     }
 
     CompletableFuture<UpdateTableResponse> update(ApiCall call, UpdateTableRequest request) {
-        String name = request.getTableName();
-        String stored = ItemRouting.stored(call, name);
-        boolean protection = request.hasDeletionProtectionEnabled();
-        ItemErrors.require(
-                request.getGlobalSecondaryIndexUpdatesCount() == (protection ? 0 : 1),
-                "UpdateTable either creates one index or changes the deletion protection.");
-        Command command = protection
-                ? new ItemCommand.Protect(stored, request.getDeletionProtectionEnabled())
-                : new ItemCommand.AddIndex(
-                        stored,
-                        index(
-                                request.getGlobalSecondaryIndexUpdates(0).getCreate(),
-                                request.getAttributeDefinitionsList()));
-        return routing.execute(call, name, ApiOperation.UPDATE_TABLE, request.getRequestId(), command)
+        String name = routing.name(call, request.getTableName());
+        return routing.describe(call, name)
+                .thenApply(table -> new TableEdit()
+                        .update(request, table)
+                        .command(ItemRouting.stored(call, name), routing.hasSettings()))
+                .thenCompose(command ->
+                        routing.execute(call, name, ApiOperation.UPDATE_TABLE, request.getRequestId(), command))
                 .thenApply(reply -> UpdateTableResponse.newBuilder()
                         .setTableDescription(shown(call, name, reply))
                         .build());
     }
 
     CompletableFuture<DeleteTableResponse> delete(ApiCall call, DeleteTableRequest request) {
-        String name = request.getTableName();
+        String name = routing.name(call, request.getTableName());
         return routing.execute(
                         call,
                         name,
@@ -127,76 +96,44 @@ record TableOperations(ItemRouting routing) {
                 });
     }
 
-    CompletableFuture<UpdateContinuousBackupsResponse> backups(ApiCall call, UpdateContinuousBackupsRequest request) {
-        return routing.describe(call, request.getTableName())
-                .thenApply(found -> UpdateContinuousBackupsResponse.newBuilder()
-                        .setContinuousBackupsDescription(
-                                TableBackups.newBuilder().setContinuousBackupsStatus("DISABLED"))
-                        .build());
-    }
-
-    private static ItemIndex index(TableIndex given, List<KeyDefinition> types) {
-        String projection = given.getProjection().getProjectionType();
-        ItemErrors.require(
-                projection.equals(KEYS_ONLY) || projection.equals("ALL"),
-                "Sluice supports only the projections KEYS_ONLY and ALL.");
-        return new ItemIndex(
-                ItemRouting.checked(given.getIndexName()),
-                key(given.getKeySchemaList(), types),
-                projection.equals(KEYS_ONLY));
-    }
-
-    private static List<String> key(List<KeyElement> given, List<KeyDefinition> types) {
-        List<String> key = given.stream()
-                .map(element -> StoredValues.name(element.getAttributeName()))
-                .toList();
-        ItemErrors.require(
-                !key.isEmpty() && key.size() <= KEY_TYPES.size() && schema(key).equals(given),
-                "A KeySchema is a HASH key and at most one RANGE key.");
-        key.forEach(name -> ItemErrors.require(
-                types.contains(string(name)),
-                "Sluice supports only keys that AttributeDefinitions give the type S: " + name));
-        return key;
-    }
-
-    private static List<KeyElement> schema(List<String> key) {
-        return IntStream.range(0, key.size())
-                .mapToObj(i -> KeyElement.newBuilder()
-                        .setAttributeName(key.get(i))
-                        .setKeyType(KEY_TYPES.get(i))
-                        .build())
-                .toList();
-    }
-
-    private static KeyDefinition string(String attribute) {
-        return KeyDefinition.newBuilder()
-                .setAttributeName(attribute)
-                .setAttributeType(Item.STRING)
-                .build();
-    }
-
     private TableDescription.Builder shown(ApiCall call, String name, Reply reply) {
-        ItemTable table = ((ItemReply.Described) reply).table();
+        ItemTable table = ItemRouting.configured(reply).table();
+        TableSettings settings = ItemRouting.configured(reply).settings();
+        Optional<TableThroughput> capacity =
+                ShownSettings.find(settings, ShownSettings.CAPACITY, TableThroughput.parser());
         TableDescription.Builder shown = TableDescription.newBuilder()
                 .setTableName(name)
                 .setTableArn(routing.arn(call, name))
-                .setTableStatus(ACTIVE)
-                .addAllKeySchema(schema(List.of(table.key())))
+                .setTableStatus(ShownSettings.ACTIVE)
+                .addAllKeySchema(TableIndexes.schema(settings.keyOf(table)))
                 .setCreationDateTime(table.createdMillis())
                 .setTableSizeBytes(table.bytes())
                 .setItemCount(table.items())
-                .setBillingModeSummary(TableBilling.newBuilder().setBillingMode("PAY_PER_REQUEST"))
+                .setBillingModeSummary(TableBilling.newBuilder()
+                        .setBillingMode(capacity.isPresent() ? "PROVISIONED" : "PAY_PER_REQUEST"))
+                .setProvisionedThroughput(capacity.orElse(TableThroughput.getDefaultInstance()))
+                .setWarmThroughput(ShownSettings.WARM)
                 .setDeletionProtectionEnabled(table.deletionProtected());
-        Set<String> keys = new TreeSet<>(List.of(table.key()));
+        ShownSettings.find(settings, ShownSettings.ENCRYPTION, TableEncryption.parser())
+                .ifPresent(shown::setSseDescription);
+        ShownSettings.find(settings, ShownSettings.TABLE_CLASS, TableClass.parser())
+                .ifPresent(shown::setTableClassSummary);
         for (ItemIndex index : table.indexes()) {
-            keys.addAll(index.key());
-            shown.addGlobalSecondaryIndexes(TableIndex.newBuilder()
-                    .setIndexName(index.name())
-                    .addAllKeySchema(schema(index.key()))
-                    .setProjection(IndexProjection.newBuilder().setProjectionType(index.keysOnly() ? KEYS_ONLY : "ALL"))
-                    .setIndexStatus(ACTIVE));
+            TableIndex.Builder described = TableIndexes.shown(index, settings);
+            if (TableIndexes.isLocal(index, settings)) {
+                shown.addLocalSecondaryIndexes(described);
+            } else {
+                shown.addGlobalSecondaryIndexes(
+                        capacity.isPresent()
+                                ? described
+                                : described.setProvisionedThroughput(shown.getProvisionedThroughput()));
+            }
         }
-        return shown.addAllAttributeDefinitions(
-                keys.stream().map(TableOperations::string).toList());
+        for (String attribute : settings.keyAttributesOf(table)) {
+            shown.addAttributeDefinitions(KeyDefinition.newBuilder()
+                    .setAttributeName(attribute)
+                    .setAttributeType(settings.keyType(attribute).name()));
+        }
+        return shown;
     }
 }

@@ -23,9 +23,11 @@ import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.Validated;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.AccessKey;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.List;
@@ -39,7 +41,7 @@ public final class AccessKeyOperations {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9+=,.@_-]{1,64}");
     private static final Pattern PATTERN = Pattern.compile("[!-~]{1," + Scope.PATTERN_CHARS_MAX + "}");
     /** Id of a key; may be empty, as in the request for a first page. */
-    private static final Pattern ID = Pattern.compile("[A-Z0-9]{0,20}");
+    private static final Pattern ID = Pattern.compile("[\\w-]{0,128}");
 
     private static final int PAGE_MAX = 1_000;
 
@@ -60,13 +62,23 @@ public final class AccessKeyOperations {
      */
     public CompletableFuture<CreateAccessKeyResponse> create(ApiCall call, CreateAccessKeyRequest request) {
         String account = request.getAccount().isEmpty() ? call.account() : request.getAccount();
+        if (!request.getKeyId().isEmpty() && router.format(TabletId.CATALOG) < Format.SEVENTH) {
+            throw ProposeFailure.laterFormat(TabletId.CATALOG, Format.SEVENTH, router.format(TabletId.CATALOG));
+        }
         return checked(account, request)
                 .then(good -> ids.of(request.getRequestId(), ApiOperation.CREATE_ACCESS_KEY))
                 .compose(id -> execute(call, id.only(), new CatalogCommand.PutKey(made(account, request))))
                 .thenApply(reply -> created(((CatalogReply.Keys) reply).keys().get(0)));
     }
 
-    private static Validated<String> checked(String account, CreateAccessKeyRequest request) {
+    public static Validated<String> checked(String account, CreateAccessKeyRequest request) {
+        boolean chosen = !request.getKeyId().isEmpty() || !request.getSecret().isEmpty();
+        if (chosen && !KeyRing.isId(request.getKeyId())) {
+            return bad("key_id", "Must be 1 to 128 letters, digits, hyphens and underscores.");
+        }
+        if (chosen && !request.getSecret().matches("[!-~]{1,128}")) {
+            return bad("secret", "Must be 1 to 128 visible ASCII characters.");
+        }
         if (!ACCOUNT.matcher(account).matches()) {
             return bad("account", "Must be 12 digits.");
         }
@@ -94,8 +106,9 @@ public final class AccessKeyOperations {
     }
 
     private AccessKey made(String account, CreateAccessKeyRequest request) {
-        String id = NewKeys.id(random);
-        byte[] secret = NewKeys.secret(random).getBytes(StandardCharsets.US_ASCII);
+        boolean chosen = !request.getKeyId().isEmpty();
+        String id = chosen ? request.getKeyId() : NewKeys.id(random);
+        byte[] secret = (chosen ? request.getSecret() : NewKeys.secret(random)).getBytes(StandardCharsets.US_ASCII);
         return new AccessKey(
                 id,
                 account,
@@ -175,6 +188,9 @@ public final class AccessKeyOperations {
     }
 
     private static ApiError error(Reply.Rejected rejected) {
+        if (rejected.code() == RejectionCode.ACCESS_KEY_EXISTS) {
+            return new ApiError(ErrorShape.RESOURCE_IN_USE, "The access key " + rejected.detail() + " exists already.");
+        }
         return rejected.code() == RejectionCode.ACCESS_KEY_MISSING
                 ? new ApiError(ErrorShape.RESOURCE_NOT_FOUND, "There is no access key " + rejected.detail() + ".")
                 : new ApiError(ErrorShape.OVER_LIMIT, "No further access key can be made: " + rejected.detail());

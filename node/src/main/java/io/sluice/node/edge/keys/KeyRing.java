@@ -7,6 +7,7 @@ import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.access.Identity;
 import io.sluice.node.edge.access.Scope;
+import io.sluice.node.edge.resource.Names;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.AccessKey;
@@ -43,6 +44,8 @@ public final class KeyRing {
 
     /** Length of a key id in characters. */
     static final int ID_CHARS = 20;
+
+    private static final int ID_CHARS_MAX = 128;
 
     private static final long MISSING_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long QUESTION_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -142,17 +145,8 @@ public final class KeyRing {
                 new CachedKey(new Identity(stored.account(), stored.name(), stored.id(), scope, false), bytes));
     }
 
-    private static boolean isId(String id) {
-        if (id.length() != ID_CHARS) {
-            return false;
-        }
-        for (int i = 0; i < ID_CHARS; i++) {
-            char c = id.charAt(i);
-            if (!((c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9'))) {
-                return false;
-            }
-        }
-        return true;
+    static boolean isId(String id) {
+        return Names.isName(id, ID_CHARS_MAX);
     }
 
     /** Records in the catalog which keys were used since the last call. Blocks until the catalog has answered. */

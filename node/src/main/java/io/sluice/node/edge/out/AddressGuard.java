@@ -79,7 +79,7 @@ public final class AddressGuard {
 
     /** False if the URL itself shows that it is refused. Names are checked at each connect. */
     public boolean mayAllow(URI url) {
-        String host = url.getHost().equalsIgnoreCase("localhost") ? "127.0.0.1" : url.getHost();
+        String host = Urls.host(url).equalsIgnoreCase("localhost") ? "127.0.0.1" : Urls.host(url);
         return !InetAddresses.isUriInetAddress(host)
                 || allows(new InetSocketAddress(InetAddresses.forUriString(host), Urls.httpPort(url)));
     }

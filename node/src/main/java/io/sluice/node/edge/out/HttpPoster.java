@@ -18,7 +18,10 @@ import com.linecorp.armeria.common.util.SafeCloseable;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.URI;
@@ -26,6 +29,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.InflaterInputStream;
 import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
 
@@ -90,13 +95,10 @@ public final class HttpPoster implements AutoCloseable {
                     + url.getRawAuthority().substring(url.getRawAuthority().indexOf('@') + 1) + "/";
             RequestHeadersBuilder request = RequestHeaders.builder(HttpMethod.POST, target);
             headers.forEach(request::set);
-            if (url.getUserInfo() != null) {
-                request.set(
-                        "authorization",
-                        "Basic "
-                                + Base64.getEncoder()
-                                        .encodeToString(url.getUserInfo().getBytes(StandardCharsets.UTF_8)));
-            }
+            Urls.userInfo(url)
+                    .ifPresent(login -> request.set(
+                            "authorization",
+                            "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8))));
             client.execute(request.build(), body).subscribe(reader);
         } catch (IllegalArgumentException e) {
             reader.onError(e);
@@ -121,6 +123,7 @@ public final class HttpPoster implements AutoCloseable {
         private final ByteArrayOutputStream body = new ByteArrayOutputStream();
         private Runnable cancel = () -> {};
         private int status;
+        private String encoding = "";
         private long pauseMillis;
 
         @Override
@@ -133,7 +136,8 @@ public final class HttpPoster implements AutoCloseable {
         public void onNext(HttpObject part) {
             if (part instanceof ResponseHeaders headers && !headers.status().isInformational()) {
                 status = headers.status().code();
-                pauseMillis = 1000L * Math.min(RETRY_AFTER_SECONDS_MAX, headers.getInt("retry-after", 0));
+                pauseMillis = retryAfterMillis(headers);
+                encoding = headers.get("content-encoding", "");
             } else if (part instanceof HttpData data) {
                 body.write(data.array(), 0, Math.min(data.length(), ANSWER_BYTES_MAX - body.size()));
                 if (body.size() == ANSWER_BYTES_MAX) {
@@ -159,7 +163,27 @@ public final class HttpPoster implements AutoCloseable {
                 case 3, 4 -> status == 429 ? Answer.Verdict.TEMPORARY : Answer.Verdict.REFUSED;
                 default -> Answer.Verdict.TEMPORARY;
             };
-            answer.complete(new Answer(verdict, status, body.toString(StandardCharsets.UTF_8), pauseMillis));
+            answer.complete(new Answer(verdict, status, text(), pauseMillis));
+        }
+
+        private String text() {
+            if (!encoding.matches("gzip|deflate")) {
+                return body.toString(StandardCharsets.UTF_8);
+            }
+            InputStream packed = new ByteArrayInputStream(body.toByteArray());
+            try (InputStream in =
+                    encoding.equals("gzip") ? new GZIPInputStream(packed) : new InflaterInputStream(packed)) {
+                return new String(in.readNBytes(ANSWER_BYTES_MAX), StandardCharsets.UTF_8);
+            } catch (IOException e) {
+                return "(unreadable " + encoding + ")";
+            }
+        }
+
+        /** The header has seconds or a date. */
+        private static long retryAfterMillis(ResponseHeaders headers) {
+            Long date = headers.getTimeMillis("retry-after");
+            long millis = date == null ? 1000L * headers.getInt("retry-after", 0) : date - System.currentTimeMillis();
+            return Math.max(0, Math.min(1000L * RETRY_AFTER_SECONDS_MAX, millis));
         }
     }
 }

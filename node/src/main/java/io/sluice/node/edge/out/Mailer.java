@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -30,8 +31,13 @@ public final class Mailer {
     private final String from;
     private final Session session;
 
-    /** A text for one address. */
-    public record Mail(String to, String senderName, String subject, String text) {}
+    /**
+     * A text for one address.
+     *
+     * @param id equal in all attempts
+     * @param unsubscribeUrl empty for a confirmation
+     */
+    public record Mail(String to, String senderName, String subject, String text, String id, String unsubscribeUrl) {}
 
     Mailer(ProviderConfig.Login server, ProviderConfig config) {
         this.server = server;
@@ -42,6 +48,7 @@ public final class Mailer {
                 .forEach(name -> properties.setProperty(
                         "mail.smtp." + name, Long.toString(config.timeout().toMillis())));
         properties.setProperty("mail.from", from);
+        properties.setProperty("mail.smtp.quitwait", "false");
         properties.setProperty("mail.smtp.localhost", from.substring(from.indexOf('@') + 1));
         properties.setProperty("mail.smtp.ssl.enable", Boolean.toString(scheme.equals("smtps")));
         properties.setProperty("mail.smtp.starttls.required", Boolean.toString(scheme.endsWith("starttls")));
@@ -57,6 +64,7 @@ public final class Mailer {
     }
 
     Answer send(Mail mail) {
+        Optional<Answer> accepted = Optional.empty();
         try (SMTPTransport transport = new SMTPTransport(session, null)) {
             MimeMessage message = new MimeMessage(session);
             message.setFrom(new InternetAddress(from, mail.senderName(), CHARSET));
@@ -65,17 +73,24 @@ public final class Mailer {
             message.setHeader("Auto-Submitted", "auto-generated");
             message.setText(mail.text(), CHARSET);
             message.saveChanges();
+            message.setHeader("Message-ID", "<" + mail.id() + from.substring(from.indexOf('@')) + ">");
+            if (!mail.unsubscribeUrl().isEmpty()) {
+                message.setHeader("List-Unsubscribe", "<" + mail.unsubscribeUrl() + ">");
+                message.setHeader("List-Unsubscribe-Post", "List-Unsubscribe=One-Click");
+            }
             boolean anonymous = server.user().isEmpty();
             transport.connect(
-                    server.url().getHost(),
-                    server.url().getPort(),
+                    Urls.host(server.url()),
+                    Urls.port(server.url()).orElse(-1),
                     anonymous ? null : server.user(),
                     anonymous ? null : server.password());
             transport.sendMessage(message, message.getAllRecipients());
-            return Answer.of(
-                    Answer.Verdict.DELIVERED, transport.getLastReturnCode(), transport.getLastServerResponse());
+            accepted = Optional.of(Answer.of(
+                    Answer.Verdict.DELIVERED, transport.getLastReturnCode(), transport.getLastServerResponse()));
+            return accepted.get();
         } catch (MessagingException | IOException e) {
-            return failed(e);
+            // The relay has the mail after DATA, whatever happens to QUIT.
+            return accepted.orElseGet(() -> failed(e));
         }
     }
 
@@ -97,9 +112,13 @@ public final class Mailer {
             int code = cause instanceof SMTPAddressFailedException address
                     ? address.getReturnCode()
                     : cause instanceof SMTPSendFailedException send ? send.getReturnCode() : 0;
+            // The sender and the login are the operator's to mend.
+            boolean aboutLogin = code == 530
+                    || (cause instanceof SMTPSendFailedException refused
+                            && refused.getCommand().startsWith("MAIL"));
             if (code > 0) {
                 return Answer.of(
-                        code / 100 == 5 ? Answer.Verdict.REFUSED : Answer.Verdict.TEMPORARY,
+                        code / 100 == 5 && !aboutLogin ? Answer.Verdict.REFUSED : Answer.Verdict.TEMPORARY,
                         code,
                         String.valueOf(cause.getMessage()));
             }

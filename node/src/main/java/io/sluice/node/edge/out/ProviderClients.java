@@ -47,13 +47,28 @@ public final class ProviderClients implements Providers, AutoCloseable {
         this.config = config;
         this.guard = guard;
         this.toEndpoints = Suppliers.memoize(() -> open(HttpPoster.guardedBy(guard)));
-        this.toProviders = Suppliers.memoize(
-                () -> open(ClientFactory.builder().idleTimeout(IDLE).pingInterval(PING)));
+        this.toProviders = Suppliers.memoize(() -> open(keptOpen()));
         this.mailer = config.smtp().map(server -> new Mailer(server, config));
         this.smpp = config.sms()
                 .filter(server -> server.url().getScheme().equals("smpp"))
-                .map(server -> new SmppClient(server, config.timeout()));
-        this.push = new PushClient(toProviders, config.push());
+                .map(server -> new SmppClient(server, config.timeout(), config.smsInParts()));
+        this.push = new PushClient(toProviders, () -> new HttpPoster(keptOpen(), config), config.push());
+    }
+
+    private static ClientFactoryBuilder keptOpen() {
+        return ClientFactory.builder().idleTimeout(IDLE).pingInterval(PING);
+    }
+
+    @Override
+    public boolean maySendFrom(String number) {
+        return config.sms().isEmpty()
+                || number.equals(config.smsSender())
+                || config.smsOriginationNumbers().contains(number);
+    }
+
+    @Override
+    public Optional<String> credentialProblem(String platform, String credential) {
+        return push.credentialProblem(platform, credential);
     }
 
     @Override
@@ -109,7 +124,11 @@ public final class ProviderClients implements Providers, AutoCloseable {
         return toProviders
                 .get()
                 .post(gateway.url(), headers, body.getBytes(StandardCharsets.UTF_8))
-                .thenApply(answer -> answer.status() == 410 ? answer.as(Answer.Verdict.GONE) : answer);
+                .thenApply(answer -> switch (answer.status()) {
+                    case 401 -> Answer.of(Answer.Verdict.TEMPORARY, 401, "the gateway refuses the operator's token");
+                    case 410 -> answer.as(Answer.Verdict.GONE);
+                    default -> answer;
+                });
     }
 
     private HttpPoster open(ClientFactoryBuilder builder) {
@@ -124,5 +143,6 @@ public final class ProviderClients implements Providers, AutoCloseable {
         texting.shutdownNow();
         opened.forEach(HttpPoster::close);
         smpp.ifPresent(SmppClient::close);
+        push.close();
     }
 }

@@ -2,7 +2,7 @@ package io.sluice.node.edge.out;
 
 import java.net.URI;
 import java.time.Duration;
-import java.util.Objects;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.X509TrustManager;
 
@@ -18,11 +18,13 @@ public record ProviderConfig(
         String mailFrom,
         Optional<Login> sms,
         String smsSender,
+        List<String> smsOriginationNumbers,
+        boolean smsInParts,
         PushUrls push) {
     /** A server, whose URL may name a user. */
     public record Login(URI url, String password) {
         String user() {
-            return Objects.requireNonNullElse(url.getUserInfo(), "");
+            return Urls.userInfo(url).orElse("");
         }
 
         @Override

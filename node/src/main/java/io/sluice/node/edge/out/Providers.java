@@ -2,6 +2,7 @@ package io.sluice.node.edge.out;
 
 import java.net.URI;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The ways out of the cluster. Each call makes one attempt. */
@@ -20,4 +21,10 @@ public interface Providers {
 
     /** The sender of SMS where an account names none. */
     String smsSender();
+
+    /** Whether an account may send SMS from this number. */
+    boolean maySendFrom(String number);
+
+    /** Why no notification could be sent with this credential. */
+    Optional<String> credentialProblem(String platform, String credential);
 }

@@ -3,10 +3,8 @@ package io.sluice.node.edge.out;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jsmpp.InvalidResponseException;
 import org.jsmpp.PDUException;
 import org.jsmpp.SMPPConstant;
@@ -29,55 +27,42 @@ import org.jspecify.annotations.Nullable;
 final class SmppClient implements AutoCloseable {
     private static final int DEFAULT_PORT = 2775;
 
-    /** Longer texts go as message_payload, which the SMS centre splits. */
-    private static final int SHORT_BYTES_MAX = 140;
+    /** The bit of esm_class that announces a header within the text. */
+    private static final int HAS_HEADER = 0x40;
 
-    /** The characters that have the same code in ASCII and in the GSM alphabet. */
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z\\r\\n !\"#%-?]*");
+    /** Centres lock a login that fails again and again. */
+    private static final Duration LOGIN_PAUSE = Duration.ofSeconds(30);
 
     private static final Set<Integer> FINAL = Set.of(
             SMPPConstant.STAT_ESME_RINVMSGLEN, SMPPConstant.STAT_ESME_RINVSRCADR, SMPPConstant.STAT_ESME_RINVDSTADR);
 
     private final ProviderConfig.Login server;
     private final int timeoutMillis;
+    private final boolean inParts;
     private volatile @Nullable SMPPSession session;
+    private @Nullable IOException refusedLogin;
+    private long refusedNanos;
 
-    SmppClient(ProviderConfig.Login server, Duration timeout) {
+    SmppClient(ProviderConfig.Login server, Duration timeout, boolean inParts) {
         this.server = server;
         this.timeoutMillis = (int) timeout.toMillis();
+        this.inParts = inParts;
     }
 
     Answer send(Sms sms) {
-        boolean plain = PLAIN.matcher(sms.text()).matches();
-        boolean numeric = sms.from().matches("\\+?\\d+");
-        byte[] text = sms.text().getBytes(plain ? StandardCharsets.US_ASCII : StandardCharsets.UTF_16BE);
-        boolean isShort = text.length <= SHORT_BYTES_MAX;
+        SmsText text = new SmsText(sms.text());
         try {
-            return Answer.of(
-                    Answer.Verdict.DELIVERED,
-                    0,
-                    String.valueOf(bound().submitShortMessage(
-                                    null,
-                                    numeric ? TypeOfNumber.INTERNATIONAL : TypeOfNumber.ALPHANUMERIC,
-                                    numeric ? NumberingPlanIndicator.ISDN : NumberingPlanIndicator.UNKNOWN,
-                                    sms.from().replace("+", ""),
-                                    TypeOfNumber.INTERNATIONAL,
-                                    NumberingPlanIndicator.ISDN,
-                                    sms.to().replace("+", ""),
-                                    new ESMClass(),
-                                    (byte) 0,
-                                    (byte) 0,
-                                    null,
-                                    null,
-                                    new RegisteredDelivery(),
-                                    (byte) 0,
-                                    new GeneralDataCoding(plain ? Alphabet.ALPHA_DEFAULT : Alphabet.ALPHA_UCS2),
-                                    (byte) 0,
-                                    isShort ? text : new byte[0],
-                                    isShort
-                                            ? new OptionalParameter[0]
-                                            : new OptionalParameter[] {new OptionalParameter.Message_payload(text)})
-                            .getMessageId()));
+            String id = "";
+            if (text.fitsOneSms()) {
+                id = submit(sms, text, 0, text.whole());
+            } else if (inParts) {
+                for (byte[] part : text.parts((byte) sms.id().hashCode())) {
+                    id = submit(sms, text, HAS_HEADER, part);
+                }
+            } else {
+                id = submit(sms, text, 0, new byte[0], new OptionalParameter.Message_payload(text.whole()));
+            }
+            return Answer.of(Answer.Verdict.DELIVERED, 0, id);
         } catch (NegativeResponseException e) {
             return Answer.of(
                     FINAL.contains(e.getCommandStatus()) ? Answer.Verdict.REFUSED : Answer.Verdict.TEMPORARY,
@@ -89,14 +74,54 @@ final class SmppClient implements AutoCloseable {
         }
     }
 
-    private synchronized SMPPSession bound() throws IOException {
+    private String submit(Sms sms, SmsText text, int esmClass, byte[] shortMessage, OptionalParameter... options)
+            throws PDUException, ResponseTimeoutException, InvalidResponseException, NegativeResponseException,
+                    IOException {
+        boolean numeric = sms.from().matches("\\+?\\d+");
+        return String.valueOf(boundUnlessPaused()
+                .submitShortMessage(
+                        null,
+                        numeric ? TypeOfNumber.INTERNATIONAL : TypeOfNumber.ALPHANUMERIC,
+                        numeric ? NumberingPlanIndicator.ISDN : NumberingPlanIndicator.UNKNOWN,
+                        sms.from().replace("+", ""),
+                        TypeOfNumber.INTERNATIONAL,
+                        NumberingPlanIndicator.ISDN,
+                        sms.to().replace("+", ""),
+                        new ESMClass(esmClass),
+                        (byte) 0,
+                        (byte) 0,
+                        null,
+                        null,
+                        new RegisteredDelivery(),
+                        (byte) 0,
+                        new GeneralDataCoding(text.isGsm() ? Alphabet.ALPHA_DEFAULT : Alphabet.ALPHA_UCS2),
+                        (byte) 0,
+                        shortMessage,
+                        options)
+                .getMessageId());
+    }
+
+    private synchronized SMPPSession boundUnlessPaused() throws IOException {
+        if (refusedLogin != null && System.nanoTime() - refusedNanos < LOGIN_PAUSE.toNanos()) {
+            throw refusedLogin;
+        }
+        try {
+            return bound();
+        } catch (IOException e) {
+            refusedLogin = e.getCause() instanceof NegativeResponseException ? e : null;
+            refusedNanos = System.nanoTime();
+            throw e;
+        }
+    }
+
+    private SMPPSession bound() throws IOException {
         SMPPSession current = session;
         if (current == null || !current.getSessionState().isBound()) {
             current = new SMPPSession(this::connect);
             current.setTransactionTimer(timeoutMillis);
             current.connectAndBind(
-                    server.url().getHost(),
-                    server.url().getPort() < 0 ? DEFAULT_PORT : server.url().getPort(),
+                    Urls.host(server.url()),
+                    Urls.port(server.url()).orElse(DEFAULT_PORT),
                     new BindParameter(
                             BindType.BIND_TX,
                             server.user(),

@@ -7,6 +7,9 @@ public record Sms(String id, String to, String from, String text) {
 
     public static final int CHARS_MAX = 1600;
 
+    public static final String ORIGINATION_NUMBER = "AWS.MM.SMS.OriginationNumber";
+    public static final String UNKNOWN_ORIGIN = ORIGINATION_NUMBER + " is not one of topics.smsOriginationNumbers";
+
     /** Whether a tenant may send under this name. It needs a letter, because numbers belong to the operator. */
     public static boolean isSenderId(String text) {
         return text.matches(SENDER) && text.matches(".*[A-Za-z].*");

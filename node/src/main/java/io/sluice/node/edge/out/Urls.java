@@ -2,12 +2,19 @@ package io.sluice.node.edge.out;
 
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Parses the URLs of endpoints and providers. */
 public final class Urls {
     private static final int CHARS_MAX = 2048;
     private static final int PORT_MAX = 65_535;
+
+    /** {@link URI} finds no host in a name with an underscore, as Compose makes them, or after a user with an @. */
+    private static final Pattern AUTHORITY = Pattern.compile("(?:(.*)@)?(\\w[\\w.-]*|\\[[^\\]]+])(?::(\\d{1,5})?)?");
 
     private Urls() {}
 
@@ -19,9 +26,9 @@ public final class Urls {
         try {
             return Optional.of(new URI(text))
                     .filter(url -> url.isAbsolute()
-                            && url.getHost() != null
-                            && url.getPort() != 0
-                            && url.getPort() <= PORT_MAX
+                            && hasHost(url)
+                            && httpPort(url) != 0
+                            && httpPort(url) <= PORT_MAX
                             && url.toASCIIString().equals(text));
         } catch (URISyntaxException e) {
             return Optional.empty();
@@ -29,6 +36,39 @@ public final class Urls {
     }
 
     static int httpPort(URI url) {
-        return url.getPort() > 0 ? url.getPort() : url.getScheme().equals("https") ? 443 : 80;
+        return port(url).orElse(url.getScheme().equals("https") ? 443 : 80);
+    }
+
+    static String host(URI url) {
+        return part(url, 2).orElseThrow();
+    }
+
+    static Optional<Integer> port(URI url) {
+        return part(url, 3).map(Integer::valueOf);
+    }
+
+    /** The user, perhaps with a colon and a password; decoded. */
+    static Optional<String> userInfo(URI url) {
+        return part(url, 1).map(raw -> URLDecoder.decode(raw.replace("+", "%2B"), StandardCharsets.UTF_8));
+    }
+
+    public static boolean hasPassword(URI url) {
+        return part(url, 1).orElse("").contains(":");
+    }
+
+    private static boolean hasHost(URI url) {
+        boolean addressAsUser = part(url, 1).orElse("").contains("@");
+        return part(url, 2)
+                .filter(host -> addressAsUser
+                        ? !url.getScheme().startsWith("http")
+                        : url.getHost() != null || host.contains("_"))
+                .isPresent();
+    }
+
+    private static Optional<String> part(URI url, int group) {
+        return Optional.ofNullable(url.getRawAuthority())
+                .map(AUTHORITY::matcher)
+                .filter(Matcher::matches)
+                .map(parts -> parts.group(group));
     }
 }

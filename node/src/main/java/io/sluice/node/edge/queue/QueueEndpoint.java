@@ -5,10 +5,12 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCalls;
 import io.sluice.api.v1.ConsumeRequest;
 import io.sluice.api.v1.ConsumeResponse;
+import io.sluice.api.v1.CreateQueueRequest;
 import io.sluice.api.v1.QueueServiceGrpc;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.edge.access.Caller;
+import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.CallIds;
@@ -39,6 +41,7 @@ import io.sluice.node.edge.resource.ServiceBinder;
 import io.sluice.node.edge.resource.ServiceEndpoint;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceKind;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
@@ -48,6 +51,7 @@ import java.util.function.Supplier;
 /** Serves {@code QueueService}: the unary operations of AWS, our own, and {@code Consume}. Never blocks. */
 public final class QueueEndpoint implements ServiceEndpoint {
     private final Authenticator callers;
+    private final String region;
     private final CallDeadlines times;
     private final LeaderAddresses leaders;
     private final QueueLifecycle lifecycle;
@@ -101,6 +105,7 @@ public final class QueueEndpoint implements ServiceEndpoint {
         MessageView.Maker views =
                 new MessageView.Maker(parts.receipts(), digests, parts.addresses(), routing.messageIds());
         this.callers = parts.callers();
+        this.region = parts.addresses().region();
         this.times = parts.times();
         this.leaders = tablet -> parts.router().leaderOf(tablet).map(parts.grpcAddresses());
         DeadLetterTargets targets = new DeadLetterTargets(routing, parts.addresses(), parts.timer());
@@ -133,8 +138,8 @@ public final class QueueEndpoint implements ServiceEndpoint {
 
     @Override
     public ServerServiceDefinition bindService() {
-        ServiceBinder service =
-                new ServiceBinder(QueueServiceGrpc.getServiceDescriptor(), ResourceKind.QUEUE, callers, times, leaders);
+        ServiceBinder service = new ServiceBinder(
+                QueueServiceGrpc.getServiceDescriptor(), ResourceKind.QUEUE, region, callers, times, leaders);
         service.unary(QueueServiceGrpc.getCreateQueueMethod(), lifecycle::create);
         service.unary(QueueServiceGrpc.getDeleteQueueMethod(), lifecycle::delete);
         service.unary(QueueServiceGrpc.getPurgeQueueMethod(), lifecycle::purge);
@@ -191,5 +196,10 @@ public final class QueueEndpoint implements ServiceEndpoint {
                             responses -> sessions.open(caller, responses))
                     .startCall(call, headers);
         };
+    }
+
+    /** Validates a queue without creating it, and returns its attributes as they would be stored. */
+    public SortedMap<String, String> check(ApiCall call, CreateQueueRequest request) {
+        return lifecycle.check(call, request);
     }
 }

@@ -72,6 +72,10 @@ final class QueueLifecycle {
                                 .build()));
     }
 
+    SortedMap<String, String> check(ApiCall call, CreateQueueRequest request) {
+        return plan(call, request).orThrow().attributes();
+    }
+
     private Validated<Plan> plan(ApiCall call, CreateQueueRequest request) {
         return name(call.account(), request)
                 .then(name -> QueueAttributes.forCreate(request.getAttributesMap(), Names.isFifo(name.name()))

@@ -9,6 +9,11 @@ import java.util.regex.Pattern;
 /** An Amazon Resource Name: {@code arn:partition:service:region:account:resource}. The resource may contain colons. */
 public record Arn(String service, String region, String account, String resource) {
     public static final int PARTS = 6;
+
+    /** Finds the region in each ARN of one of our services. */
+    public static final Pattern REGION =
+            Pattern.compile("(?<=arn:aws:(?:sqs|sns|kinesis|dynamodb):)([a-z0-9-]{1,32})(?=:)");
+
     private static final int CHARS_MAX = 512;
     private static final Pattern ACCOUNT = Pattern.compile("[0-9]{12}");
 

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 
 /** Checks values of type Number: at most 38 digits, and either zero or a magnitude between 10^-128 and 10^126. */
 public final class AttributeNumbers {
-    private static final int DIGITS_MAX = 38;
+    public static final int DIGITS_MAX = 38;
     private static final int EXPONENT_MAX = 126;
     private static final int EXPONENT_MIN = -128;
     /** Longer than any number of 38 digits in the range, written without an exponent. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -14,33 +15,45 @@ public final class PolicySyntax {
     private PolicySyntax() {}
 
     public static boolean isValid(JsonNode policy) {
-        return isVersion(policy.path("Version")) && areStatements(listed(policy.path("Statement")));
+        return problem(policy).isEmpty();
+    }
+
+    public static Optional<String> problem(JsonNode policy) {
+        if (!isVersion(policy.path("Version"))) {
+            return Optional.of("Version must be 2012-10-17 or 2008-10-17");
+        }
+        List<JsonNode> statements = listed(policy.path("Statement"));
+        Set<String> labels = new HashSet<>();
+        for (int i = 0; i < statements.size(); i++) {
+            Optional<String> lacking = lacking(statements.get(i), labels);
+            if (lacking.isPresent()) {
+                return Optional.of("statement " + (i + 1) + " needs " + lacking.get());
+            }
+        }
+        return statements.isEmpty() ? Optional.of("it must be a JSON object with a Statement") : Optional.empty();
     }
 
     private static boolean isVersion(JsonNode version) {
         return version.isMissingNode() || VERSIONS.contains(version.asText());
     }
 
-    private static boolean areStatements(List<JsonNode> statements) {
-        Set<String> labels = new HashSet<>();
-        for (JsonNode statement : statements) {
-            JsonNode label = statement.path("Sid");
-            boolean labelled = label.isMissingNode() || (label.isTextual() && labels.add(label.asText()));
-            if (!labelled || !isStatement(statement)) {
-                return false;
-            }
+    private static Optional<String> lacking(JsonNode statement, Set<String> labels) {
+        JsonNode label = statement.path("Sid");
+        if (!label.isMissingNode() && !(label.isTextual() && labels.add(label.asText()))) {
+            return Optional.of("a Sid that is a text, and that no other statement has");
         }
-        return !statements.isEmpty();
-    }
-
-    private static boolean isStatement(JsonNode statement) {
-        String effect = statement.path("Effect").asText();
-        return statement.isObject()
-                && (effect.equals("Allow") || effect.equals("Deny"))
-                && isEither(statement, "Principal", "NotPrincipal", PolicySyntax::isPrincipal)
-                && isEither(statement, "Action", "NotAction", PolicySyntax::areTexts)
-                && (statement.path("Condition").isMissingNode()
-                        || statement.path("Condition").isObject());
+        if (!statement.path("Effect").asText().matches("Allow|Deny")) {
+            return Optional.of("the Effect Allow or Deny");
+        }
+        if (!isEither(statement, "Principal", "NotPrincipal", PolicySyntax::isPrincipal)) {
+            return Optional.of("either Principal or NotPrincipal, as \"*\" or {\"AWS\": ...}");
+        }
+        if (!isEither(statement, "Action", "NotAction", PolicySyntax::areTexts)) {
+            return Optional.of("either Action or NotAction, as a text or a list of texts");
+        }
+        return !statement.has("Condition") || statement.path("Condition").isObject()
+                ? Optional.empty()
+                : Optional.of("an object as its Condition");
     }
 
     /** Whether the statement has exactly one of two members, and that is valid. */

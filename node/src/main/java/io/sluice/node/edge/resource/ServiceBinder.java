@@ -18,6 +18,7 @@ import java.util.function.ToLongFunction;
 public final class ServiceBinder {
     private final ServerServiceDefinition.Builder service;
     private final ResourceKind kind;
+    private final String region;
     private final Authenticator callers;
     private final CallDeadlines times;
     private final LeaderAddresses leaders;
@@ -25,11 +26,13 @@ public final class ServiceBinder {
     public ServiceBinder(
             ServiceDescriptor descriptor,
             ResourceKind kind,
+            String region,
             Authenticator callers,
             CallDeadlines times,
             LeaderAddresses leaders) {
         this.service = ServerServiceDefinition.builder(descriptor);
         this.kind = kind;
+        this.region = region;
         this.callers = callers;
         this.times = times;
         this.leaders = leaders;
@@ -43,7 +46,8 @@ public final class ServiceBinder {
     public <Q, R> void unary(
             MethodDescriptor<Q, R> method, ToLongFunction<Q> deadlineNanos, UnaryCalls.Operation<Q, R> operation) {
         Action action = Action.of(kind, String.valueOf(method.getBareMethodName()));
-        service.addMethod(method, new UnaryCalls<>(callers, action, deadlineNanos, leaders, operation));
+        service.addMethod(
+                method, new UnaryCalls<>(callers, action, deadlineNanos, leaders, new RegionHint<>(operation, region)));
     }
 
     /** Binds a method with one request and many responses. */
@@ -53,7 +57,12 @@ public final class ServiceBinder {
                 method,
                 new EventCalls<>(
                         callers,
-                        new UnaryCalls<>(callers, action, request -> times.deadlineNanos(), leaders, operation)));
+                        new UnaryCalls<>(
+                                callers,
+                                action,
+                                request -> times.deadlineNanos(),
+                                leaders,
+                                new RegionHint<>(operation, region))));
     }
 
     /** Binds a method that authenticates its caller itself. */

@@ -3,12 +3,18 @@ package io.sluice.node.edge.resource;
 import io.grpc.ServiceDescriptor;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.routing.Router;
+import io.sluice.node.edge.access.Action;
+import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.CallIds;
+import io.sluice.node.edge.call.UnaryCalls;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceKind;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -25,10 +31,25 @@ public record ServiceParts(
         MemoryBudget memory) {
     public ServiceBinder binder(ServiceDescriptor service, ResourceKind kind) {
         return new ServiceBinder(
-                service, kind, callers, times, tablet -> router.leaderOf(tablet).map(grpcAddresses));
+                service,
+                kind,
+                region,
+                callers,
+                times,
+                tablet -> router.leaderOf(tablet).map(grpcAddresses));
     }
 
     public ResourceAuthorizer authorizer(PolicyCache.Source policies) {
         return new ResourceAuthorizer(router, region, policies, timer, clockMillis);
+    }
+
+    /** For an operation that every authenticated caller may use, and that no tablet serves. */
+    public <Q, R> UnaryCalls<Q, R> local(Action action, BiFunction<ApiCall, Q, R> operation) {
+        return new UnaryCalls<>(
+                callers,
+                action,
+                request -> times.deadlineNanos(),
+                tablet -> Optional.empty(),
+                (call, request) -> CompletableFuture.completedFuture(operation.apply(call, request)));
     }
 }

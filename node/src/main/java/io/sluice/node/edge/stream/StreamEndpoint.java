@@ -2,7 +2,9 @@ package io.sluice.node.edge.stream;
 
 import io.grpc.ServerServiceDefinition;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.api.v1.CreateStreamRequest;
 import io.sluice.api.v1.StreamServiceGrpc;
+import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.resource.PolicyCache;
 import io.sluice.node.edge.resource.ResourceRouting;
 import io.sluice.node.edge.resource.ServiceBinder;
@@ -22,6 +24,7 @@ import io.sluice.node.edge.stream.shard.StreamRouting;
 import io.sluice.node.edge.stream.shard.Targets;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceKind;
+import java.util.SortedMap;
 
 /** The API of streams. */
 public final class StreamEndpoint implements ServiceEndpoint {
@@ -128,5 +131,13 @@ public final class StreamEndpoint implements ServiceEndpoint {
         service.unary(StreamServiceGrpc.getDescribeAccountSettingsMethod(), (call, request) -> billing.describe(call));
         service.unary(StreamServiceGrpc.getUpdateAccountSettingsMethod(), billing::update);
         service.unary(StreamServiceGrpc.getUpdateStreamWarmThroughputMethod(), (call, request) -> billing.warm(call));
+    }
+
+    /** Validates a stream without creating it, and returns its settings as they would be stored. */
+    public static SortedMap<String, String> check(ApiCall call, CreateStreamRequest request) {
+        StreamRouting.checked(call.account(), request.getStreamName());
+        StreamLifecycle.shardCount(request);
+        StreamTags.check(request.getTagsMap());
+        return StreamSettings.initial(request);
     }
 }

@@ -58,7 +58,7 @@ final class StreamLifecycle {
                 .thenApply(done -> CreateStreamResponse.getDefaultInstance());
     }
 
-    private static int shardCount(CreateStreamRequest request) {
+    static int shardCount(CreateStreamRequest request) {
         String mode = request.getStreamModeDetails().getStreamMode();
         if (!mode.matches("|ON_DEMAND|PROVISIONED")) {
             throw StreamErrors.violation("streamMode", "satisfy enum value set: [ON_DEMAND, PROVISIONED]");

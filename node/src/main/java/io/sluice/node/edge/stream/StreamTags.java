@@ -51,10 +51,7 @@ final class StreamTags {
             StreamErrors.require(
                     !key.startsWith("aws:"),
                     "Some tag keys in the request started with 'aws:'. System tags cannot be modified.");
-            StreamErrors.require(
-                    TEXT.matcher(key + value).matches(),
-                    "Some tags contain invalid characters. Valid characters: Unicode letters, digits,"
-                            + " white space, _ . : / = + - @.");
+            requireCharacters(key + value);
         });
         return tags;
     }
@@ -119,6 +116,7 @@ final class StreamTags {
         StreamErrors.require(
                 removed.size() <= Limits.TAGS_MAX && removed.stream().allMatch(TagRules::isKey),
                 "At most 50 tag keys of 1 to 128 characters are allowed.");
+        removed.forEach(StreamTags::requireCharacters);
         ApiOperation operation = removed.isEmpty() ? ApiOperation.TAG_STREAM : ApiOperation.UNTAG_STREAM;
         return target.thenCompose(found -> routing.change(
                 call,
@@ -126,5 +124,12 @@ final class StreamTags {
                 requestId,
                 operation,
                 new StreamCommand.ChangeTags(found.stream().id(), found.consumer(), added, removed)));
+    }
+
+    private static void requireCharacters(String text) {
+        StreamErrors.require(
+                TEXT.matcher(text).matches(),
+                "Some tags contain invalid characters. Valid characters: Unicode letters, digits,"
+                        + " white space, _ . : / = + - @.");
     }
 }

@@ -11,6 +11,10 @@ import io.sluice.api.v1.ListPlatformApplicationsResponse;
 import io.sluice.api.v1.SetPlatformApplicationAttributesRequest;
 import io.sluice.api.v1.SetPlatformApplicationAttributesResponse;
 import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.out.Providers;
+import io.sluice.node.edge.out.Push;
 import io.sluice.node.edge.topic.settings.Account;
 import io.sluice.node.edge.topic.settings.PlatformArn;
 import io.sluice.node.edge.topic.settings.PlatformAttributes;
@@ -21,11 +25,12 @@ import io.sluice.node.edge.topic.settings.TopicRouting;
 import io.sluice.node.model.topic.AccountEntry;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 /** The operations on platform applications. */
-record ApplicationOperations(TopicRouting routing, PlatformCredentials credentials) {
+record ApplicationOperations(TopicRouting routing, PlatformCredentials credentials, Providers providers) {
     private static final String PLATFORMS = "ADM|BAIDU|GCM|MPNS|WNS|(APNS|APNS_VOIP|MACOS)(_SANDBOX)?";
 
     CompletableFuture<CreatePlatformApplicationResponse> create(
@@ -98,11 +103,25 @@ record ApplicationOperations(TopicRouting routing, PlatformCredentials credentia
 
     private CompletableFuture<?> update(
             ApiCall call, PlatformArn application, Map<String, String> given, UnaryOperator<AccountEntry> before) {
-        Map<String, String> attributes = credentials.sealed(
-                call.account(), application.key(), PlatformAttributes.ofApplication(application.platform(), given));
+        if (given.isEmpty() && !call.isGrpc()) {
+            throw new ApiFailure(
+                    ErrorShape.VALIDATION,
+                    "1 validation error detected: Value null at 'attributes' failed to satisfy constraint:"
+                            + " Member must not be null");
+        }
         return routing.account(call, application.key())
                 .thenCompose(account -> account.update(
-                        application.key(), entry -> before.apply(entry).with(attributes)));
+                        application.key(), entry -> before.apply(entry).with(checked(call, application, given))));
+    }
+
+    private Map<String, String> checked(ApiCall call, PlatformArn application, Map<String, String> given) {
+        Map<String, String> attributes = PlatformAttributes.ofApplication(application.platform(), given);
+        Optional<String> problem = Optional.ofNullable(attributes.get(Push.CREDENTIAL))
+                .flatMap(credential -> providers.credentialProblem(application.platform(), credential));
+        if (problem.isPresent()) {
+            throw TopicErrors.invalid("Attributes Reason: " + problem.get());
+        }
+        return credentials.sealed(call.account(), application.key(), attributes);
     }
 
     private PlatformArn parse(ApiCall call, String arn) {

@@ -1,5 +1,6 @@
 package io.sluice.node.edge.topic;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.api.v1.PublishRequest;
 import io.sluice.api.v1.PublishResponse;
 import io.sluice.node.command.TopicCommand;
@@ -8,6 +9,7 @@ import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.out.Providers;
 import io.sluice.node.edge.out.Sms;
 import io.sluice.node.edge.resource.Payloads;
 import io.sluice.node.edge.topic.delivery.MessageStructure;
@@ -26,11 +28,19 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Publishes to a phone number or a device, without a topic. Such messages are stored and retried like all others. */
-record DirectMessages(TopicRouting routing) {
+record DirectMessages(TopicRouting routing, Providers providers) {
     private static final int BYTES_MAX = 256 * 1024;
 
     static boolean isDirect(PublishRequest request) {
         return !request.getPhoneNumber().isEmpty() || request.getTargetArn().contains(":endpoint/");
+    }
+
+    /** The key that a structured message may have instead of the default. */
+    String key(ApiCall call, PublishRequest request) {
+        return request.getPhoneNumber().isEmpty()
+                ? PlatformArn.device(routing.arns(), call, request.getTargetArn(), "TargetArn")
+                        .platform()
+                : MessageStructure.DEFAULT;
     }
 
     CompletableFuture<PublishResponse> publish(ApiCall call, PublishRequest request, Publication message) {
@@ -51,6 +61,12 @@ record DirectMessages(TopicRouting routing) {
         TopicErrors.require(
                 PhoneNumbers.isValid(phone), "PhoneNumber Reason: " + phone + " is not valid to publish to");
         TopicErrors.require(payload.getBody().toStringUtf8().length() <= Sms.CHARS_MAX, "Message too long");
+        TopicErrors.require(
+                payload.getAttributesList().stream()
+                        .filter(attribute -> attribute.getName().equals(Sms.ORIGINATION_NUMBER))
+                        .allMatch(attribute ->
+                                providers.maySendFrom(attribute.getValue().toStringUtf8())),
+                Sms.UNKNOWN_ORIGIN);
         return routing.account(call, "*")
                 .thenCompose(account -> send(call, requestId, account, PhoneNumbers.PROTOCOL, phone, payload));
     }
@@ -58,10 +74,11 @@ record DirectMessages(TopicRouting routing) {
     private CompletableFuture<String> push(ApiCall call, String requestId, String arn, PayloadRecord given) {
         PlatformArn device = PlatformArn.device(routing.arns(), call, arn, "TargetArn");
         PayloadRecord payload = MessageStructure.resolve(given, device.platform());
-        TopicErrors.require(
-                PushPayloads.of(device.platform(), payload).isPresent(),
-                "Message Reason: Invalid notification for protocol " + device.platform()
-                        + ": Notification is malformed");
+        String invalid =
+                "Message Reason: Invalid notification for protocol " + device.platform() + ": Notification is ";
+        ObjectNode notification = PushPayloads.of(device.platform(), payload)
+                .orElseThrow(() -> TopicErrors.invalid(invalid + "malformed"));
+        TopicErrors.require(PushPayloads.fits(device.platform(), notification), invalid + "too long");
         return routing.account(call, device.application().key())
                 .thenCompose(account -> account.read(
                                 device.key(), device.application().key())

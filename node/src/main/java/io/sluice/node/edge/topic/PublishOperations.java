@@ -47,10 +47,12 @@ final class PublishOperations {
         TopicErrors.require(Publications.hasValidSubject(entry), "Subject");
         requireSize(List.of(entry), () -> TopicErrors.invalid("Message too long"));
         if (DirectMessages.isDirect(request)) {
-            return direct.publish(call, request, publications.of(entry, false, call.account(), ""));
+            return direct.publish(
+                    call, request, publications.ofDirect(entry, call.account(), direct.key(call, request)));
         }
         return routing.locate(call, arn).thenCompose(topic -> {
-            List<Publication> messages = List.of(publications.of(entry, topic.isFifo(), call.account(), ""));
+            List<Publication> messages =
+                    List.of(publications.of(entry, topic.isFifo(), call.account(), "", request.getTraceHeader()));
             CallId id = routing.id(request.getRequestId(), ApiOperation.PUBLISH, topic.name());
             return append(call, topic, id, messages, () -> TopicErrors.invalid("Message too long"))
                     .thenApply(numbers -> PublishResponse.newBuilder()
@@ -67,12 +69,12 @@ final class PublishOperations {
         if (malformed != null) {
             return ApiFailure.future(malformed);
         }
-        return routing.locate(call, request.getTopicArn())
-                .thenCompose(topic -> publishAll(call, topic, request.getRequestId(), entries));
+        return routing.locate(call, request.getTopicArn()).thenCompose(topic -> publishAll(call, topic, request));
     }
 
     private CompletableFuture<PublishBatchResponse> publishAll(
-            ApiCall call, LocatedResource topic, String requestId, List<PublishBatchRequestEntry> entries) {
+            ApiCall call, LocatedResource topic, PublishBatchRequest request) {
+        List<PublishBatchRequestEntry> entries = request.getPublishBatchRequestEntriesList();
         Supplier<ApiFailure> tooLong = () -> new ApiFailure(
                 ErrorShape.BATCH_REQUEST_TOO_LONG,
                 "The length of all the messages put together is more than the limit.");
@@ -82,7 +84,8 @@ final class PublishOperations {
         for (int i = 0; i < entries.size(); i++) {
             PublishBatchRequestEntry entry = entries.get(i);
             String path = "publishBatchRequestEntries." + (i + 1) + ".member.";
-            Publication message = publications.of(entry, topic.isFifo(), call.account(), path);
+            Publication message =
+                    publications.of(entry, topic.isFifo(), call.account(), path, request.getTraceHeader());
             if (Publications.hasValidSubject(entry)) {
                 messages.add(message);
                 response.addSuccessfulBuilder().setId(entry.getId());
@@ -91,7 +94,7 @@ final class PublishOperations {
                         entry.getId(), TopicErrors.invalid("Subject").error()));
             }
         }
-        CallId id = routing.id(requestId, ApiOperation.PUBLISH_BATCH, topic.name());
+        CallId id = routing.id(request.getRequestId(), ApiOperation.PUBLISH_BATCH, topic.name());
         return append(call, topic, id, messages, tooLong).thenApply(numbers -> {
             for (int i = 0; i < numbers.size(); i++) {
                 response.getSuccessfulBuilder(i)

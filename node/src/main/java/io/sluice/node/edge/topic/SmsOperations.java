@@ -97,7 +97,8 @@ record SmsOperations(TopicRouting routing, DirectMessages direct, String sender)
     CompletableFuture<CheckIfPhoneNumberIsOptedOutResponse> isOptedOut(
             ApiCall call, CheckIfPhoneNumberIsOptedOutRequest request) {
         String number = PhoneNumbers.normalized(request.getPhoneNumber());
-        return read(call, PhoneNumbers.OPTED_OUT + (PhoneNumbers.isValid(number) ? number : ""))
+        TopicErrors.require(PhoneNumbers.isValid(number), "PhoneNumber Reason: input incorrectly formatted");
+        return read(call, PhoneNumbers.OPTED_OUT + number)
                 .thenApply(entry -> CheckIfPhoneNumberIsOptedOutResponse.newBuilder()
                         .setIsOptedOut(entry.exists())
                         .build());

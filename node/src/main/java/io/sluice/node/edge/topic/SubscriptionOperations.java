@@ -22,7 +22,8 @@ import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.resource.Arn;
-import io.sluice.node.edge.resource.Names;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.topic.settings.PlatformArn;
 import io.sluice.node.edge.topic.settings.SubscriptionAttributes;
 import io.sluice.node.edge.topic.settings.SubscriptionEndpoints;
 import io.sluice.node.edge.topic.settings.SubscriptionSecrets;
@@ -45,42 +46,46 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /** Makes, confirms, shows, changes and ends subscriptions. */
-record SubscriptionOperations(TopicRouting routing, SubscriptionEndpoints endpoints, LongSupplier clockMillis) {
+record SubscriptionOperations(
+        TopicRouting routing, SubscriptionEndpoints endpoints, LongSupplier clockMillis, boolean showAddedAttributes) {
     CompletableFuture<SubscribeResponse> subscribe(ApiCall call, SubscribeRequest request) {
         String protocol = request.getProtocol();
-        Subscriber subscriber = new Subscriber(
-                call.account(),
-                call.caller().identity().arn(),
-                protocol,
-                endpoints.check(call, protocol, request.getEndpoint()),
-                SubscriptionSecrets.newSecret());
-        call.setConditionKeys(Map.of("sns:protocol", protocol, "sns:endpoint", subscriber.endpoint()));
+        call.setConditionKeys(Map.of(
+                "sns:protocol", protocol, "sns:endpoint", endpoints.complete(call, protocol, request.getEndpoint())));
         return routing.locate(call, request.getTopicArn())
-                .thenCompose(topic -> {
-                    TopicErrors.require(
-                            topic.isFifo()
-                                    || !protocol.equals(Subscriber.QUEUE)
-                                    || !Names.isFifo(subscriber.endpoint()),
-                            "Invalid parameter: Endpoint Reason: FIFO SQS Queues can not be subscribed"
-                                    + " to standard SNS topics");
-                    TopicErrors.require(
-                            !topic.isFifo() || !subscriber.isOutside(), "Invalid protocol type: " + protocol);
-                    var attributes = new SubscriptionAttributes(routing.arns(), subscriber)
-                            .forSubscribe(call, request.getAttributesMap());
-                    return routing.change(
-                                    call,
-                                    topic,
-                                    request.getRequestId(),
-                                    ApiOperation.SUBSCRIBE,
-                                    new TopicCommand.Subscribe(topic.id(), subscriber, attributes))
-                            .thenApply(reply -> ((TopicReply.Subscribed) reply).subscription())
-                            .thenCompose(made -> noteIfForeign(call, topic.name(), made))
-                            .thenApply(made -> made.isConfirmed() || request.getReturnSubscriptionArn()
-                                    ? TopicArns.ofSubscription(routing.arns().of(topic.name()), made)
-                                    : "pending confirmation");
-                })
+                .thenCompose(topic -> subscribeTo(call, topic, request))
                 .thenApply(arn ->
                         SubscribeResponse.newBuilder().setSubscriptionArn(arn).build());
+    }
+
+    private CompletableFuture<String> subscribeTo(ApiCall call, LocatedResource topic, SubscribeRequest request) {
+        Subscriber subscriber = endpoints.subscriber(call, request, topic.isFifo());
+        var attributes =
+                new SubscriptionAttributes(routing.arns(), subscriber).forSubscribe(call, request.getAttributesMap());
+        attributes.replaceAll(routing::storable);
+        return requireDevice(call, subscriber)
+                .thenCompose(exists -> routing.change(
+                        call,
+                        topic,
+                        request.getRequestId(),
+                        ApiOperation.SUBSCRIBE,
+                        new TopicCommand.Subscribe(topic.id(), subscriber, attributes)))
+                .thenApply(reply -> ((TopicReply.Subscribed) reply).subscription())
+                .thenCompose(made -> noteIfForeign(call, topic.name(), made))
+                .thenApply(made -> made.isConfirmed() || request.getReturnSubscriptionArn()
+                        ? TopicArns.ofSubscription(routing.arns().of(topic.name()), made)
+                        : "pending confirmation");
+    }
+
+    private CompletableFuture<Void> requireDevice(ApiCall call, Subscriber subscriber) {
+        if (!subscriber.protocol().equals(PlatformArn.PROTOCOL)) {
+            return CompletableFuture.allOf();
+        }
+        return routing.account(call)
+                .read(PlatformArn.ofStored(subscriber.endpoint()).key())
+                .thenAccept(found -> TopicErrors.require(
+                        found.get(0).exists(),
+                        "Endpoint Reason: Endpoint does not exist for endpoint " + subscriber.endpoint()));
     }
 
     private CompletableFuture<SubscriptionVersion> noteIfForeign(
@@ -174,7 +179,7 @@ record SubscriptionOperations(TopicRouting routing, SubscriptionEndpoints endpoi
     CompletableFuture<GetSubscriptionAttributesResponse> get(ApiCall call, GetSubscriptionAttributesRequest request) {
         return routing.subscription(call, request.getSubscriptionArn())
                 .thenApply(found -> GetSubscriptionAttributesResponse.newBuilder()
-                        .putAllAttributes(attributes(found).show(found.status()))
+                        .putAllAttributes(attributes(found).show(found.status(), showAddedAttributes || call.isGrpc()))
                         .build());
     }
 
@@ -191,7 +196,8 @@ record SubscriptionOperations(TopicRouting routing, SubscriptionEndpoints endpoi
                             found.topic(),
                             request.getRequestId(),
                             ApiOperation.SET_SUBSCRIPTION_ATTRIBUTES,
-                            new TopicCommand.ConfigureSubscription(found.topic().id(), before.id(), name, value));
+                            new TopicCommand.ConfigureSubscription(
+                                    found.topic().id(), before.id(), name, routing.storable(name, value)));
                 })
                 .thenApply(done -> SetSubscriptionAttributesResponse.getDefaultInstance());
     }

@@ -16,20 +16,25 @@ public final class TopicEndpoint implements ServiceEndpoint {
     private final ServiceParts parts;
     private final TopicRouting routing;
     private final DeliveryParts delivery;
+    private final boolean showAddedAttributes;
 
-    public TopicEndpoint(ServiceParts parts, DeliveryParts delivery) {
+    public TopicEndpoint(ServiceParts parts, DeliveryParts delivery, boolean showAddedAttributes) {
         this.parts = parts;
         this.delivery = delivery;
+        this.showAddedAttributes = showAddedAttributes;
         this.routing = new TopicRouting(parts);
     }
 
     @Override
     public ServerServiceDefinition bindService() {
         ServiceBinder service = parts.binder(TopicServiceGrpc.getServiceDescriptor(), ResourceKind.TOPIC);
-        DirectMessages direct = new DirectMessages(routing);
+        DirectMessages direct = new DirectMessages(routing, delivery.providers());
         TopicOperations topics = new TopicOperations(routing);
         SubscriptionOperations subscriptions = new SubscriptionOperations(
-                routing, new SubscriptionEndpoints(routing.arns(), delivery.providers()), parts.clockMillis());
+                routing,
+                new SubscriptionEndpoints(routing.arns(), delivery.providers()),
+                parts.clockMillis(),
+                showAddedAttributes);
         SubscriptionListings listings = new SubscriptionListings(routing);
         PublishOperations publishing = new PublishOperations(routing, direct);
         TopicPolicyOperations policies = new TopicPolicyOperations(routing);
@@ -64,7 +69,7 @@ public final class TopicEndpoint implements ServiceEndpoint {
 
     private void bindMobile(ServiceBinder service, DirectMessages direct) {
         ApplicationOperations applications =
-                new ApplicationOperations(routing, new PlatformCredentials(delivery.seal()));
+                new ApplicationOperations(routing, new PlatformCredentials(delivery.seal()), delivery.providers());
         DeviceOperations devices = new DeviceOperations(routing);
         SmsOperations sms =
                 new SmsOperations(routing, direct, delivery.providers().smsSender());

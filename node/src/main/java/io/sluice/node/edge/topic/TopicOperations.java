@@ -30,15 +30,18 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.Names;
 import io.sluice.node.edge.resource.PageTokens;
+import io.sluice.node.edge.resource.PolicySyntax;
 import io.sluice.node.edge.resource.TagRules;
 import io.sluice.node.edge.topic.settings.TopicArns;
 import io.sluice.node.edge.topic.settings.TopicAttributes;
 import io.sluice.node.edge.topic.settings.TopicErrors;
 import io.sluice.node.edge.topic.settings.TopicRouting;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
@@ -46,6 +49,7 @@ import io.sluice.node.model.topic.TopicSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -62,15 +66,8 @@ final class TopicOperations {
 
     CompletableFuture<CreateTopicResponse> create(ApiCall call, CreateTopicRequest request) {
         ResourceName name = new ResourceName(ResourceKind.TOPIC, call.account(), request.getName());
-        boolean fifo = Boolean.parseBoolean(request.getAttributesOrDefault(TopicSettings.FIFO, ""));
-        TopicErrors.require(
-                TopicArns.isName(name.name(), TopicArns.NAME_CHARS_MAX) && Names.isFifo(name.name()) == fifo,
-                "Topic Name");
-        SortedMap<String, String> attributes = TopicAttributes.forCreate(request.getAttributesMap(), fifo);
-        if (!request.getDataProtectionPolicy().isEmpty()) {
-            attributes.put(
-                    TopicAttributes.DATA_PROTECTION, TopicAttributes.dataProtection(request.getDataProtectionPolicy()));
-        }
+        SortedMap<String, String> attributes = attributes(call, request);
+        attributes.replaceAll(routing::storable);
         TopicSettings settings = new TopicSettings(name.account(), name.name(), attributes);
         SortedMap<String, String> tags = checked(request.getTagsList());
         CallId id = routing.id(request.getRequestId(), ApiOperation.CREATE_TOPIC, name);
@@ -78,12 +75,22 @@ final class TopicOperations {
                 .thenApply(reply -> TopicErrors.expect(CatalogReply.Placed.class, reply))
                 .thenCompose(placed ->
                         createAt(call, id, placed, new TopicCommand.Create(placed.resource(), settings, tags)))
-                .thenApply(reply -> {
-                    TopicErrors.expect(Reply.class, reply);
-                    return CreateTopicResponse.newBuilder()
-                            .setTopicArn(arns.of(name))
-                            .build();
-                });
+                .thenApply(reply -> TopicErrors.expect(Reply.class, reply))
+                .thenCompose(created -> Futures.each(
+                        call.caller().region().stream().toList(), region -> noteRegion(call, name, region)))
+                .thenApply(done -> CreateTopicResponse.newBuilder()
+                        .setTopicArn(arns.of(name))
+                        .build());
+    }
+
+    /** Apart from the creation, which fails if the topic exists with other attributes. */
+    private CompletableFuture<Reply> noteRegion(ApiCall call, ResourceName name, String region) {
+        return routing.locate(call, arns.of(name))
+                .thenCompose(topic -> routing.execute(
+                        call,
+                        topic,
+                        RequestId.NONE,
+                        new TopicCommand.Configure(topic.id(), TopicAttributes.REGION, region)));
     }
 
     /** Activates the name even if the attributes differ: an interrupted call may have created the topic. */
@@ -140,6 +147,7 @@ final class TopicOperations {
 
     CompletableFuture<SetTopicAttributesResponse> set(ApiCall call, SetTopicAttributesRequest request) {
         String name = request.getAttributeName();
+        explainPolicy(call, Map.of(name, request.getAttributeValue()));
         return routing.locate(call, request.getTopicArn())
                 .thenCompose(topic -> {
                     String value =
@@ -149,7 +157,7 @@ final class TopicOperations {
                             topic,
                             request.getRequestId(),
                             ApiOperation.SET_TOPIC_ATTRIBUTES,
-                            new TopicCommand.Configure(topic.id(), name, value));
+                            new TopicCommand.Configure(topic.id(), name, routing.storable(name, value)));
                 })
                 .thenApply(done -> SetTopicAttributesResponse.getDefaultInstance());
     }
@@ -200,7 +208,7 @@ final class TopicOperations {
                 () -> new ApiFailure(ErrorShape.RESOURCE_NOT_FOUND, "Resource does not exist"));
     }
 
-    private static SortedMap<String, String> checked(List<TopicTag> given) {
+    static SortedMap<String, String> checked(List<TopicTag> given) {
         Map<String, String> tags = new HashMap<>();
         for (TopicTag tag : given) {
             TopicErrors.require(tags.put(tag.getKey(), tag.getValue()) == null, "Duplicated keys are not allowed.");
@@ -212,5 +220,32 @@ final class TopicOperations {
                         tags,
                         problem -> (problem == TagRules.Problem.COUNT ? TopicErrors.tooManyTags() : malformed).error())
                 .orThrow();
+    }
+
+    /** Validates the name and the attributes of a new topic. */
+    static SortedMap<String, String> attributes(ApiCall call, CreateTopicRequest request) {
+        boolean fifo = Boolean.parseBoolean(request.getAttributesOrDefault(TopicSettings.FIFO, ""));
+        TopicErrors.require(
+                TopicArns.isName(request.getName(), TopicArns.NAME_CHARS_MAX)
+                        && Names.isFifo(request.getName()) == fifo,
+                "Topic Name");
+        explainPolicy(call, request.getAttributesMap());
+        SortedMap<String, String> attributes = TopicAttributes.forCreate(request.getAttributesMap(), fifo);
+        if (!request.getDataProtectionPolicy().isEmpty()) {
+            attributes.put(
+                    TopicAttributes.DATA_PROTECTION, TopicAttributes.dataProtection(request.getDataProtectionPolicy()));
+        }
+        return attributes;
+    }
+
+    /** SNS's own text names no cause, and callers of gRPC do not expect that text. */
+    private static void explainPolicy(ApiCall call, Map<String, String> attributes) {
+        String policy = attributes.getOrDefault(TopicAttributes.POLICY, "");
+        if (call.isGrpc() && !policy.isEmpty() && policy.length() <= TopicAttributes.VALUE_BYTES_MAX) {
+            Optional<String> problem = PolicySyntax.problem(JsonObjects.parseValue(policy));
+            if (problem.isPresent()) {
+                throw TopicErrors.invalid("Policy Error: " + problem.get());
+            }
+        }
     }
 }

@@ -51,7 +51,11 @@ record QueryProtocol(ServiceModel model, Form form, boolean json) implements Pro
         }
         XmlText xml = new XmlText().open("ErrorResponse", model.namespace()).open("Error");
         xml.element("Type", type).element("Code", fault.code());
-        xml.element("Message", text).empty("Detail").close("Error");
+        xml.element("Message", text);
+        if (model.name().equals("SQS")) {
+            xml.empty("Detail");
+        }
+        xml.close("Error");
         xml.element("RequestId", requestId).close("ErrorResponse");
         return WireResponse.of(fault.status(), WireResponse.XML, xml.bytes());
     }

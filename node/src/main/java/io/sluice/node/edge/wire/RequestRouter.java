@@ -23,7 +23,7 @@ final class RequestRouter {
     private static final String QUERY_MODE = "x-amzn-query-mode";
     private static final String FORM = "application/x-www-form-urlencoded";
     private static final String CBOR = "application/x-amz-cbor-1.1";
-    private static final Pattern QUEUE_PATH = Pattern.compile("/[0-9]{12}/[^/]+/?");
+    private static final Pattern QUEUE_PATH = Pattern.compile("(/queue|(/queue/[a-z0-9-]+)?/[0-9]{12})/[^/]+/?");
 
     private static final List<String> LINKS = List.of("ConfirmSubscription", "Unsubscribe");
     private static final byte[] NOTHING = new byte[0];
@@ -210,8 +210,11 @@ final class RequestRouter {
 
     /** Whether a request follows a link that confirms or ends a subscription. The link itself is the credential. */
     boolean isUnsignedLink(WireRequest request) {
-        return request.method() == HttpMethod.GET
-                && request.body().isEmpty()
+        // Mail programs post this to the link in List-Unsubscribe (RFC 8058).
+        boolean oneClick = request.query().startsWith("Action=Unsubscribe&")
+                && request.body().toStringAscii().contains("One-Click");
+        return (oneClick
+                        || (request.method() == HttpMethod.GET && request.body().isEmpty()))
                 && Verifier.service(request.signed()).isEmpty()
                 && choose(request) instanceof RoutedRequest.Call call
                 && LINKS.contains(call.operation().operation().name());

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Copies the tracing header of a request into the message system attribute {@code AWSTraceHeader}, for requests that
- * have system attributes themselves or in their entries. An explicit attribute takes precedence. Immutable.
+ * have system attributes themselves or in their entries. An explicit attribute takes precedence. A publish has
+ * a field for it. Immutable.
  */
 final class TraceCarrier {
     private static final String ATTRIBUTES = "message_system_attributes";
@@ -42,6 +43,10 @@ final class TraceCarrier {
     void carry(String header, Message.Builder request) {
         if (header.isEmpty() || header.length() > CHARS_MAX) {
             return;
+        }
+        FieldDescriptor own = request.getDescriptorForType().findFieldByName("trace_header");
+        if (own != null) {
+            request.setField(own, header);
         }
         if (attributes != null) {
             put(header, attributes, request);

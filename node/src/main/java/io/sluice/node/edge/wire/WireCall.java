@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A single call, from decoding the request to its response. */
-record WireCall(RoutedRequest.Call choice, String requestId, ApiMetrics metrics) {
+record WireCall(RoutedRequest.Call choice, String requestId, ApiMetrics metrics, CallerRegions regions) {
     /** The reply on the heap, and its encoding in the buffers of the socket. */
     private static final int RESPONSE_COPIES = 2;
 
@@ -57,6 +57,7 @@ record WireCall(RoutedRequest.Call choice, String requestId, ApiMetrics metrics)
                 return refused(measure, errors.invalid(violated.get()));
             }
         }
+        regions.translateRequest(input, caller);
         Begun<?> begun;
         try {
             begun = choice.operation().begin(input, invocation, traceHeader, caller, origin, memory);
@@ -96,8 +97,9 @@ record WireCall(RoutedRequest.Call choice, String requestId, ApiMetrics metrics)
             return answer(call, measure, null, MemoryBudget.exhausted());
         }
         BoundOperation operation = choice.operation();
-        WireResponse response =
-                choice.protocol().success(operation.operation(), operation.output((Message) reply), requestId);
+        Optional<Structure> output = operation.output((Message) reply);
+        output.ifPresent(structure -> regions.translateResponse(structure, call.caller()));
+        WireResponse response = choice.protocol().success(operation.operation(), output, requestId);
         if (!CallMemory.admitResponse(call, response.body().length(), RESPONSE_COPIES)) {
             return answer(call, measure, null, MemoryBudget.exhausted());
         }

@@ -57,6 +57,7 @@ public final class WireEndpoint implements HttpService {
     private final WireDates dates = new WireDates(Clock.systemUTC());
     private final ContentEncodings encodings;
     private final AllowedOrigins origins;
+    private final CallerRegions regions;
 
     /** An AWS service and the gRPC service that implements it. */
     public record Served(ServiceModel model, ServerServiceDefinition by) {}
@@ -87,7 +88,8 @@ public final class WireEndpoint implements HttpService {
         }
     }
 
-    public WireEndpoint(Parts parts) {
+    public WireEndpoint(Parts parts, String region) {
+        this.regions = new CallerRegions(region);
         this.parts = parts;
         this.router = new RequestRouter(parts.services().stream()
                 .map(one -> BoundService.of(one.model(), one.by()))
@@ -227,8 +229,13 @@ public final class WireEndpoint implements HttpService {
         RoutedRequest routed = router.choose(meant);
         if (routed instanceof RoutedRequest.Call call) {
             String invocation = came.header(INVOCATION).orElse("");
-            WireCall.Running running = new WireCall(call, id, parts.metrics())
-                    .begin(invocation, came.header(TRACE).orElse(""), caller, origin, memory);
+            WireCall.Running running = new WireCall(call, id, parts.metrics(), regions)
+                    .begin(
+                            invocation,
+                            came.header(TRACE).orElse(""),
+                            caller.identity().trusted() ? regions.place(caller, came) : caller,
+                            origin,
+                            memory);
             var unused = context.log().whenComplete().thenRun(running.end());
             if (!running.response().isDone()) {
                 CallerWatch.begin(context, running.cancel());

@@ -18,6 +18,11 @@ public interface Sender {
      */
     CompletableFuture<Sent> send(OutboundDelivery delivery, JournalBatch message, long nowMillis, Runnable written);
 
+    /** True while the endpoint has asked to get no requests at all. */
+    default boolean isPaused() {
+        return false;
+    }
+
     /** An attempt, and the pause before the next if there is one. */
     record Sent(DeliveryAttempt attempt, long pauseMillis, boolean deadLettered) {}
 }

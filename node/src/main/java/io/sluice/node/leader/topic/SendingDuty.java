@@ -198,6 +198,9 @@ public final class SendingDuty implements Duty {
     }
 
     private int room(Endpoint endpoint, Compiled compiled, long nowMillis) {
+        if (compiled.sender().isPaused()) {
+            return 0;
+        }
         int room = endpoint.window.room(compiled.sender().rate(), nowMillis, TICK_MILLIS);
         if (budget(compiled).isCongested()) {
             room = Math.min(room, endpoint.window.isBusy() ? 0 : 1);

@@ -5,12 +5,10 @@ import io.sluice.node.command.ItemCommand;
 import io.sluice.node.command.ItemQuery;
 import io.sluice.node.command.ItemReply;
 import io.sluice.node.command.Query;
-import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.KindRules;
 import io.sluice.node.machine.ReadContext;
-import io.sluice.node.model.Limits;
 import io.sluice.node.model.item.ItemIndex;
 import io.sluice.node.model.item.ItemTable;
 import io.sluice.node.state.Keys;
@@ -31,20 +29,13 @@ public final class ItemMachine implements KindRules, ItemCommand.Rules<ApplyCont
 
     @Override
     public Optional<Reply> query(Query query, ReadContext context) {
-        return query instanceof ItemQuery own ? Optional.of(own.accept(queries, context.view())) : Optional.empty();
+        return query instanceof ItemQuery own ? Optional.of(own.accept(queries, context)) : Optional.empty();
     }
 
     @Override
     public Reply createTable(ItemCommand.CreateTable command, ApplyContext context) {
         String name = command.table();
-        if (context.tx().get(ItemTables.DEFINITIONS, new Keys.Text(name)).isPresent()) {
-            return new Reply.Rejected(RejectionCode.RESOURCE_EXISTS, name);
-        }
-        if (ItemRows.tables(context.tx(), name.substring(0, name.indexOf('/'))).size() >= Limits.ITEM_TABLES_MAX) {
-            return new Reply.Rejected(
-                    RejectionCode.LIMIT_REACHED, "An account can have at most " + Limits.ITEM_TABLES_MAX + " tables.");
-        }
-        return define(name, command.definition().withCreatedMillis(context.nowMillis()), context.tx());
+        return TableChanges.create(name, command.definition(), context, table -> define(name, table, context.tx()));
     }
 
     @Override
@@ -75,6 +66,9 @@ public final class ItemMachine implements KindRules, ItemCommand.Rules<ApplyCont
                 return ItemRows.invalid("The table is protected against deletion. Disable deletion protection first.");
             }
             tx.delete(ItemTables.DEFINITIONS, new Keys.Text(command.table()));
+            if (tx.get(ItemTables.SETTINGS, ItemRows.first(command.table())).isPresent()) {
+                tx.delete(ItemTables.SETTINGS, ItemRows.first(command.table()));
+            }
             tx.deleteRange(ItemTables.ITEMS, ItemRows.first(command.table()), ItemRows.end(command.table()));
             return new ItemReply.Described(table);
         });
@@ -82,17 +76,24 @@ public final class ItemMachine implements KindRules, ItemCommand.Rules<ApplyCont
 
     @Override
     public Reply write(ItemCommand.Write command, ApplyContext context) {
-        return new ItemTransaction(context.tx()).run(command);
+        return new ItemTransaction(context.tx()).run(command.writes(), PreparedWrite::of, command.returnsItems());
+    }
+
+    @Override
+    public Reply evaluate(ItemCommand.Evaluate command, ApplyContext context) {
+        return new ItemTransaction(context.tx()).run(command.writes(), PreparedWrite::of, command.returnsItems());
+    }
+
+    @Override
+    public Reply defineTable(ItemCommand.DefineTable command, ApplyContext context) {
+        return TableChanges.defineTable(command, context);
     }
 
     private static Reply define(String name, ItemTable table, Tx tx) {
         List<ItemIndex> indexes = table.indexes();
-        if (indexes.size() > Limits.ITEM_INDEXES_MAX) {
-            return new Reply.Rejected(
-                    RejectionCode.LIMIT_REACHED, "A table can have at most " + Limits.ITEM_INDEXES_MAX + " indexes.");
-        }
-        if (indexes.stream().map(ItemIndex::name).distinct().count() < indexes.size()) {
-            return ItemRows.invalid("Attempting to create an index which already exists");
+        Optional<Reply> refusal = TableChanges.refuseIndexes(indexes);
+        if (refusal.isPresent()) {
+            return refusal.get();
         }
         if (!indexes.stream().flatMap(index -> index.key().stream().skip(1)).allMatch(table.key()::equals)) {
             return ItemRows.invalid("Sluice supports only the key of the table as the range key of an index.");

@@ -2,24 +2,19 @@ package io.sluice.node.machine.item;
 
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
-import io.sluice.node.model.item.Item;
 import io.sluice.node.model.item.ItemTable;
+import io.sluice.node.model.item.TableSettings;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
 import io.sluice.node.state.item.ItemTables;
-import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 
 /** Finds the rows of tables and items. */
 final class ItemRows {
-    private static final int KEY_BYTES_MAX = 2_048;
-
-    static final Reply BAD_KEY = invalid(
-            "The provided key element does not match the schema: it is one string of 1 to " + KEY_BYTES_MAX + " bytes");
+    /** What one query returns, or reads between two entries. */
+    static final int PAGE_BYTES_MAX = 512 * 1024;
 
     private ItemRows() {}
 
@@ -42,17 +37,8 @@ final class ItemRows {
         return new Keys.Text(parent + (char) ('/' + 1));
     }
 
-    /** Empty unless {@code key} has the table's key attribute and no other. */
-    static Optional<Keys.Text> key(String name, ItemTable table, Item key) {
-        String value = key.value(table.key());
-        byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
-        boolean valid = key.attributes().size() == 1
-                && value.startsWith(Item.STRING)
-                && bytes.length > 1
-                && bytes.length <= 1 + KEY_BYTES_MAX;
-        return valid
-                ? Optional.of(new Keys.Text(name + '/' + new BigInteger(1, bytes).toString(16)))
-                : Optional.empty();
+    static TableSettings settings(View view, String table) {
+        return view.get(ItemTables.SETTINGS, first(table)).orElse(TableSettings.NONE);
     }
 
     static List<String> tables(View view, String account) {

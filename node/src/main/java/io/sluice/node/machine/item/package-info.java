@@ -1,4 +1,4 @@
-/** The rules of item tables, the part of DynamoDB in which the Kinesis Client Library keeps its leases. */
+/** The rules of item tables, the part of DynamoDB in which consumers of streams keep their leases. */
 @NullMarked
 package io.sluice.node.machine.item;
 

@@ -27,6 +27,7 @@ import io.sluice.node.machine.queue.standard.HeldMessages;
 import io.sluice.node.machine.queue.standard.StandardSends;
 import io.sluice.node.machine.queue.standard.TenantChanges;
 import io.sluice.node.model.DeliveryItem;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.Outgoing;
@@ -104,8 +105,8 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
     }
 
     /**
-     * An outdated receipt succeeds and changes nothing, and so does one whose message is gone (AWS: "only the newest
-     * handle certainly deletes"). The newest receipt deletes even after its lease has expired.
+     * Any receipt deletes its message, even after the lease has expired: the work was done. Before the seventh format
+     * only the newest did. A receipt that deletes nothing succeeds too.
      */
     @Override
     public Reply delete(QueueCommand.Delete command, ApplyContext context) {
@@ -118,7 +119,10 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
                             continue;
                         }
                         held.find(receipt.sequence())
-                                .filter(row -> row.leases() == receipt.lease())
+                                .filter(row -> row.leases() == receipt.lease()
+                                        || (context.moment().format() >= Format.SEVENTH
+                                                && receipt.lease() > 0
+                                                && receipt.lease() < row.leases()))
                                 .ifPresent(row -> {
                                     held.remove(receipt.sequence(), row);
                                     Traces.deleted(receipt, ledger, context);

@@ -11,6 +11,7 @@ import io.sluice.node.model.Limits;
 import io.sluice.node.model.topic.DeliveryKind;
 import io.sluice.node.model.topic.Subscriber;
 import io.sluice.node.model.topic.SubscriptionVersion;
+import io.sluice.node.model.topic.WrittenPolicies;
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
@@ -46,7 +47,9 @@ final class SubscriptionRules {
         Optional<SubscriptionVersion> existing =
                 tx.get(TopicTables.ENDPOINTS, endpoint).flatMap(row -> topic.subscription(tx, row.number()));
         if (existing.isPresent()) {
-            return NamedValues.agree(command.attributes(), existing.get().attributes())
+            return NamedValues.agree(
+                            WrittenPolicies.withoutTexts(command.attributes()),
+                            WrittenPolicies.withoutTexts(existing.get().attributes()))
                     ? subscribed(existing.get(), !existing.get().isConfirmed())
                     : new Reply.Rejected(RejectionCode.ATTRIBUTES_DIFFER, "Subscription");
         }

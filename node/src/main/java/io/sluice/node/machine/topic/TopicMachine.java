@@ -15,6 +15,7 @@ import io.sluice.node.machine.part.Journal;
 import io.sluice.node.machine.part.NamedValues;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.topic.TopicSettings;
+import io.sluice.node.model.topic.WrittenPolicies;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.topic.TopicRow;
@@ -52,7 +53,9 @@ public final class TopicMachine implements KindRules, TopicCommand.Rules<ApplyCo
             return Reply.Done.DONE;
         }
         return StoredTopic.with(tx, command.topic(), topic -> {
-            if (!NamedValues.agree(given.attributes(), topic.settings().attributes())) {
+            if (!NamedValues.agree(
+                    WrittenPolicies.withoutTexts(given.attributes()),
+                    WrittenPolicies.withoutTexts(topic.settings().attributes()))) {
                 return new Reply.Rejected(RejectionCode.ATTRIBUTES_DIFFER, "Topic");
             }
             return topic.row().tags().entrySet().containsAll(command.tags().entrySet())

@@ -1,14 +1,18 @@
 package io.sluice.node.model.item;
 
+import io.sluice.node.model.TabletId;
 import java.util.List;
 
 /**
  * The definition and the size of a table of items.
  *
- * @param key the attribute that identifies an item
+ * @param key the hash key; a range key is among the {@code TableSettings}
  */
 public record ItemTable(
         String key, List<ItemIndex> indexes, boolean deletionProtected, long createdMillis, int items, long bytes) {
+    /** Every cluster has it. One tablet for all tables makes a transaction one command. */
+    public static final TabletId TABLET = new TabletId(1);
+
     public ItemTable {
         indexes = List.copyOf(indexes);
     }

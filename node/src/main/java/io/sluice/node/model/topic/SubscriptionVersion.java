@@ -17,7 +17,7 @@ public record SubscriptionVersion(
     public static final String FILTER_POLICY = "FilterPolicy";
 
     /** Stored as two log times with a blank between; the second is the largest long if live messages follow. */
-    public static final String REPLAY_POLICY = "ReplayPolicy";
+    public static final String REPLAY_POLICY = WrittenPolicies.REPLAY;
 
     /** Set by the rules while the subscription is unconfirmed: the log time at which it expires. */
     public static final String EXPIRY = "ExpiryMillis";
@@ -52,7 +52,7 @@ public record SubscriptionVersion(
 
     /** The time after which it wants no messages. */
     public long replayUntilMillis() {
-        String policy = attribute(REPLAY_POLICY);
+        String policy = WrittenPolicies.withoutText(REPLAY_POLICY, attribute(REPLAY_POLICY));
         return policy.isEmpty() ? Long.MAX_VALUE : Long.parseLong(policy.substring(policy.indexOf(' ') + 1));
     }
 

@@ -16,7 +16,7 @@ public record TopicSettings(String account, String name, SortedMap<String, Strin
     public static final String POLICY = "Policy";
 
     /** Stored as a number of days. */
-    public static final String ARCHIVE = "ArchivePolicy";
+    public static final String ARCHIVE = WrittenPolicies.ARCHIVE;
 
     private static final int SIZE_BYTES_DEFAULT = 262_144;
 
@@ -47,6 +47,8 @@ public record TopicSettings(String account, String name, SortedMap<String, Strin
 
     /** How long messages are archived; 0 without an archive. */
     public long archiveMillis() {
-        return attributes.containsKey(ARCHIVE) ? Long.parseLong(attribute(ARCHIVE)) * 86_400_000L : 0;
+        return attributes.containsKey(ARCHIVE)
+                ? Long.parseLong(WrittenPolicies.withoutText(ARCHIVE, attribute(ARCHIVE))) * 86_400_000L
+                : 0;
     }
 }

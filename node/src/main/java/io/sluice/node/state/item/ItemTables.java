@@ -2,6 +2,7 @@ package io.sluice.node.state.item;
 
 import io.sluice.node.model.item.Item;
 import io.sluice.node.model.item.ItemTable;
+import io.sluice.node.model.item.TableSettings;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.ProtobufRowCodec;
 import io.sluice.node.state.Table;
@@ -19,11 +20,15 @@ public final class ItemTables {
             ProtobufRowCodec.of(
                     CODEC.itemTable(), row -> 256 * (1 + row.indexes().size())));
 
-    /** By account/name/key. The key is in hexadecimal, which sorts alike in memory and on disk. */
+    /** By account/name/hash key[.range key]. Keys are in hexadecimal, which sorts alike in memory and on disk. */
     public static final Table<Keys.Text, Item> ITEMS =
             new Table<>(TableId.ITEMS, Keys.TEXT, ProtobufRowCodec.of(CODEC.item(), Item::heapBytes));
 
-    public static final List<Table<?, ?>> ALL = List.of(DEFINITIONS, ITEMS);
+    /** By account/name/, which sorts as the table's items do. Apart from the definition, which each write changes. */
+    public static final Table<Keys.Text, TableSettings> SETTINGS = new Table<>(
+            TableId.ITEM_TABLE_SETTINGS, Keys.TEXT, ProtobufRowCodec.of(CODEC.settings(), TableSettings::heapBytes));
+
+    public static final List<Table<?, ?>> ALL = List.of(DEFINITIONS, ITEMS, SETTINGS);
 
     private ItemTables() {}
 }

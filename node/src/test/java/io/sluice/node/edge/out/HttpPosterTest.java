@@ -209,7 +209,15 @@ final class HttpPosterTest {
 
     private static ProviderConfig config(Duration timeout, Optional<ProviderConfig.Login> sms) {
         return new ProviderConfig(
-                timeout, Optional.empty(), Optional.empty(), "", sms, "", new ProviderConfig.PushUrls("", "", "", ""));
+                timeout,
+                Optional.empty(),
+                Optional.empty(),
+                "",
+                sms,
+                "",
+                List.of(),
+                false,
+                new ProviderConfig.PushUrls("", "", "", ""));
     }
 
     private HttpPoster poster(Duration timeout) {

@@ -31,7 +31,8 @@ final class SmsTest {
                 SmppClient client = new SmppClient(
                         new ProviderConfig.Login(
                                 URI.create("smpp://operator@127.0.0.1:" + centre.getLocalPort()), "a-long-secret"),
-                        Duration.ofSeconds(5))) {
+                        Duration.ofSeconds(5),
+                        false)) {
             Answer answer = client.send(new Sms("1", "+15550100", "Shop", "hello"));
 
             assertThat(answer.verdict()).isEqualTo(Answer.Verdict.TEMPORARY);

@@ -64,16 +64,18 @@ public final class MemoryWire implements AutoCloseable {
         List<WireEndpoint.Served> services = new ArrayList<>();
         services.add(new WireEndpoint.Served(Models.sqs(), queues.bindService()));
         services.addAll(more);
-        this.endpoint = new WireEndpoint(new WireEndpoint.Parts(
-                services,
-                new ApiMetrics(meters),
-                new Random(2),
-                "http",
-                verifier,
-                ANYBODY,
-                proxies,
-                BODY_BYTES_MAX,
-                MemoryBudget.ofHeap()));
+        this.endpoint = new WireEndpoint(
+                new WireEndpoint.Parts(
+                        services,
+                        new ApiMetrics(meters),
+                        new Random(2),
+                        "http",
+                        verifier,
+                        ANYBODY,
+                        proxies,
+                        BODY_BYTES_MAX,
+                        MemoryBudget.ofHeap()),
+                "us-east-1");
     }
 
     /** How many polls wait. */

@@ -12,6 +12,7 @@ import io.sluice.client.cli.support.Output;
 import io.sluice.client.cli.support.Spans;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -159,6 +160,9 @@ public final class BackupCommands {
 
         @Override
         public Integer call() throws IOException {
+            if (!location.location.contains("://") && !Files.isDirectory(Path.of(location.location))) {
+                throw new IOException("there is no directory " + location.location);
+            }
             List<Map<String, Object>> backups = new ArrayList<>();
             try (Repository repository = location.open()) {
                 for (String id : repository.ids()) {

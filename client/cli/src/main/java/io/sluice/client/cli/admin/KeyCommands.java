@@ -1,10 +1,13 @@
 package io.sluice.client.cli.admin;
 
+import io.sluice.client.AccessCredentials;
 import io.sluice.client.AccessKeyInfo;
 import io.sluice.client.NewAccessKey;
+import io.sluice.client.cli.support.BodyText;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.Output;
 import io.sluice.client.cli.support.UsageErrors;
+import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
@@ -67,10 +70,25 @@ public final class KeyCommands implements Runnable {
                 description = "ARNs of the allowed resources, with wildcards * and ? (default: ${DEFAULT-VALUE}).")
         private List<String> resources;
 
+        @Option(
+                names = "--credentials",
+                paramLabel = "ID:SECRET",
+                description = "Its id and secret, or @FILE (default: random ones).")
+        private String chosen = "";
+
         @Override
-        public Integer call() {
+        public Integer call() throws IOException {
             return cluster.run((client, out) -> {
-                NewAccessKey made = client.keys().create(account, name, actions, resources);
+                NewAccessKey made = chosen.isEmpty()
+                        ? client.keys().create(account, name, actions, resources)
+                        : client.keys()
+                                .create(
+                                        account,
+                                        name,
+                                        actions,
+                                        resources,
+                                        AccessCredentials.parse(
+                                                BodyText.setting(chosen).strip()));
                 Map<String, Object> object = object(made.key());
                 object.put("secret", made.credentials().secret());
                 out.print(

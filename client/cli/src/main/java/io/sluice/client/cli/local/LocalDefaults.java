@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.ExecutionException;
@@ -48,7 +49,7 @@ public final class LocalDefaults implements IExecutionStrategy {
         boolean elsewhere = given.contains("--endpoints");
         boolean demo = name.equals("sluice demo") && !elsewhere;
         boolean kills = (demo || given.contains("--kill-leader")) && !given.contains("--kill-command");
-        boolean processes = Set.of(UpCommand.class, ProcessCommands.class)
+        boolean processes = Set.of(UpCommand.class, DevCommand.class, ProcessCommands.class)
                 .contains(command.getCommand().getClass().getNestHost());
         if (elsewhere && processes) {
             throw new CommandFailure(ExitCode.USAGE, name + " works on this machine, and takes no --endpoints");
@@ -59,8 +60,14 @@ public final class LocalDefaults implements IExecutionStrategy {
         if (kills) {
             addKillCommands(command.getCommandSpec(), cluster);
         }
+        boolean local = !elsewhere
+                && (options.data().isPresent()
+                        || options.variable("SLUICE_ENDPOINTS").isEmpty());
+        Optional<String> dev = local && !processes && !kills ? new DevAddress(cluster.data()).find() : Optional.empty();
         if (demo) {
             new UpCommand().start(options, command.getOut());
+        } else if (dev.isPresent() && cluster.running() == 0) {
+            options.useEnvironment(Map.of("SLUICE_ENDPOINTS", dev.get()));
         } else if (name.equals("sluice status")
                 && Set.of("--data").containsAll(given)
                 && !cluster.nodes().isEmpty()) {

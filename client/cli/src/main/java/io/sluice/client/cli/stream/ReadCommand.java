@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
             "Prints the records of a stream, each key in order, up to the newest.",
             "With -o json, prints one object per line. Data that is not UTF-8 is shown in base64."
         })
-class ReadCommand implements Callable<Integer> {
+public class ReadCommand implements Callable<Integer> {
     static final String POSITIONS = "oldest, latest, an age such as 10m, or a time such as 2027-01-31T08:00:00Z";
 
     private static final int RECORDS_MAX = 10_000;
@@ -97,7 +97,7 @@ class ReadCommand implements Callable<Integer> {
         return follow ? recordsMax -> all.poll(recordsMax, WAIT) : all::poll;
     }
 
-    static StartPosition position(String from, String shard) {
+    public static StartPosition position(String from, String shard) {
         if (from.matches("(at|after):.*")) {
             if (shard.isEmpty()) {
                 throw new IllegalArgumentException("a sequence number requires --shard");

@@ -1,5 +1,6 @@
 package io.sluice.client.cli.stream;
 
+import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.StreamConsumer;
 import io.sluice.client.StreamConsumerOptions;
@@ -36,7 +37,7 @@ final class StreamConsumeCommand implements Callable<Integer> {
             names = "--from",
             paramLabel = "POSITION",
             description = "Where a new group begins: " + ReadCommand.POSITIONS + " (default: oldest).")
-    private String from = "oldest";
+    private String from = "";
 
     @Option(names = "--max", paramLabel = "N", description = "Stop after this many records.")
     private long remaining = Long.MAX_VALUE;
@@ -56,7 +57,7 @@ final class StreamConsumeCommand implements Callable<Integer> {
         }
         StreamConsumerOptions options = StreamConsumerOptions.of(named.stream, named.group)
                 .withName(name)
-                .withStart(ReadCommand.position(from, ""))
+                .withStart(ReadCommand.position(from.isEmpty() ? "oldest" : from, ""))
                 .withTimeout(Duration.ofSeconds(timeoutSeconds))
                 .withErrors(error -> {
                     if (error instanceof SluiceException.Unavailable) {
@@ -65,6 +66,11 @@ final class StreamConsumeCommand implements Callable<Integer> {
                     }
                 });
         return cluster.run((client, out) -> {
+            if (!from.isEmpty() && groupExists(client)) {
+                cluster.err()
+                        .println("sluice: warning: the consumer group exists, so --from has no effect;"
+                                + " see: sluice stream group reset");
+            }
             consumer.complete(client.consumerGroups().consume(options, lease -> record -> print(record, out)));
             Runtime.getRuntime().addShutdownHook(new Thread(consumer.join()::close, "sluice-consume-stop"));
             consumer.join().await();
@@ -81,6 +87,14 @@ final class StreamConsumeCommand implements Callable<Integer> {
         }
         if (remaining < 0 || out.isClosed()) {
             throw new CancellationException();
+        }
+    }
+
+    private boolean groupExists(SluiceClient client) {
+        try {
+            return client.consumerGroups().list(named.stream).contains(named.group);
+        } catch (SluiceException.Rejected mayNotList) {
+            return false;
         }
     }
 }

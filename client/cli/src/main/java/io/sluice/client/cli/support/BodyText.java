@@ -1,7 +1,9 @@
 package io.sluice.client.cli.support;
 
 import io.sluice.client.file.SavedText;
+import java.io.File;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -78,5 +80,13 @@ public final class BodyText {
             throw new IOException("the file " + value.substring(1) + " is empty");
         }
         return text;
+    }
+
+    /** For a word that is taken as it is, though the user may have meant the file of that name. */
+    public static void warnIfFile(String word, PrintWriter err) {
+        if (new File(word).isFile()) {
+            err.println(
+                    "sluice: warning: this is the text \"" + word + "\"; for the content of that file, write @" + word);
+        }
     }
 }

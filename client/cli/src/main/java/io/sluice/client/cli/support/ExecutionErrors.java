@@ -22,6 +22,15 @@ public final class ExecutionErrors implements IExecutionExceptionHandler {
         if (trouble instanceof SluiceException ours) {
             err.println("sluice: " + ours.getMessage());
             err.println("  " + advice(ours));
+            if (ours instanceof SluiceException.Rejected rejected
+                    && rejected.code().equals("QueueDoesNotExist")) {
+                String command = commandLine.getCommandSpec().qualifiedName();
+                if (command.equals("sluice topic subscribe")) {
+                    err.println("  if it is a stream: add --protocol kinesis");
+                } else if (command.startsWith("sluice group")) {
+                    err.println("  for the consumer groups of a stream: sluice stream group");
+                }
+            }
             return code(ours);
         }
         if (trouble instanceof IllegalArgumentException) {

@@ -28,8 +28,9 @@ public final class InputBatches {
     public long sendAll(List<String> words, PrintWriter err) throws IOException {
         try {
             if (words.isEmpty()) {
-                addLines(SavedText.open(BodyText.STDIN, System.in));
+                addLines(SavedText.open(BodyText.STDIN, System.in), err);
             } else {
+                words.forEach(word -> BodyText.warnIfFile(word, err));
                 BodyText.all(words).forEach(this::add);
             }
             flush();
@@ -43,9 +44,17 @@ public final class InputBatches {
     }
 
     /** Skips empty lines, and does not hold back those of a slow pipe. */
-    private void addLines(BufferedReader lines) throws IOException {
+    private void addLines(BufferedReader lines, PrintWriter err) throws IOException {
+        boolean warned = false;
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             if (!line.isEmpty()) {
+                if (!warned && line.strip().matches("[\\[{]?")) {
+                    warned = true;
+                    err.println("sluice: warning: each line is sent by itself, "
+                            + (line.isBlank()
+                                    ? "even one with only blanks"
+                                    : "but this looks like JSON over several lines; use @FILE, or jq -c"));
+                }
                 add(line);
             }
             if (!lines.ready() && System.in.available() == 0) {

@@ -46,7 +46,8 @@ public record QueueAddresses(String baseUrl, String region) {
         if (!Names.isName(owner, ACCOUNT_CHARS_MAX)) {
             return Validated.bad(QueueErrors.missingQueue());
         }
-        return existing(owner, queueUrl.substring(slash + 1, end));
+        // ElasticMQ's URLs have this word in place of the account.
+        return existing(owner.equals("queue") ? account : owner, queueUrl.substring(slash + 1, end));
     }
 
     /** Whether the text between the slashes is the host instead of an account, as in {@code http://host/name}. */

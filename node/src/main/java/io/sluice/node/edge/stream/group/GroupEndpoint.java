@@ -7,6 +7,7 @@ import io.grpc.stub.StreamObserver;
 import io.sluice.api.v1.ConsumeStreamRequest;
 import io.sluice.api.v1.ConsumeStreamResponse;
 import io.sluice.api.v1.ConsumerGroupServiceGrpc;
+import io.sluice.api.v1.StreamPipe;
 import io.sluice.node.command.ConsumerQuery;
 import io.sluice.node.command.ConsumerReply;
 import io.sluice.node.edge.access.Caller;
@@ -127,5 +128,11 @@ public final class GroupEndpoint implements ServiceEndpoint {
                 worker.start(sessions, node);
             }
         }
+    }
+
+    /** Validates a pipe without creating it. */
+    public static void check(StreamPipe pipe) {
+        GroupServices.checked("pipeName", pipe.getPipeName());
+        PipeOperations.checkFilter(pipe);
     }
 }

@@ -76,7 +76,7 @@ record PipeOperations(GroupServices services) {
                 .thenApply(done -> DeletePipeResponse.getDefaultInstance());
     }
 
-    private static void checkFilter(StreamPipe pipe) {
+    static void checkFilter(StreamPipe pipe) {
         StreamErrors.require(
                 pipe.getFilterPolicyBytes().size() <= FILTER_BYTES_MAX,
                 "The filter of a pipe has at most " + FILTER_BYTES_MAX + " bytes.");

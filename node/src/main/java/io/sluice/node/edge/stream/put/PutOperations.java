@@ -34,7 +34,8 @@ public record PutOperations(StreamRouting routing, LocalShards local, StreamMete
         String after = request.getSequenceNumberForOrdering();
         if (!after.isEmpty()
                 && !after.equals("0")
-                && SequenceNumber.parse(after).isEmpty()) {
+                && SequenceNumber.parse(after).isEmpty()
+                && !SequenceNumber.isOfAws(after)) {
             throw StreamErrors.invalid("ExclusiveMinimumSequenceNumber " + after + " used in PutRecord on stream "
                     + StreamErrors.named(name) + " is invalid.");
         }

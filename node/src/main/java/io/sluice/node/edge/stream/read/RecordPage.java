@@ -139,7 +139,7 @@ public final class RecordPage {
                 unpack(batch, sequence, response);
             }
         }
-        return response.setMillisBehindLatest(ageMillis)
+        return response.setMillisBehindLatest(unread == 0 ? 0 : ageMillis)
                 .setRecordsBehindLatest(unread)
                 .addAllChildShards(children)
                 .setNextShardIterator(children.isEmpty() ? position(nowMillis).text() : "");

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.sluice.api.v1.ShardRecord;
 import io.sluice.node.model.ResourceId;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -51,5 +52,11 @@ public record SequenceNumber(ResourceId stream, int shard, long number) {
 
     public static SequenceNumber of(ShardRecord record) {
         return parse(record.getSequenceNumber()).orElseThrow();
+    }
+
+    /** Whether it has AWS's layout: 47 hexadecimal digits, of which the first is 2 and the last is the version. */
+    public static boolean isOfAws(String text) {
+        return text.matches("[1-9][0-9]{55}")
+                && new BigInteger(text).toString(16).matches("2\\p{XDigit}{45}[12]");
     }
 }

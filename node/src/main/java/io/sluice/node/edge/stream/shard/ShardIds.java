@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /** The ids of shards. */
 public final class ShardIds {
     private static final int DIGITS = 12;
-    private static final Pattern ID = Pattern.compile("(?:shardId-)?0{0,12}([0-9]{1,9})");
+    private static final Pattern ID = Pattern.compile("(?:[^-]*-)?0{0,12}([0-9]{1,10})");
 
     private ShardIds() {}
 
@@ -15,10 +15,12 @@ public final class ShardIds {
         return "shardId-" + padded(index, DIGITS);
     }
 
-    /** Like AWS, accepts ids without their zeros or prefix. */
+    /** Like AWS, accepts ids without their zeros, and with any prefix or none. */
     public static OptionalInt parse(String id) {
         Matcher matcher = ID.matcher(id);
-        return matcher.matches() ? OptionalInt.of(Integer.parseInt(matcher.group(1))) : OptionalInt.empty();
+        return matcher.matches() && Long.parseLong(matcher.group(1)) <= Integer.MAX_VALUE
+                ? OptionalInt.of(Integer.parseInt(matcher.group(1)))
+                : OptionalInt.empty();
     }
 
     static String padded(long number, int digits) {

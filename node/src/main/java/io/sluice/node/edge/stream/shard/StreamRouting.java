@@ -68,7 +68,7 @@ public final class StreamRouting extends ResourceRouting {
         ResourceName stream = checked(arn.account(), arn.resource().substring(prefix.length()));
         if (!name.isEmpty() && !name.equals(stream.name())) {
             throw StreamErrors.invalid(
-                    "Input stream name " + name + " doesn't match the inferred name in stream arn " + arnText);
+                    "Input stream name " + name + " doesn't match the inferred name in stream arn " + stream.name());
         }
         if (!arn.region().equals(region)) {
             throw StreamErrors.missing(stream);
@@ -76,7 +76,7 @@ public final class StreamRouting extends ResourceRouting {
         return stream;
     }
 
-    private static ResourceName checked(String account, String name) {
+    public static ResourceName checked(String account, String name) {
         if (!NAME.matcher(name).matches()) {
             throw StreamErrors.violation("streamName", "satisfy regular expression pattern: " + NAME);
         }

@@ -1,5 +1,6 @@
 package io.sluice.node.edge.topic.delivery;
 
+import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -25,7 +26,9 @@ import javax.crypto.spec.SecretKeySpec;
  * same key and none stores it.
  */
 public final class EnvelopeSigner {
-    public static final String CERTIFICATE_PATH = "/SimpleNotificationService.pem";
+    /** A pattern. Envelopes of earlier releases have the path without a digest. */
+    public static final String CERTIFICATE_PATHS = "^/SimpleNotificationService(?:-[0-9a-f]{32})?\\.pem$";
+
     private static final int PRIME_BITS = 1024;
     private static final BigInteger EXPONENT = RSAKeyGenParameterSpec.F4;
     private static final String HMAC = "HmacSHA512";
@@ -33,7 +36,7 @@ public final class EnvelopeSigner {
     private final Supplier<Optional<String>> secretHex;
     private Optional<SigningKey> key = Optional.empty();
 
-    private record SigningKey(PrivateKey privateKey, String certificate) {}
+    private record SigningKey(PrivateKey privateKey, String certificate, String path) {}
 
     public EnvelopeSigner(Supplier<Optional<String>> secretHex) {
         this.secretHex = secretHex;
@@ -44,8 +47,17 @@ public final class EnvelopeSigner {
         return key().map(SigningKey::certificate);
     }
 
+    /** Changes with the key, because validators cache certificates by their URL. */
+    String certificatePath() {
+        return knownKey().path();
+    }
+
+    private SigningKey knownKey() {
+        return key().orElseThrow(() -> new IllegalStateException("the catalog is not available yet"));
+    }
+
     ByteString sign(String version, Map<String, String> fields) {
-        SigningKey known = key().orElseThrow(() -> new IllegalStateException("the catalog is not available yet"));
+        SigningKey known = knownKey();
         StringBuilder text = new StringBuilder();
         new TreeMap<>(fields)
                 .forEach((name, value) ->
@@ -82,7 +94,12 @@ public final class EnvelopeSigner {
                     rsa.generatePublic(new RSAPublicKeySpec(modulus, EXPONENT)),
                     rsa.generatePrivate(new RSAPrivateCrtKeySpec(
                             modulus, EXPONENT, d, p, q, d.mod(orderP), d.mod(orderQ), q.modInverse(p))));
-            return new SigningKey(pair.getPrivate(), SelfSignedCertificate.pem(pair, "Sluice topics"));
+            String digest =
+                    Hashing.sha256().hashBytes(modulus.toByteArray()).toString().substring(0, 32);
+            return new SigningKey(
+                    pair.getPrivate(),
+                    SelfSignedCertificate.pem(pair, "Sluice topics"),
+                    "/SimpleNotificationService-" + digest + ".pem");
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("cannot derive the signing key", e);
         }

@@ -13,16 +13,18 @@ import java.nio.charset.StandardCharsets;
 
 /** Messages that are a JSON object with a text for each protocol or push platform. */
 public final class MessageStructure {
-    private static final String DEFAULT = "default";
+    public static final String DEFAULT = "default";
     private static final Digests DIGESTS = new Digests();
 
     private MessageStructure() {}
 
-    /** Throws unless the message is such an object; returns whether all its texts are legal. */
-    static boolean check(String message) {
+    /** Throws unless the message is such an object with a text for the key; returns whether all its texts are legal. */
+    static boolean check(String message, String key) {
         JsonNode texts = JsonObjects.parse(message)
                 .orElseThrow(() -> TopicErrors.invalid("Message Structure - JSON message body failed to parse"));
-        TopicErrors.require(isText(texts.path(DEFAULT)), "Message Structure - No default entry in JSON message body");
+        TopicErrors.require(
+                isText(texts.path(DEFAULT)) || isText(own(texts, key)),
+                "Message Structure - No default entry in JSON message body");
         return Streams.stream(texts).map(JsonNode::asText).allMatch(MessageText::isLegal);
     }
 
@@ -41,7 +43,7 @@ public final class MessageStructure {
             return payload;
         }
         JsonNode texts = JsonObjects.parseValue(payload.getBody().toStringUtf8());
-        JsonNode own = key.equals("GCM") && !texts.has(key) ? texts.path("FCM") : texts.path(key);
+        JsonNode own = own(texts, key);
         byte[] body = (isText(own) ? own : texts.path(DEFAULT)).asText().getBytes(StandardCharsets.UTF_8);
         return payload.toBuilder()
                 .setBody(ByteString.copyFrom(body))
@@ -52,5 +54,9 @@ public final class MessageStructure {
 
     private static boolean isText(JsonNode node) {
         return node.isValueNode() && !node.isNull();
+    }
+
+    private static JsonNode own(JsonNode texts, String key) {
+        return key.equals("GCM") && !texts.has(key) ? texts.path("FCM") : texts.path(key);
     }
 }

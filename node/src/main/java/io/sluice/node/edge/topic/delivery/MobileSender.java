@@ -39,8 +39,12 @@ record MobileSender(SendingTopic topic, Subscriber subscriber) {
                                         ? "the number has opted out"
                                         : "an SMS has at most " + Sms.CHARS_MAX + " characters");
                     }
-                    String from = message.attribute("AWS.SNS.SMS.SenderID")
-                            .filter(Sms::isSenderId)
+                    Optional<String> number = message.attribute(Sms.ORIGINATION_NUMBER);
+                    if (number.isPresent() && !providers.maySendFrom(number.get())) {
+                        return refused(Sms.UNKNOWN_ORIGIN);
+                    }
+                    String from = number.or(() ->
+                                    message.attribute("AWS.SNS.SMS.SenderID").filter(Sms::isSenderId))
                             .or(() -> Optional.ofNullable(
                                             entries.get(1).attributes().get(PhoneNumbers.SENDER_ID))
                                     .filter(Sms::isSenderId))
@@ -53,6 +57,12 @@ record MobileSender(SendingTopic topic, Subscriber subscriber) {
 
     CompletableFuture<Answer> push(OutboundMessage message) {
         PlatformArn device = PlatformArn.ofStored(destination(message));
+        long ageSeconds = Math.max(0, topic.parts().clockMillis().getAsLong() - message.millis()) / 1000;
+        Optional<Long> secondsLeft =
+                PushPayloads.timeToLiveSeconds(device.platform(), message).map(seconds -> seconds - ageSeconds);
+        if (secondsLeft.orElse(0L) < 0) {
+            return refused("its time to live is over");
+        }
         return account().read(device.key(), device.application().key()).thenCompose(entries -> {
             if (!entries.stream().allMatch(PlatformArn::isEnabled)) {
                 return refused("the endpoint or its application is disabled or deleted");
@@ -71,7 +81,8 @@ record MobileSender(SendingTopic topic, Subscriber subscriber) {
                     application.get(),
                     entries.get(0).attribute(PlatformArn.TOKEN),
                     payload.get(),
-                    PushPayloads.appleHeaders(message));
+                    PushPayloads.appleHeaders(message),
+                    secondsLeft);
             return topic.parts()
                     .providers()
                     .send(push)

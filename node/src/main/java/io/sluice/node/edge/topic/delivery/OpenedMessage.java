@@ -165,7 +165,7 @@ final class OpenedMessage implements Fanout.Message {
                 signed.put("Subject", text.getNotification().getSubject());
             }
             fields.setSignatureVersion(topic.signatureVersion())
-                    .setCertificateUrl(topic.url(EnvelopeSigner.CERTIFICATE_PATH))
+                    .setCertificateUrl(topic.certificateUrl())
                     .setSignature(topic.parts().signer().sign(topic.signatureVersion(), signed));
         }
         Bytes bytes = form.key.isEmpty() ? stored.records() : new Bytes(text.toByteArray());

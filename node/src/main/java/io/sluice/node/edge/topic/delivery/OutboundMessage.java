@@ -21,12 +21,14 @@ import java.util.function.Supplier;
  * A notification or a confirmation, ready for any protocol. The same delivery always gives the same message.
  *
  * @param type as SNS names it
+ * @param millis when it was published
  * @param text for people
  * @param body the envelope, or a raw message
  */
 record OutboundMessage(
         String type,
         String id,
+        long millis,
         String subject,
         Supplier<String> text,
         Supplier<ByteString> body,
@@ -49,6 +51,7 @@ record OutboundMessage(
                 fields.getMessageId().isEmpty()
                         ? topic.messageIds().ofDelivery(topic.id(), subscription.id(), stored.first())
                         : fields.getMessageId(),
+                fields.getMillis() == 0 ? stored.millis() : fields.getMillis(),
                 fields.getSubject().isEmpty() ? "Notification Message" : fields.getSubject(),
                 () -> payload.getBody().toStringUtf8() + "\n\n--\nTo stop these notifications, visit:\n"
                         + fields.getUnsubscribeUrl(),
@@ -82,6 +85,7 @@ record OutboundMessage(
         return new OutboundMessage(
                 type,
                 id,
+                stored.millis(),
                 subscribing ? "Subscription Confirmation" : "Unsubscribe Confirmation",
                 () -> message + ", visit:\n" + url,
                 () -> signed(topic, fields),
@@ -98,7 +102,7 @@ record OutboundMessage(
                                 .signer()
                                 .sign(topic.signatureVersion(), fields)
                                 .toByteArray()));
-        all.put("SigningCertURL", topic.url(EnvelopeSigner.CERTIFICATE_PATH));
+        all.put("SigningCertURL", topic.certificateUrl());
         return ByteString.copyFromUtf8(Notifications.json(all));
     }
 

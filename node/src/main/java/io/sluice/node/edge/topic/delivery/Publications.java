@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 /** Validates and encodes the messages that are published. */
 public final class Publications {
     private static final Pattern SUBJECT = Pattern.compile("[\\t\\P{Cc}]{1,100}");
+    private static final Pattern TRACE = Pattern.compile("[ -~]{1,1024}");
     private static final String ID_RULE =
             " parameter can only include alphanumeric and punctuation characters. 1 to 128 in length";
 
@@ -31,20 +32,31 @@ public final class Publications {
     }
 
     /** Does not check subject and size; {@code path} names the batch entry in errors. */
-    public Publication of(PublishBatchRequestEntry entry, boolean fifo, String sender, String path) {
+    public Publication of(PublishBatchRequestEntry entry, boolean fifo, String sender, String path, String trace) {
+        return encode(entry, fifo, sender, path, TRACE.matcher(trace).matches() ? trace : "", MessageStructure.DEFAULT);
+    }
+
+    /** For one phone or device. A structured message needs only the text with this key. */
+    public Publication ofDirect(PublishBatchRequestEntry entry, String sender, String key) {
+        return encode(entry, false, sender, "", "", key);
+    }
+
+    private Publication encode(
+            PublishBatchRequestEntry entry, boolean fifo, String sender, String path, String trace, String key) {
         TopicErrors.require(!entry.getMessage().isEmpty(), "Empty message");
         List<UserAttribute> attributes = PublishedAttributes.check(entry.getMessageAttributesMap(), path);
-        checkIds(entry, fifo);
+
         boolean structured = entry.getMessageStructure().equals("json");
         TopicErrors.require(
-                structured ? MessageStructure.check(entry.getMessage()) : MessageText.isLegal(entry.getMessage()),
+                structured ? MessageStructure.check(entry.getMessage(), key) : MessageText.isLegal(entry.getMessage()),
                 "Message Reason: it contains characters that a queue cannot carry");
+        checkIds(entry, fifo);
         byte[] whole = entry.getMessage().getBytes(StandardCharsets.UTF_8);
 
         boolean byContent = fifo && entry.getMessageDeduplicationId().isEmpty();
         String id = byContent ? digests.deduplicationId(whole) : entry.getMessageDeduplicationId();
         String group = entry.getMessageGroupId();
-        Bytes payload = Payloads.seal(whole, digests.ofBody(whole), attributes, "", sender, group, id)
+        Bytes payload = Payloads.seal(whole, digests.ofBody(whole), attributes, trace, sender, group, id)
                 .concat(Payloads.suffix(NotificationRecord.newBuilder()
                         .setSubject(entry.getSubject())
                         .setStructured(structured)

@@ -1,19 +1,45 @@
 package io.sluice.node.edge.topic.delivery;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.node.edge.out.Push;
 import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.record.v1.PayloadRecord;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Turns a message into what a push platform wants. */
 public final class PushPayloads {
+    private static final int BYTES_MAX = 4096;
+    private static final int VOIP_BYTES_MAX = 5120;
+
+    /** Where version 1 of FCM's API has the members of the legacy form. */
+    private static final Map<String, String> LEGACY = new TreeMap<>(Map.ofEntries(
+            Map.entry("/notification/title", "/notification/title"),
+            Map.entry("/notification/body", "/notification/body"),
+            Map.entry("/notification/image", "/notification/image"),
+            Map.entry("/notification/android_channel_id", "/android/notification/channel_id"),
+            Map.entry("/notification/subtitle", "/apns/payload/aps/alert/subtitle"),
+            Map.entry("/notification/title_loc_key", "/apns/payload/aps/alert/title-loc-key"),
+            Map.entry("/notification/title_loc_args", "/apns/payload/aps/alert/title-loc-args"),
+            Map.entry("/notification/body_loc_key", "/apns/payload/aps/alert/loc-key"),
+            Map.entry("/notification/body_loc_args", "/apns/payload/aps/alert/loc-args"),
+            Map.entry("/notification/badge", "/apns/payload/aps/badge"),
+            Map.entry("/content_available", "/apns/payload/aps/content-available"),
+            Map.entry("/mutable_content", "/apns/payload/aps/mutable-content"),
+            Map.entry("/priority", "/android/priority"),
+            Map.entry("/collapse_key", "/android/collapse_key"),
+            Map.entry("/restricted_package_name", "/android/restricted_package_name"),
+            Map.entry("/dry_run", "/" + Push.VALIDATE_ONLY)));
+
     private PushPayloads() {}
 
     /** Wraps a plain text, or takes the platform's own JSON; empty if that is no object. */
@@ -28,6 +54,23 @@ public final class PushPayloads {
         return Optional.of(wrapped);
     }
 
+    /** FCM counts only what one device gets, so its options for each kind of device are left out. */
+    public static boolean fits(String platform, ObjectNode payload) {
+        String counted = Push.isApple(platform)
+                ? payload.toString()
+                : platform.equals("GCM") ? payload.path("data").toString() + payload.path("notification") : "";
+        return counted.getBytes(StandardCharsets.UTF_8).length
+                <= (platform.contains("VOIP") ? VOIP_BYTES_MAX : BYTES_MAX);
+    }
+
+    static Optional<Long> timeToLiveSeconds(String platform, OutboundMessage message) {
+        return Stream.of(platform.replace("GCM", "FCM"), platform)
+                .flatMap(name -> message.attribute("AWS.SNS.MOBILE." + name + ".TTL").stream())
+                .filter(text -> text.matches("\\d{1,9}"))
+                .findFirst()
+                .map(Long::valueOf);
+    }
+
     /** The headers that attributes such as AWS.SNS.MOBILE.APNS.PUSH_TYPE ask for. */
     static Map<String, String> appleHeaders(OutboundMessage message) {
         Map<String, String> headers = new HashMap<>();
@@ -40,10 +83,12 @@ public final class PushPayloads {
         return headers;
     }
 
-    /** Takes fcmV1Message as it is, and the common members of the legacy form. */
+    /** Takes fcmV1Message as it is, and translates the legacy form. */
     private static ObjectNode forFirebase(ObjectNode given) {
         if (given.path("fcmV1Message").path("message") instanceof ObjectNode message) {
-            return message;
+            boolean trial = given.at("/fcmV1Message/validate_only").asBoolean()
+                    || given.at("/fcmV1Message/validateOnly").asBoolean();
+            return trial ? message.put(Push.VALIDATE_ONLY, true) : message;
         }
         ObjectNode message = JsonNodeFactory.instance.objectNode();
         given.path("data")
@@ -55,18 +100,32 @@ public final class PushPayloads {
                                         ? member.getValue().asText()
                                         : member.getValue().toString()));
         for (var member : given.path("notification").properties()) {
-            if (member.getKey().matches("title|body|image")) {
-                message.withObject("/notification").set(member.getKey(), member.getValue());
-            } else if (member.getKey().matches("icon|color|sound|tag|click_action")) {
-                message.withObject("/android/notification").set(member.getKey(), member.getValue());
+            if (member.getKey().matches("icon|color|sound|tag|click_action|(title|body)_loc_(key|args)")) {
+                put(message, "/android/notification/" + member.getKey(), member.getValue());
             }
         }
-        Stream.of("priority", "collapse_key")
-                .filter(given::has)
-                .forEach(name -> message.withObject("/android").set(name, given.get(name)));
+        LEGACY.forEach((from, to) -> put(message, to, given.at(from)));
         if (given.has("time_to_live")) {
             message.withObject("/android").put("ttl", given.path("time_to_live").asLong() + "s");
         }
         return message;
+    }
+
+    /** The legacy form has some lists as JSON in a text, and Apple's numbers as texts or booleans. */
+    private static void put(ObjectNode message, String pointer, JsonNode value) {
+        if (value.isMissingNode()) {
+            return;
+        }
+        ObjectNode parent = message.withObject(pointer.substring(0, pointer.lastIndexOf('/')));
+        String name = pointer.substring(pointer.lastIndexOf('/') + 1);
+        if (name.matches("badge|content-available|mutable-content")) {
+            parent.put(name, value.asInt());
+        } else {
+            parent.set(
+                    name,
+                    name.endsWith("args") && JsonObjects.parseValue(value.asText()) instanceof ArrayNode list
+                            ? list
+                            : value);
+        }
     }
 }

@@ -14,9 +14,11 @@ import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.edge.resource.PolicyCache;
 import io.sluice.node.edge.topic.settings.TopicArns;
 import io.sluice.node.edge.topic.settings.TopicAttributes;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
 import io.sluice.node.model.topic.Subscriber;
 import io.sluice.node.model.topic.TopicSettings;
 import java.time.Instant;
@@ -28,11 +30,24 @@ record SendingTopic(DeliveryParts parts, ResourceId id, TopicSettings settings) 
     private static final Action SEND = Action.of(ResourceKind.QUEUE, "SendMessage");
 
     String arn() {
-        return new TopicArns(parts.region()).of(settings);
+        boolean development = parts.queuePolicies().isEmpty();
+        return new TopicArns(
+                        development
+                                ? settings.attributes().getOrDefault(TopicAttributes.REGION, parts.region())
+                                : parts.region())
+                .of(settings);
     }
 
     String url(String path) {
         return (parts.publicUrl().endsWith("/") ? parts.publicUrl() + path.substring(1) : parts.publicUrl() + path);
+    }
+
+    /** Until all nodes are upgraded, a load balancer may lead to one that serves only the plain path. */
+    String certificateUrl() {
+        return url(
+                parts.router().format(TabletId.CATALOG) >= Format.SEVENTH
+                        ? parts.signer().certificatePath()
+                        : "/SimpleNotificationService.pem");
     }
 
     String signatureVersion() {

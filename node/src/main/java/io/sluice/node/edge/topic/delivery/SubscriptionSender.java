@@ -57,6 +57,7 @@ final class SubscriptionSender implements Sender {
     private final RetryPolicy retries;
     private final int rate;
     private final BiFunction<OutboundMessage, Runnable, CompletableFuture<Answer>> protocol;
+    private volatile long pausedUntilMillis;
 
     SubscriptionSender(SendingTopic topic, TabletId tablet, SubscriptionVersion subscription) {
         this.topic = topic;
@@ -98,6 +99,11 @@ final class SubscriptionSender implements Sender {
     }
 
     @Override
+    public boolean isPaused() {
+        return topic.parts().clockMillis().getAsLong() < pausedUntilMillis;
+    }
+
+    @Override
     public CompletableFuture<Sender.Sent> send(
             OutboundDelivery delivery, JournalBatch stored, long nowMillis, Runnable written) {
         long beganMillis = topic.parts().clockMillis().getAsLong();
@@ -114,6 +120,9 @@ final class SubscriptionSender implements Sender {
             payload.clear();
         }
         return answered.thenCompose(answer -> {
+            if (subscription.subscriber().isHttp() && answer.status() == 429 && answer.pauseMillis() > 0) {
+                pausedUntilMillis = topic.parts().clockMillis().getAsLong() + answer.pauseMillis();
+            }
             AttemptOutcome outcome = switch (answer.verdict()) {
                 case DELIVERED -> AttemptOutcome.DELIVERED;
                 case CAPTURED -> AttemptOutcome.CAPTURED;
@@ -171,7 +180,9 @@ final class SubscriptionSender implements Sender {
                         message.subject(),
                         subscriber.protocol().equals("email")
                                 ? message.text().get()
-                                : message.body().get().toStringUtf8()));
+                                : message.body().get().toStringUtf8(),
+                        message.id() + "." + subscription.id(),
+                        message.payload().getNotification().getUnsubscribeUrl()));
     }
 
     /** A new leader that repeats the last attempt uses the same request id, so the queue gets one copy. */

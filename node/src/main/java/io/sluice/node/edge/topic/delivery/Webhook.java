@@ -41,6 +41,7 @@ final class Webhook {
                 .asBytes();
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("content-type", contentType);
+        headers.put("accept-encoding", "gzip,deflate");
         // Receivers and firewalls look for this name.
         headers.put("user-agent", "Amazon Simple Notification Service Agent");
         headers.put("x-amz-sns-message-type", message.type());

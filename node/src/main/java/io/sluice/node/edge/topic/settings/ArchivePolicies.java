@@ -7,6 +7,7 @@ import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.resource.Notifications;
 import io.sluice.node.model.topic.SubscriptionVersion;
 import io.sluice.node.model.topic.TopicSettings;
+import io.sluice.node.model.topic.WrittenPolicies;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 
@@ -25,14 +26,16 @@ final class ArchivePolicies {
         TopicErrors.require(
                 policy.isEmpty() || (days.matches("[1-9][0-9]{0,2}") && Integer.parseInt(days) <= DAYS_MAX),
                 "ArchivePolicy: " + PERIOD + " must be between 1 and " + DAYS_MAX + " days");
-        return days;
+        return policy.isEmpty() ? "" : days + policy;
     }
 
     static String shownArchive(TopicSettings settings) {
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put(PERIOD, settings.attribute(TopicSettings.ARCHIVE))
-                .toString();
+        String stored = settings.attribute(TopicSettings.ARCHIVE);
+        return WrittenPolicies.text(stored)
+                .orElseGet(() -> JsonNodeFactory.instance
+                        .objectNode()
+                        .put(PERIOD, stored)
+                        .toString());
     }
 
     static String storedReplay(String value) {
@@ -45,7 +48,7 @@ final class ArchivePolicies {
         long from = millis(policy, START);
         long until = policy.has(END) ? millis(policy, END) : Long.MAX_VALUE;
         TopicErrors.require(from <= until, "ReplayPolicy: " + END + " is before " + START);
-        return from + " " + until;
+        return from + " " + until + policy;
     }
 
     static String shownReplay(SubscriptionVersion subscription) {
@@ -56,7 +59,8 @@ final class ArchivePolicies {
         if (subscription.replayUntilMillis() != Long.MAX_VALUE) {
             policy.put(END, Notifications.timestamp(subscription.replayUntilMillis()));
         }
-        return policy.toString();
+        return WrittenPolicies.text(subscription.attribute(SubscriptionVersion.REPLAY_POLICY))
+                .orElseGet(policy::toString);
     }
 
     private static long millis(JsonNode policy, String name) {

@@ -51,6 +51,7 @@ public final class DeliveryPolicies {
                     "http.defaultRequestPolicy: Content-Type set at the Topic DeliveryPolicy level can only"
                             + " be application/json or text/plain.");
             http.put(OVERRIDES, http.path(OVERRIDES).asBoolean());
+            http.properties().removeIf(member -> member.getValue().isNull());
         }
         return policy.toString();
     }

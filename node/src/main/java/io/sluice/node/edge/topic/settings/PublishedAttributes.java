@@ -7,6 +7,7 @@ import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.resource.AttributeNumbers;
 import io.sluice.node.edge.resource.MessageText;
 import io.sluice.node.edge.resource.UserAttribute;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +80,7 @@ public final class PublishedAttributes {
             throw invalid(name, "contains characters that a queue cannot carry.");
         }
         if (number && !AttributeNumbers.isNumber(given.getStringValue())) {
-            throw invalid("Could not cast message attribute '" + name + "' value to number.");
+            throw invalid(whyNoNumber(name, given.getStringValue()));
         }
         return new UserAttribute(name, type, value, binary);
     }
@@ -96,5 +97,15 @@ public final class PublishedAttributes {
 
     private static ApiFailure invalid(String text) {
         return new ApiFailure(ErrorShape.INVALID_PARAMETER_VALUE, text);
+    }
+
+    private static String whyNoNumber(String name, String text) {
+        if (!text.matches("[+-]?\\d{1,200}(\\.\\d{0,200})?([eE][+-]?\\d{1,6})?")) {
+            return "Could not cast message attribute '" + name + "' value to number.";
+        }
+        return "Message attribute '" + name + "' number value [" + text + "] "
+                + (new BigDecimal(text).stripTrailingZeros().precision() > AttributeNumbers.DIGITS_MAX
+                        ? "must have less than 38 precision digits."
+                        : "scale must be 10^-128 and 10^126.");
     }
 }

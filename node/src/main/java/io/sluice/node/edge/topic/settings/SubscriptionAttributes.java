@@ -13,6 +13,7 @@ import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.topic.Subscriber;
 import io.sluice.node.model.topic.SubscriptionVersion;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -26,6 +27,8 @@ public record SubscriptionAttributes(TopicArns arns, Subscriber subscriber) {
     private static final String FILTER = SubscriptionVersion.FILTER_POLICY;
     private static final String SCOPE_DEFAULT = "MessageAttributes";
     private static final String TARGET = "deadLetterTargetArn";
+    private static final List<String> ADDED =
+            List.of("DeliveriesFailed", "DeliveriesWaiting", "LastDeliveryError", "SigningSecret");
 
     public SortedMap<String, String> forSubscribe(ApiCall call, Map<String, String> given) {
         SortedMap<String, String> stored = new TreeMap<>();
@@ -45,7 +48,7 @@ public record SubscriptionAttributes(TopicArns arns, Subscriber subscriber) {
         return value;
     }
 
-    public SortedMap<String, String> show(TopicReply.SubscriptionStatus status) {
+    public SortedMap<String, String> show(TopicReply.SubscriptionStatus status, boolean withAdded) {
         SubscriptionVersion subscription = status.subscription();
         SortedMap<String, String> shown = new TreeMap<>(subscription.attributes());
         shown.put("SubscriptionArn", TopicArns.ofSubscription(arns.of(status.topic()), subscription));
@@ -59,6 +62,9 @@ public record SubscriptionAttributes(TopicArns arns, Subscriber subscriber) {
         shown.remove(SubscriptionVersion.EXPIRY);
         shown.remove(SubscriptionVersion.TOKEN);
         showDeliveries(status, shown);
+        if (!withAdded) {
+            ADDED.forEach(shown::remove);
+        }
         shown.putIfAbsent(RAW, "false");
         if (shown.containsKey(FILTER)) {
             shown.putIfAbsent(SCOPE, SCOPE_DEFAULT);
@@ -113,7 +119,11 @@ public record SubscriptionAttributes(TopicArns arns, Subscriber subscriber) {
     private String check(ApiCall call, String name, Optional<String> given, String unknown) {
         String value = given.orElse("");
         return switch (name) {
-            case RAW -> TopicAttributes.flag(name, value, false);
+            case RAW -> {
+                TopicErrors.require(
+                        !value.isEmpty() || call.isGrpc(), name + ": Invalid value []. Must be true or false.");
+                yield TopicAttributes.flag(name, value, false);
+            }
             case SCOPE ->
                 value.equals(SCOPE_DEFAULT)
                         ? ""
@@ -153,6 +163,9 @@ public record SubscriptionAttributes(TopicArns arns, Subscriber subscriber) {
     }
 
     private String redrive(ApiCall call, String value) {
+        TopicErrors.require(
+                value.isEmpty() || JsonObjects.parse(value).isPresent(),
+                REDRIVE + ": unable to parse RedrivePolicy as JSON");
         JsonNode target = JsonObjects.parseValue(value).path(TARGET);
         TopicErrors.require(target.isTextual(), REDRIVE + ": missing required value");
         String text = arns.complete(call, ResourceKind.QUEUE, target.asText());

@@ -1,11 +1,13 @@
 package io.sluice.node.edge.topic.settings;
 
+import io.sluice.api.v1.SubscribeRequest;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.out.Mailer;
 import io.sluice.node.edge.out.Providers;
 import io.sluice.node.edge.out.Urls;
+import io.sluice.node.edge.resource.Names;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.topic.Subscriber;
@@ -23,23 +25,46 @@ public record SubscriptionEndpoints(TopicArns arns, Providers providers) {
         return PASSWORD.matcher(subscriber.endpoint()).replaceFirst("$1:****@");
     }
 
-    /** Returns the endpoint as it is stored. */
-    public String check(ApiCall call, String protocol, String endpoint) {
+    /** The endpoint as it would be stored, unchecked. */
+    public String complete(ApiCall call, String protocol, String endpoint) {
+        return switch (protocol) {
+            case Subscriber.QUEUE -> arns.complete(call, ResourceKind.QUEUE, endpoint);
+            case Subscriber.STREAM -> arns.complete(call, ResourceKind.STREAM, endpoint);
+            default -> endpoint;
+        };
+    }
+
+    public Subscriber subscriber(ApiCall call, SubscribeRequest request, boolean fifoTopic) {
+        String protocol = request.getProtocol();
+        Subscriber subscriber = new Subscriber(
+                call.account(),
+                call.caller().identity().arn(),
+                protocol,
+                check(call, protocol, complete(call, protocol, request.getEndpoint())),
+                SubscriptionSecrets.newSecret());
+        TopicErrors.require(
+                fifoTopic || !protocol.equals(Subscriber.QUEUE) || !Names.isFifo(subscriber.endpoint()),
+                "Invalid parameter: Endpoint Reason: FIFO SQS Queues can not be subscribed to standard SNS topics");
+        TopicErrors.require(!fifoTopic || !subscriber.isOutside(), "Invalid protocol type: " + protocol);
+        return subscriber;
+    }
+
+    private String check(ApiCall call, String protocol, String endpoint) {
         switch (protocol) {
             case Subscriber.QUEUE -> {
-                return resource(
-                        arns.complete(call, ResourceKind.QUEUE, endpoint), TopicArns::queue, "SQS endpoint ARN");
+                return resource(endpoint, TopicArns::queue, "SQS endpoint ARN");
             }
             case Subscriber.STREAM -> {
-                return resource(
-                        arns.complete(call, ResourceKind.STREAM, endpoint), TopicArns::stream, "Kinesis endpoint ARN");
+                return resource(endpoint, TopicArns::stream, "Kinesis endpoint ARN");
             }
             case "http", "https" -> {
                 TopicErrors.require(
                         endpoint.startsWith(protocol + "://"), "Endpoint must match the specified protocol");
                 if (!providers.mayPost(
                         Urls.parse(endpoint).orElseThrow(() -> TopicErrors.invalid("Unreachable Endpoint")))) {
-                    throw new ApiFailure(ErrorShape.ACCESS_DENIED, "Not authorized to subscribe internal endpoints");
+                    throw new ApiFailure(
+                            ErrorShape.ACCESS_DENIED,
+                            "Not authorized to subscribe internal endpoints; see topics.allowedNetworks");
                 }
             }
             case "email", "email-json" -> TopicErrors.require(Mailer.isAddress(endpoint), "Email address");

@@ -16,16 +16,20 @@ import java.util.TreeMap;
 
 /** Validates and shows the attributes of topics. A stored value is empty if it is the default. */
 public final class TopicAttributes {
-    static final String POLICY = TopicSettings.POLICY;
+    public static final String POLICY = TopicSettings.POLICY;
     public static final String DATA_PROTECTION = "DataProtectionPolicy";
     public static final String SIGNATURE_VERSION = "SignatureVersion";
 
     /** Not on AWS: {@code false} leaves the signature out of envelopes, which saves a millisecond per message. */
+
+    /** Never shown. The region in the envelopes of a topic that was created in another than the cluster's. */
+    public static final String REGION = "Region";
+
     public static final String SIGN_ENVELOPES = "SignEnvelopes";
 
     public static final int SIZE_BYTES_MAX = 1 << 20;
     private static final int SIZE_BYTES_MIN = 1024;
-    private static final int VALUE_BYTES_MAX = 30_720;
+    public static final int VALUE_BYTES_MAX = 30_720;
     private static final int DISPLAY_NAME_CHARS_MAX = 100;
     private static final String FEEDBACK = "(HTTP|Firehose|Lambda|Application|SQS)";
     private static final Set<String> FIFO_ONLY =
@@ -85,8 +89,9 @@ public final class TopicAttributes {
                 "EffectiveDeliveryPolicy",
                 DeliveryPolicies.effectiveOfTopic(settings.attribute(DeliveryPolicies.ATTRIBUTE)));
         shown.putIfAbsent("DisplayName", "");
-        shown.putIfAbsent(POLICY, DEFAULT_POLICY.replace("${arn}", arn).replace("${account}", settings.account()));
+        shown.putIfAbsent(POLICY, defaultPolicy(arn, settings.account()));
         shown.remove(DATA_PROTECTION);
+        shown.remove(REGION);
         if (settings.archiveMillis() > 0) {
             shown.put(TopicSettings.ARCHIVE, ArchivePolicies.shownArchive(settings));
             shown.put("BeginningArchiveTime", Notifications.timestamp(topic.archiveMillis()));
@@ -144,5 +149,9 @@ public final class TopicAttributes {
         }
         TopicErrors.require(name.matches(FEEDBACK + "(Success|Failure)FeedbackRoleArn"), unknown);
         return value;
+    }
+
+    public static String defaultPolicy(String arn, String account) {
+        return DEFAULT_POLICY.replace("${arn}", arn).replace("${account}", account);
     }
 }

@@ -12,6 +12,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.sluice.node.edge.call.CallMemory;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.util.Arrays;
 import java.util.Base64;
 
 /** The differences between JSON and CBOR: blobs and timestamps. {@link DocumentCodec} handles everything else. */
@@ -35,7 +36,12 @@ enum Syntax {
                                 + " expected a multiple of 4 bytes but found: " + text.length());
             }
             try {
-                return UnsafeByteOperations.unsafeWrap(Base64.getDecoder().decode(text));
+                byte[] bytes = Base64.getDecoder().decode(text);
+                byte[] padded = Arrays.copyOfRange(bytes, bytes.length - bytes.length % 3, bytes.length);
+                if (!text.endsWith(Base64.getEncoder().encodeToString(padded))) {
+                    throw new MalformedInputException("Invalid last non-pad Base64 character detected");
+                }
+                return UnsafeByteOperations.unsafeWrap(bytes);
             } catch (IllegalArgumentException noBase64) {
                 throw new MalformedInputException(
                         "'" + TypeMismatch.cut(text) + "' can not be converted to a Blob: Invalid Base64 character");

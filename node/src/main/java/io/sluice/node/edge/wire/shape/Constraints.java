@@ -84,7 +84,7 @@ public final class Constraints {
                     .ifPresent(pattern -> broken.add(rule(pattern)));
             broken.addAll(outside(text.length(), said.codePointCount(0, said.length()), "length"));
             if (!text.values().isEmpty() && !text.values().contains(said)) {
-                broken.add("Member must satisfy enum value set: " + text.values());
+                broken.add("Member must satisfy enum value set: " + inServiceOrder(text.values()));
             }
         } else if (shape instanceof Shape.Whole whole && value instanceof Value.Whole given) {
             broken.addAll(outside(whole.range(), given.number(), "value"));
@@ -181,5 +181,10 @@ public final class Constraints {
 
     private static String lowerFirst(String name) {
         return name.substring(0, 1).toLowerCase(Locale.ROOT) + name.substring(1);
+    }
+
+    /** The service lists the modes of a stream otherwise than its model. */
+    private static List<String> inServiceOrder(List<String> values) {
+        return values.contains("ON_DEMAND") ? values.stream().sorted().toList() : values;
     }
 }

@@ -47,6 +47,10 @@ public final class Models {
         return read("dynamodb.json");
     }
 
+    public static ServiceModel sts() {
+        return read("sts.json");
+    }
+
     static ServiceModel read(String file) {
         try (InputStream in = Models.class.getResourceAsStream(file)) {
             return new Models(new ObjectMapper().readTree(Objects.requireNonNull(in, file))).service();

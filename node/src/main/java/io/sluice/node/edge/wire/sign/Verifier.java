@@ -97,8 +97,8 @@ public final class Verifier {
 
     private Optional<ApiError> scopeProblem(SignedRequest signed, String service) {
         if (!signed.region().equals(settings.region())) {
-            return Optional.of(SignatureErrors.invalid(
-                    "Credential should be scoped to a valid region, not '" + signed.region() + "'."));
+            return Optional.of(SignatureErrors.invalid("Credential should be scoped to a valid region, not '"
+                    + signed.region() + "'. This cluster's edge.region is " + settings.region() + "."));
         }
         return signed.service().equals(service)
                 ? Optional.empty()

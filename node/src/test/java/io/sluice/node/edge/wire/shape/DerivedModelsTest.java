@@ -68,12 +68,13 @@ final class DerivedModelsTest {
                 published("sns.json"),
                 published("kinesis.json"),
                 published("dynamodb.json"),
+                published("sts.json"),
                 "--query",
                 "sqs=" + published("sqs-query.json"));
 
         assertThat(ended.output()).isEmpty();
         assertThat(ended.code()).isZero();
-        for (String model : List.of("sqs.json", "sns.json", "kinesis.json", "dynamodb.json")) {
+        for (String model : List.of("sqs.json", "sns.json", "kinesis.json", "dynamodb.json", "sts.json")) {
             assertThat(target.resolve(model)).hasSameTextualContentAs(DERIVED.resolve(model));
         }
     }

@@ -1,0 +1,35 @@
+package io.sluice.client.cli.apply;
+
+import io.sluice.client.cli.support.Cluster;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code sluice apply}. */
+@Command(
+        name = "apply",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Creates and changes the queues, topics, streams and keys of a YAML file.",
+            "What the file does not name stays as it is. sluice export writes such a file."
+        })
+public final class ApplyCommand implements Callable<Integer> {
+    @Mixin
+    private Cluster cluster;
+
+    @Parameters(paramLabel = "FILE", description = "The resources.")
+    private Path file;
+
+    @Option(names = "--dry-run", description = "Only check the file, and print what would change.")
+    private boolean dryRun;
+
+    @Override
+    public Integer call() throws IOException {
+        ResourceFile resources = ResourceFile.read(file);
+        return cluster.run((client, out) -> resources.apply(client, out, dryRun));
+    }
+}

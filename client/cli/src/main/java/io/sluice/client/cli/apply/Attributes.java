@@ -1,0 +1,90 @@
+package io.sluice.client.cli.apply;
+
+import io.sluice.client.DefinitionClient;
+import io.sluice.client.SluiceException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** The attributes that a file gives a queue, a topic or a subscription, checked by the cluster. */
+final class Attributes {
+    private final Map<String, String> wanted = new TreeMap<>();
+    private final Function<Map<String, String>, DefinitionClient.Valid> check;
+    private final DefinitionClient.Valid valid;
+
+    Attributes(
+            Plan plan,
+            YamlValue resource,
+            Map<String, String> implied,
+            Function<Map<String, String>, DefinitionClient.Valid> check) {
+        this.check = check;
+        List<YamlValue> given = resource.member("attributes").members();
+        wanted.putAll(implied);
+        given.forEach(attribute -> wanted.put(attribute.name(), value(plan, attribute)));
+        try {
+            valid = check.apply(wanted);
+        } catch (SluiceException.Rejected refused) {
+            throw culprit(resource, given, implied, refused).wrong(String.valueOf(refused.getMessage()));
+        }
+    }
+
+    Map<String, String> wanted() {
+        return new TreeMap<>(wanted);
+    }
+
+    String identifier() {
+        return valid.identifier();
+    }
+
+    /** Those that the resource does not have yet. The cluster may show a value otherwise than it was written. */
+    Map<String, String> missingFrom(Map<String, String> current) {
+        Map<String, String> missing = wanted();
+        missing.entrySet().removeIf(one -> means(one.getKey(), one.getValue(), current.getOrDefault(one.getKey(), "")));
+        return missing;
+    }
+
+    private boolean means(String name, String value, String current) {
+        if (JsonText.meaning(value).equals(JsonText.meaning(current))) {
+            return true;
+        }
+        Map<String, String> other = wanted();
+        other.put(name, current);
+        other.remove(name, "");
+        try {
+            return check.apply(other)
+                    .attributes()
+                    .getOrDefault(name, "")
+                    .equals(valid.attributes().getOrDefault(name, ""));
+        } catch (SluiceException.Rejected conflicts) {
+            return false;
+        }
+    }
+
+    private static String value(Plan plan, YamlValue attribute) {
+        String text = attribute.textOrJson();
+        return attribute.name().equals(JsonText.REDRIVE_POLICY)
+                ? JsonText.withTarget(text, target -> plan.deadLetterArn(attribute, target))
+                : text;
+    }
+
+    /** Adds the attributes one by one until the same refusal comes. */
+    private YamlValue culprit(
+            YamlValue resource, List<YamlValue> given, Map<String, String> implied, Exception refusal) {
+        Map<String, String> tried = new TreeMap<>(implied);
+        YamlValue last = resource;
+        for (YamlValue next : given) {
+            try {
+                var unused = check.apply(tried);
+            } catch (SluiceException.Rejected refused) {
+                if (Objects.equals(refused.getMessage(), refusal.getMessage())) {
+                    break;
+                }
+            }
+            tried.put(next.name(), wanted.getOrDefault(next.name(), ""));
+            last = next;
+        }
+        return last;
+    }
+}

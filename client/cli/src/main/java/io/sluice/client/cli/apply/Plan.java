@@ -1,0 +1,111 @@
+package io.sluice.client.cli.apply;
+
+import com.google.common.base.Suppliers;
+import io.sluice.client.SluiceClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** The changes that a file asks for, in an order in which they can be made. Planning changes nothing. */
+final class Plan {
+    private final SluiceClient client;
+    private final List<Change> changes = new ArrayList<>();
+    private final Names queues;
+    private final Names streams;
+
+    /** One line of the output, and the call that makes it true. */
+    record Change(YamlValue place, String description, Runnable action) {}
+
+    /** The resources of a kind in the file and in the cluster. A kind that the file does not use is not listed. */
+    record Names(String kind, Set<String> declared, Supplier<Set<String>> existing) {
+        Names(String kind, YamlValue section, Supplier<List<String>> list) {
+            this(
+                    kind,
+                    section.members().stream().map(YamlValue::name).collect(Collectors.toSet()),
+                    Suppliers.memoize(
+                            () -> list.get().stream().map(Plan::nameOf).collect(Collectors.toSet())));
+        }
+
+        boolean exists(String name) {
+            return existing.get().contains(name);
+        }
+
+        void requireKnown(YamlValue place, String name) {
+            place.require(
+                    declared.contains(name) || exists(name),
+                    "neither the file nor the cluster has the " + kind + " " + name);
+        }
+    }
+
+    Plan(SluiceClient client, YamlValue file) {
+        this.client = client;
+        this.queues =
+                new Names("queue", file.member("queues"), () -> client.queues().listQueues(""));
+        this.streams = new Names("stream", file.member("streams"), client.streams()::listStreams);
+    }
+
+    /** The end of an ARN or a URL. */
+    static String nameOf(String identifier) {
+        return identifier.substring(Math.max(identifier.lastIndexOf(':'), identifier.lastIndexOf('/')) + 1);
+    }
+
+    SluiceClient client() {
+        return client;
+    }
+
+    Names queues() {
+        return queues;
+    }
+
+    Names streams() {
+        return streams;
+    }
+
+    List<Change> changes() {
+        return changes;
+    }
+
+    void add(YamlValue place, String description, Runnable action) {
+        changes.add(new Change(place, description, action));
+    }
+
+    /** Adds nothing if the resource has all these tags. */
+    void addTags(
+            YamlValue place, String what, Supplier<Map<String, String>> current, Consumer<Map<String, String>> tag) {
+        Map<String, String> missing = tags(place);
+        if (!missing.isEmpty()) {
+            current.get().forEach(missing::remove);
+        }
+        if (!missing.isEmpty()) {
+            add(place, "tag " + what + ": " + String.join(", ", missing.keySet()), () -> tag.accept(missing));
+        }
+    }
+
+    static Map<String, String> tags(YamlValue resource) {
+        Map<String, String> tags = new TreeMap<>();
+        resource.member("tags").members().forEach(tag -> tags.put(tag.name(), tag.text()));
+        return tags;
+    }
+
+    /** The ARN of a dead-letter queue, which must be of the caller's account. */
+    String deadLetterArn(YamlValue place, String nameOrArn) {
+        String name = nameOf(nameOrArn);
+        queues.requireKnown(place, name);
+        String arn = place.blame(() -> client.definitions().checkQueue(name, implied(name, "FifoQueue"), Map.of()))
+                .identifier();
+        place.require(
+                nameOrArn.equals(name) || nameOrArn.equals(arn),
+                "the ARN of that queue is " + arn + "; its name is enough");
+        return arn;
+    }
+
+    /** What the name of a queue or a topic says. */
+    static Map<String, String> implied(String name, String fifoAttribute) {
+        return name.endsWith(".fifo") ? Map.of(fifoAttribute, "true") : Map.of();
+    }
+}

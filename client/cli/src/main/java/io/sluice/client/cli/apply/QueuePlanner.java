@@ -1,0 +1,56 @@
+package io.sluice.client.cli.apply;
+
+import io.sluice.client.QueueClient;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Plans the section {@code queues}. */
+record QueuePlanner(Plan plan, QueueClient queues) {
+    /** Attributes are changed when all queues exist, so that a dead-letter queue may stand anywhere. */
+    void addAll(YamlValue section) {
+        List<Runnable> changes = section.members().stream().map(this::add).toList();
+        changes.forEach(Runnable::run);
+    }
+
+    private Runnable add(YamlValue queue) {
+        queue.allowOnly("attributes", "tags");
+        String name = queue.name();
+        Map<String, String> tags = Plan.tags(queue);
+        Attributes attributes = new Attributes(
+                plan,
+                queue,
+                Plan.implied(name, "FifoQueue"),
+                given -> plan.client().definitions().checkQueue(name, given, tags));
+        JsonText.parse(attributes.wanted().getOrDefault(JsonText.REDRIVE_POLICY, ""))
+                .ifPresent(policy -> queue.member("attributes")
+                        .member(JsonText.REDRIVE_POLICY)
+                        .require(
+                                policy.path(JsonText.REDRIVE_TARGET).asText().endsWith(".fifo")
+                                        == name.endsWith(".fifo"),
+                                "a queue and its dead-letter queue are both FIFO or both standard"));
+        if (plan.queues().exists(name)) {
+            plan.addTags(queue, "queue " + name, () -> queues.tags(name), missing -> queues.tag(name, missing));
+            return () -> change(queue, attributes.missingFrom(current(name)));
+        }
+        Map<String, String> initial = attributes.wanted();
+        initial.remove(JsonText.REDRIVE_POLICY);
+        plan.add(queue, "create queue " + name, () -> queues.createQueue(name, initial, tags));
+        return () -> change(queue, attributes.missingFrom(initial));
+    }
+
+    private Map<String, String> current(String name) {
+        Map<String, String> current = new TreeMap<>(queues.attributes(name, List.of("All")));
+        current.put("FifoQueue", Boolean.toString(name.endsWith(".fifo")));
+        return current;
+    }
+
+    private void change(YamlValue queue, Map<String, String> missing) {
+        if (!missing.isEmpty()) {
+            plan.add(
+                    queue,
+                    "change queue " + queue.name() + ": " + String.join(", ", missing.keySet()),
+                    () -> queues.setAttributes(queue.name(), missing));
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package io.sluice.client.cli.apply;
+
+import io.sluice.client.SluiceClient;
+import io.sluice.client.SluiceException;
+import io.sluice.client.cli.support.Fields;
+import io.sluice.client.cli.support.Output;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** A YAML file of queues, topics, streams and access keys. */
+public final class ResourceFile {
+    private final YamlValue root;
+
+    private ResourceFile(YamlValue root) {
+        this.root = root;
+    }
+
+    public static ResourceFile read(Path file) throws IOException {
+        YamlValue root = YamlValue.read(file);
+        root.allowOnly("queues", "topics", "streams", "keys");
+        return new ResourceFile(root);
+    }
+
+    /** Checks the whole file, and only then makes and prints each change. */
+    public void apply(SluiceClient client, Output out, boolean dryRun) {
+        Plan plan = new Plan(client, root);
+        new QueuePlanner(plan, client.queues()).addAll(root.member("queues"));
+        root.member("streams").members().forEach(new StreamPlanner(plan, client.streams())::add);
+        new TopicPlanner(plan, client.topics()).addAll(root.member("topics"));
+        new KeyPlanner(plan, client.keys()).addAll(root.member("keys"));
+
+        for (Plan.Change change : plan.changes()) {
+            if (!dryRun) {
+                make(change);
+            }
+            out.print(
+                    () -> Fields.of("change", change.description(), "made", !dryRun),
+                    () -> (dryRun ? "would " : "") + change.description());
+        }
+        if (plan.changes().isEmpty() && !out.json()) {
+            out.text("nothing to change");
+        }
+    }
+
+    private static void make(Plan.Change change) {
+        try {
+            change.action().run();
+        } catch (SluiceException.Rejected e) {
+            throw change.place().wrong("cannot " + change.description() + ": " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,165 @@
+package io.sluice.client.cli.apply;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.sluice.client.SluiceException;
+import io.sluice.client.cli.support.CommandFailure;
+import io.sluice.client.cli.support.ExitCode;
+import io.sluice.client.file.SavedText;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+
+/**
+ * A value of a YAML file that knows its place, for errors. Scalars are taken as they are written, so {@code 007} and
+ * {@code no} stay texts.
+ *
+ * @param name its key, or that of its list
+ * @param node null if the file does not have it
+ */
+record YamlValue(Path file, int line, String name, @Nullable Node node) {
+    private static final Pattern JSON_LITERAL =
+            Pattern.compile("true|false|null|-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d+)?");
+    private static final int JSON_CHARS_MAX = 256 * 1024;
+    private static final int JSON_DEPTH_MAX = 50;
+    private static final int ALIASES_MAX = 10_000;
+
+    static YamlValue read(Path file) throws IOException {
+        LoaderOptions options = new LoaderOptions();
+        options.setMergeOnCompose(true);
+        options.setMaxAliasesForCollections(ALIASES_MAX);
+        try {
+            return new YamlValue(
+                    file, 1, "the file", new Yaml(options).compose(new StringReader(SavedText.read(file))));
+        } catch (MarkedYAMLException e) {
+            String cause = (e.getContext() == null ? "" : e.getContext() + ", ") + e.getProblem();
+            throw new YamlValue(file, e.getProblemMark().getLine() + 1, "invalid YAML", null).wrong(cause);
+        } catch (YAMLException e) {
+            throw new IOException(file + ": invalid YAML: " + e.getMessage(), e);
+        }
+    }
+
+    CommandFailure wrong(String cause) {
+        return new CommandFailure(ExitCode.ERROR, file + ", line " + line + ": " + name + ": " + cause);
+    }
+
+    /** Makes a call whose refusal is this value's fault. */
+    <T> T blame(Supplier<T> call) {
+        try {
+            return call.get();
+        } catch (SluiceException.Rejected | IllegalArgumentException e) {
+            throw wrong(String.valueOf(e.getMessage()));
+        }
+    }
+
+    boolean isGiven() {
+        return node != null && !node.getTag().equals(Tag.NULL);
+    }
+
+    /** The values of a mapping, in the file's order. */
+    List<YamlValue> members() {
+        if (!(node instanceof MappingNode mapping)) {
+            require(!isGiven(), "expected lines of the form 'name: value'");
+            return List.of();
+        }
+        Map<String, YamlValue> members = new LinkedHashMap<>();
+        for (NodeTuple pair : mapping.getValue()) {
+            YamlValue key = child(pair.getKeyNode());
+            YamlValue member = new YamlValue(file, key.line, key.text(), pair.getValueNode());
+            member.require(members.putIfAbsent(member.name, member) == null, "appears twice");
+        }
+        return List.copyOf(members.values());
+    }
+
+    YamlValue member(String key) {
+        return members().stream()
+                .filter(member -> member.name.equals(key))
+                .findFirst()
+                .orElse(new YamlValue(file, line, key, null));
+    }
+
+    void allowOnly(String... keys) {
+        members()
+                .forEach(member -> member.require(
+                        List.of(keys).contains(member.name), "unknown key; expected " + String.join(", ", keys)));
+    }
+
+    /** A single value counts as a list of one. */
+    List<YamlValue> elements() {
+        return node instanceof SequenceNode list
+                ? list.getValue().stream().map(this::child).toList()
+                : isGiven() ? List.of(this) : List.of();
+    }
+
+    String text() {
+        if (!(node instanceof ScalarNode scalar)) {
+            throw wrong(node == null ? "is missing" : "expected a single value");
+        }
+        return scalar.getValue();
+    }
+
+    <T> Optional<T> ifGiven(Function<YamlValue, T> read) {
+        return isGiven() ? Optional.of(read.apply(this)) : Optional.empty();
+    }
+
+    int number(int min, int max) {
+        int number = text().matches("\\d{1,9}") ? Integer.parseInt(text()) : -1;
+        require(number >= min && number <= max, "must be a whole number from " + min + " to " + max);
+        return number;
+    }
+
+    boolean flag() {
+        require(text().matches("(?i)true|false"), "must be true or false");
+        return Boolean.parseBoolean(text());
+    }
+
+    /** A mapping or a list as JSON, and anything else as its text. */
+    String textOrJson() {
+        return node instanceof ScalarNode
+                ? text()
+                : appendJson(new StringBuilder(), 0).toString();
+    }
+
+    void require(boolean condition, String cause) {
+        if (!condition) {
+            throw wrong(cause);
+        }
+    }
+
+    private StringBuilder appendJson(StringBuilder json, int depth) {
+        require(depth <= JSON_DEPTH_MAX && json.length() <= JSON_CHARS_MAX, "is too large or too deeply nested");
+        if (node instanceof ScalarNode scalar) {
+            return json.append(
+                    scalar.isPlain() && JSON_LITERAL.matcher(text()).matches() ? text() : TextNode.valueOf(text()));
+        }
+        boolean mapping = node instanceof MappingNode;
+        String separator = "";
+        json.append(mapping ? '{' : '[');
+        for (YamlValue part : mapping ? members() : elements()) {
+            part.appendJson(json.append(separator).append(mapping ? TextNode.valueOf(part.name) + ":" : ""), depth + 1);
+            separator = ",";
+        }
+        return json.append(mapping ? '}' : ']');
+    }
+
+    private YamlValue child(Node inner) {
+        return new YamlValue(file, inner.getStartMark().getLine() + 1, name, inner);
+    }
+}

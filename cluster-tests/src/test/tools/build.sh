@@ -1,0 +1,23 @@
+#!/usr/bin/env bash
+# Installs other people's tools for the tests of the release profile, in cluster-tests/target/tools: about 3 GB.
+set -euo pipefail
+cd "$(dirname "$0")"
+
+readonly target=$PWD/../../../target/tools
+readonly plugin=org.apache.maven.plugins:maven-dependency-plugin:3.9.0
+mkdir -p "$target"
+
+[[ -d $target/conda ]] || micromamba create --yes --quiet --prefix "$target/conda" --channel conda-forge \
+    opentofu terraform-provider-aws kubernetes-helm
+python3 -m pip install --quiet --upgrade --target "$target/python" 'async-kinesis[dynamodb]==3.0.1'
+npm install --silent --no-audit --no-fund --prefix "$target/node" lifion-kinesis@1.3.3
+
+../../../../mvnw -B -q -f "$PWD/pom.xml" -DoutputDirectory="$target/binder" "$plugin:copy-dependencies"
+javac -proc:none -cp "$target/binder/*" -d "$target/binder" BinderConsumer.java
+
+if [[ ! -d $target/debezium-server ]]; then
+    ../../../../mvnw -B -q -f "$PWD/pom.xml" -DoutputDirectory="$target" "$plugin:copy" \
+        -Dartifact=io.debezium:debezium-server-dist:3.6.1.Final:tar.gz
+    tar -xzf "$target"/debezium-server-dist-*.tar.gz -C "$target"
+    rm "$target"/debezium-server-dist-*.tar.gz
+fi

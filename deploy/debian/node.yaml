@@ -1,0 +1,11 @@
+# One node on loopback. /opt/sluice/config/node.yaml explains every setting, and /opt/sluice/node/docs/cluster.md how
+# to set up three machines. Name all members before the first start.
+nodeId: n1
+dataDir: /var/lib/sluice
+cluster:
+  members:
+    - {id: n1, host: 127.0.0.1, grpcPort: 4565, httpPort: 4566, peerPort: 4567, raftPort: 4568}
+access:
+  mode: keys
+http:
+  metricsNeedKey: true

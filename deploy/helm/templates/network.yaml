@@ -1,0 +1,40 @@
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "sluice.name" . }}
+  labels: {{ include "sluice.labels" . }}
+spec:
+  selector: {{ include "sluice.labels" . }}
+  ports:
+    - {name: grpc, port: 4565}
+    - {name: http, port: 4566}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "sluice.name" . }}-peers
+  labels: {{ include "sluice.labels" . }}
+spec:
+  clusterIP: None
+  # Nodes become ready only after they have found each other.
+  publishNotReadyAddresses: true
+  selector: {{ include "sluice.labels" . }}
+  ports:
+    - {name: peer, port: 4567}
+    - {name: raft, port: 4568}
+---
+# The ports between nodes ask for no access key.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: {{ include "sluice.name" . }}
+  labels: {{ include "sluice.labels" . }}
+spec:
+  podSelector:
+    matchLabels: {{ include "sluice.labels" . }}
+  ingress:
+    - ports: [{port: 4565}, {port: 4566}]
+    - ports: [{port: 4567}, {port: 4568}]
+      from:
+        - podSelector:
+            matchLabels: {{ include "sluice.labels" . }}

@@ -1,0 +1,70 @@
+package io.sluice.node.app;
+
+import io.sluice.node.app.config.ConfigException;
+import io.sluice.node.app.config.ConfigLoader;
+import io.sluice.node.app.config.NodeConfig;
+import io.sluice.node.storage.rocks.NativeLibrary;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** The node of {@code sluice dev}, which runs in the JVM of the command line. That finds this class by its name. */
+public final class DevNode {
+    private static final String PREPARING = "the resources of the file are being created";
+    private static final long POLL_MILLIS = 5;
+    private static final Duration START_MAX = Duration.ofMinutes(2);
+
+    private DevNode() {}
+
+    /**
+     * Returns when the node is ready. It stops with the JVM.
+     *
+     * @param variables the configuration, as environment variables
+     * @param prepare runs when the node serves calls, but does not yet say that it is ready
+     * @param cleanUp runs when it has stopped
+     * @throws IOException with a message for the user
+     */
+    public static void start(Map<String, String> variables, InetAddress apis, Runnable prepare, Runnable cleanUp)
+            throws IOException, InterruptedException {
+        AtomicReference<Runnable> stop = new AtomicReference<>(() -> {});
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(
+                        () -> List.of(Objects.requireNonNull(stop.get()), LogSetup::stop, cleanUp)
+                                .forEach(Runnable::run),
+                        "node-stop"));
+        var unused = CompletableFuture.runAsync(NativeLibrary::load);
+        AtomicBoolean prepared = new AtomicBoolean();
+        try {
+            NodeConfig config = new ConfigLoader(variables).load(Optional.empty());
+            LogSetup.start(config.logging());
+            Fatal fatal = new Fatal(System.err, Runtime.getRuntime()::halt);
+            Thread.setDefaultUncaughtExceptionHandler(fatal::uncaught);
+            Node node = new Node(config, Optional.empty(), Main.version(), fatal);
+            stop.set(node::stop);
+            node.startAlone(apis, () -> prepared.get() ? Optional.empty() : Optional.of(PREPARING));
+            awaitServing(node);
+        } catch (ConfigException | StartException | CancellationException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+        prepare.run();
+        prepared.set(true);
+    }
+
+    private static void awaitServing(Node node) throws InterruptedException, IOException {
+        long beganNanos = System.nanoTime();
+        while (!node.reasonsNotReady().equals(List.of(PREPARING))) {
+            if (System.nanoTime() - beganNanos > START_MAX.toNanos()) {
+                throw new IOException("the node does not become ready: " + node.reasonsNotReady());
+            }
+            Thread.sleep(POLL_MILLIS);
+        }
+    }
+}
