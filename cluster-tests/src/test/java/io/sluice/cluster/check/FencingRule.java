@@ -14,7 +14,8 @@ final class FencingRule implements Rule {
         }
         for (MessageTimeline story : stories.all()) {
             boolean onlyOutdated = story.isMaybeDeleted()
-                    && story.places().stream().anyMatch(place -> !place.sequence().isEmpty())
+                    && story.places().stream()
+                            .anyMatch(place -> !place.sequence().isEmpty())
                     && !stories.isMaybePurged(story)
                     && story.deletes().stream()
                             .filter(delete -> delete.call().mayHaveActed())

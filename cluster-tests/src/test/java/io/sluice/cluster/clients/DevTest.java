@@ -39,6 +39,11 @@ final class DevTest {
     }
 
     @Test
+    void aPageOfAnotherSiteCanNeitherReadNorChange() throws IOException {
+        Browser.run("other-site.js", SLUICE.endpoint());
+    }
+
+    @Test
     void theResourcesOfTheFileAreConnected() {
         sluice("stream", "put", "clicks", "{\"page\": \"home\"}", "{\"page\": \"checkout\"}");
 

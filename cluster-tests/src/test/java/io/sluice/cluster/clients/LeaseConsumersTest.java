@@ -14,8 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -24,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Consumers of streams that keep their leases in tables with other expressions than the KCL's. */
 @Tag("release")
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
 final class LeaseConsumersTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.shared();

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.cluster.harness.Prerequisites;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Builds the packages and runs them outside the checkout. {@code InstallTest} does that for the tar. */
 @Tag("release")
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
 final class PackagesTest {
     @Test
     void theImageTheChartAndTheDebianPackageCarryAMessage(@TempDir Path output) {

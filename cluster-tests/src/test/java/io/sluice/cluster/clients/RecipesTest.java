@@ -12,15 +12,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The recipes of the manual, with the files of {@code deploy/examples}. */
 @Tag("release")
 @Order(ClustersInTurn.KILLS_NODES)
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
 final class RecipesTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.shared();

@@ -18,7 +18,10 @@ public enum SharedCluster {
                         .with("SLUICE_EDGE_PAUSE_AFTER_PURGE", "always")
                         .with("SLUICE_EDGE_PAUSE_AFTER_DELETION", "always");
             case WITH_KEYS ->
-                ClusterPlan.ofThree().withKeys(AccessKeys.rootKey()).with("SLUICE_HTTP_METRICS_NEED_KEY", "true");
+                ClusterPlan.ofThree()
+                        .withKeys(AccessKeys.rootKey())
+                        .with("SLUICE_HTTP_METRICS_NEED_KEY", "true")
+                        .with("SLUICE_TOPICS_ALLOWED_NETWORKS", "[127.0.0.1/32]");
             case SHORT_LOGS ->
                 ClusterPlan.ofThree()
                         .with("SLUICE_RAFT_SNAPSHOT_ENTRIES", "100")

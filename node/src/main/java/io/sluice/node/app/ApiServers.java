@@ -2,6 +2,7 @@ package io.sluice.node.app;
 
 import com.google.common.collect.Streams;
 import io.grpc.BindableService;
+import io.grpc.ServerServiceDefinition;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sluice.node.app.config.NodeConfig;
@@ -17,7 +18,6 @@ import io.sluice.node.edge.admin.AdminBinder;
 import io.sluice.node.edge.admin.AdminEndpoint;
 import io.sluice.node.edge.admin.BackupEndpoint;
 import io.sluice.node.edge.admin.ClusterEndpoint;
-import io.sluice.node.edge.admin.LastBackup;
 import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallIds;
@@ -28,6 +28,7 @@ import io.sluice.node.edge.keys.AccessKeyOperations;
 import io.sluice.node.edge.keys.IdentityEndpoint;
 import io.sluice.node.edge.out.ProviderClients;
 import io.sluice.node.edge.out.Providers;
+import io.sluice.node.edge.overview.OverviewEndpoint;
 import io.sluice.node.edge.queue.Pauses;
 import io.sluice.node.edge.queue.QueueEndpoint;
 import io.sluice.node.edge.queue.message.Receipts;
@@ -44,6 +45,8 @@ import io.sluice.node.edge.topic.TopicEndpoint;
 import io.sluice.node.edge.topic.delivery.DeliveryParts;
 import io.sluice.node.edge.topic.delivery.EnvelopeSigner;
 import io.sluice.node.edge.topic.delivery.TopicFanouts;
+import io.sluice.node.edge.wire.AllowedOrigins;
+import io.sluice.node.edge.wire.JsonApi;
 import io.sluice.node.edge.wire.Proxies;
 import io.sluice.node.edge.wire.WireEndpoint;
 import io.sluice.node.edge.wire.shape.Models;
@@ -89,23 +92,14 @@ final class ApiServers {
         EdgeConfig edge = NodeSettings.edge(config, http.bindAddress(), ConnectionBudget.ofProcess());
         CompletableFuture<List<ServiceModel>> models = CompletableFuture.supplyAsync(
                 () -> List.of(Models.sqs(), Models.sns(), Models.kinesis(), Models.dynamodb(), Models.sts()));
-        ScheduledThreadPoolExecutor timer = timer(shutdown);
+
         SecureRandom random = new SecureRandom();
-        CallIds ids = new CallIds(random);
+
         PeriodicTasks tasks = new PeriodicTasks(LOG);
         shutdown.add("edge-rounds", tasks::close);
         AccessSetup access = AccessSetup.of(config, edge, dataDir, running, random, tasks);
         Authenticator callers = known(tls, edge.account(), NodeSettings.scopes(config.tls()), access.callers());
-        ServiceParts parts = new ServiceParts(
-                running.router(),
-                edge.region(),
-                callers,
-                ids,
-                edge.times(),
-                node -> running.members().address(node).grpc(),
-                timer,
-                running.clock()::millis,
-                running.memory());
+        ServiceParts parts = parts(edge, running, callers, new CallIds(random), timer(shutdown));
         MemoryMeters.register(running.memory(), meters);
         tasks.every(TimeUnit.SECONDS.toMillis(1), "memory-budget", running.memory()::tick);
         http.metricsAccess().use(access.callers(), edge.account());
@@ -121,57 +115,86 @@ final class ApiServers {
         ItemEndpoint items = new ItemEndpoint(parts);
         IdentityEndpoint identity = new IdentityEndpoint(parts);
         ApiMetrics metrics = new ApiMetrics(meters);
-        EdgeServer server = new EdgeServer(
-                edge,
-                tls,
-                List.of(
-                        queues,
-                        topics,
-                        streams,
-                        groups,
-                        items,
-                        identity,
-                        new DefinitionEndpoint(parts, queues, providers)),
-                administration(parts, running, access, new LastBackup(dataDir, meters), shutdown),
-                metrics,
-                running.memory());
+        List<ServiceEndpoint> services = List.of(
+                queues,
+                topics,
+                streams,
+                groups,
+                items,
+                identity,
+                new DefinitionEndpoint(parts, queues, providers),
+                overview(parts, running, tasks, shutdown));
+        List<BindableService> administration = administration(parts, running, access, shutdown);
+        EdgeServer server = new EdgeServer(edge, tls, services, administration, metrics, running.memory());
         listen(server, edge, shutdown);
         groups.start();
-        serveAws(
+        Stream<ServerServiceDefinition> ofAws =
+                Stream.of(queues, topics, streams, items, identity).map(ServiceEndpoint::bindService);
+        List<WireEndpoint.Served> aws = Streams.zip(models.join().stream(), ofAws, WireEndpoint.Served::new)
+                .toList();
+        serveHttp(
                 config,
                 access,
                 metrics,
                 running.memory(),
                 http,
-                Streams.zip(
-                                models.join().stream(),
-                                Stream.of(queues, topics, streams, items, identity)
-                                        .map(ServiceEndpoint::bindService),
-                                WireEndpoint.Served::new)
-                        .toList());
+                aws,
+                Stream.concat(services.stream(), administration.stream()));
         shutdown.add("aws", http::stopServingAws);
         return server;
     }
 
-    private static void serveAws(
+    private static ServiceParts parts(
+            EdgeConfig edge,
+            ReplicationServices.Running running,
+            Authenticator callers,
+            CallIds ids,
+            ScheduledThreadPoolExecutor timer) {
+        return new ServiceParts(
+                running.router(),
+                edge.region(),
+                callers,
+                ids,
+                edge.times(),
+                node -> running.members().address(node).grpc(),
+                timer,
+                running.clock()::millis,
+                running.memory());
+    }
+
+    private static OverviewEndpoint overview(
+            ServiceParts parts, ReplicationServices.Running running, PeriodicTasks tasks, ShutdownSequence shutdown) {
+        OverviewEndpoint overview = new OverviewEndpoint(parts, running.tablets());
+        shutdown.add("overview", overview::close);
+        tasks.every(
+                OverviewEndpoint.SAMPLE_MILLIS,
+                "rate-history",
+                () -> overview.sample(running.obstacle().isEmpty()));
+        return overview;
+    }
+
+    private static void serveHttp(
             NodeConfig config,
             AccessSetup access,
             ApiMetrics metrics,
             MemoryBudget memory,
             HttpApiServer http,
-            List<WireEndpoint.Served> services) {
-        http.serve(new WireEndpoint(
-                new WireEndpoint.Parts(
-                        services,
-                        metrics,
-                        new SecureRandom(),
-                        config.edge().publicUrl().isEmpty() ? NodeSettings.scheme(config) : "",
-                        access.verifier(),
-                        access.developmentCaller(),
-                        new Proxies(config.http().trustedProxies()),
-                        config.edge().messageBytesMax().bytesAsInt(),
-                        memory),
-                config.edge().region()));
+            List<WireEndpoint.Served> services,
+            Stream<BindableService> grpc) {
+        WireEndpoint.Parts parts = new WireEndpoint.Parts(
+                services,
+                metrics,
+                new SecureRandom(),
+                config.edge().publicUrl().isEmpty() ? NodeSettings.scheme(config) : "",
+                access.verifier(),
+                access.developmentCaller(),
+                new Proxies(config.http().trustedProxies()),
+                config.edge().messageBytesMax().bytesAsInt(),
+                memory);
+        WireEndpoint aws = new WireEndpoint(parts, config.edge().region());
+        JsonApi json = new JsonApi(grpc.map(BindableService::bindService).toList(), access.callers(), parts);
+        http.limitPages(new AllowedOrigins(access.verifier().isPresent()));
+        http.serve((context, request) -> (json.serves(request) ? json : aws).serve(context, request));
         LOG.atInfo()
                 .addKeyValue("access", access.mode())
                 .addKeyValue("port", config.self().httpPort())
@@ -283,11 +306,8 @@ final class ApiServers {
     }
 
     private static List<BindableService> administration(
-            ServiceParts parts,
-            ReplicationServices.Running running,
-            AccessSetup access,
-            LastBackup lastBackup,
-            ShutdownSequence shutdown) {
+            ServiceParts parts, ReplicationServices.Running running, AccessSetup access, ShutdownSequence shutdown) {
+
         ExecutorService executor = new ThreadPoolExecutor(
                 0,
                 ADMIN_CALLS_MAX,
@@ -310,7 +330,7 @@ final class ApiServers {
                         running.snapshots(),
                         running.logEnds(),
                         running.tablets().copies(),
-                        lastBackup,
+                        running.lastBackup(),
                         binder,
                         executor));
     }

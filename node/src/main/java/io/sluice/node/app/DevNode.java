@@ -45,6 +45,7 @@ public final class DevNode {
         try {
             NodeConfig config = new ConfigLoader(variables).load(Optional.empty());
             LogSetup.start(config.logging());
+            LogSetup.quietAudit();
             Fatal fatal = new Fatal(System.err, Runtime.getRuntime()::halt);
             Thread.setDefaultUncaughtExceptionHandler(fatal::uncaught);
             Node node = new Node(config, Optional.empty(), Main.version(), fatal);

@@ -20,6 +20,7 @@ import io.netty.handler.ssl.SslContext;
 import io.sluice.node.app.config.HttpSettings;
 import io.sluice.node.edge.EdgeTls;
 import io.sluice.node.edge.topic.delivery.EnvelopeSigner;
+import io.sluice.node.edge.wire.AllowedOrigins;
 import io.sluice.node.edge.wire.WireDates;
 import java.net.InetSocketAddress;
 import java.time.Clock;
@@ -34,7 +35,8 @@ import java.util.function.Supplier;
 
 /**
  * The HTTP port: {@code /metrics} in Prometheus format, {@code /healthz} for liveness, {@code /readyz} for readiness,
- * the latter two with reasons. All other paths belong to the AWS protocols, once {@link #serve} has been called.
+ * the latter two with reasons. Browsers get the console. All other paths belong to the AWS protocols and the JSON API,
+ * once {@link #serve} has been called.
  */
 final class HttpApiServer implements AutoCloseable {
     private static final MediaType PROMETHEUS = MediaType.parse("text/plain; version=0.0.4; charset=utf-8");
@@ -59,6 +61,8 @@ final class HttpApiServer implements AutoCloseable {
     private final HttpRejections rejections = new HttpRejections(dates);
     private volatile HttpService aws = this::unavailable;
     private volatile Supplier<Optional<String>> certificate = Optional::empty;
+    private volatile AllowedOrigins origins = new AllowedOrigins(true);
+    private final ConsoleFiles console = new ConsoleFiles();
     private final MetricsAccess metricsAccess = new MetricsAccess();
     private final Server server;
     private final String bindAddress;
@@ -99,14 +103,16 @@ final class HttpApiServer implements AutoCloseable {
                 .disableServerHeader()
                 // Each response sets its own Date header: the library's format does not conform to HTTP.
                 .disableDateHeader()
-                .service("/metrics", settings.metricsNeedKey() ? withKey(scrape) : offLoop(scrape))
+                .service("/metrics", settings.metricsNeedKey() ? withKey(scrape) : withoutKey(scrape))
                 .service("/healthz", offLoop(() -> verdict("live", alive.get(), List.of())))
                 .service("/readyz", offLoop(() -> verdict("ready", ready.reasons(), ready.notices())))
                 .service(
                         EmulatorHealth.PATHS,
                         offLoop(() -> EmulatorHealth.answer(ready.reasons().isEmpty())))
                 .service("regex:" + EnvelopeSigner.CERTIFICATE_PATHS, offLoop(this::certificate))
-                .serviceUnder("/", (context, request) -> aws.serve(context, request))
+                .serviceUnder(
+                        "/",
+                        (context, request) -> (ConsoleFiles.serves(request) ? console : aws).serve(context, request))
                 .build();
     }
 
@@ -136,6 +142,17 @@ final class HttpApiServer implements AutoCloseable {
 
     MetricsAccess metricsAccess() {
         return metricsAccess;
+    }
+
+    /** In development mode, keeps the names of resources from pages of other sites. */
+    void limitPages(AllowedOrigins allowed) {
+        origins = allowed;
+    }
+
+    private HttpService withoutKey(Supplier<HttpResponse> scrape) {
+        return (context, request) -> origins.refuseUnnamed(request.headers())
+                ? rejections.of(HttpStatus.FORBIDDEN)
+                : offLoop(context, scrape);
     }
 
     private HttpService withKey(Supplier<HttpResponse> scrape) {

@@ -94,4 +94,9 @@ final class LogSetup {
         json.start();
         return json;
     }
+
+    /** Lets the audit log follow {@code logging.level}, where every caller is the same. */
+    static void quietAudit() {
+        ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger(AuditLog.LOGGER)).setLevel(null);
+    }
 }

@@ -12,7 +12,9 @@ import io.sluice.node.app.meters.StoreMeters;
 import io.sluice.node.cluster.Administration;
 import io.sluice.node.cluster.BackupSnapshots;
 import io.sluice.node.cluster.ClusterAdministration;
+import io.sluice.node.cluster.DiskStatus;
 import io.sluice.node.cluster.Formation;
+import io.sluice.node.cluster.LastBackup;
 import io.sluice.node.cluster.LeaderTransfers;
 import io.sluice.node.cluster.LogEnds;
 import io.sluice.node.cluster.MemberAdministration;
@@ -114,6 +116,7 @@ final class ReplicationServices {
     private final FormerMembers formerMembers;
     private final Optional<PeerTls> tls;
     private final Path dataDir;
+    private final DiskStatus disk;
     private final String version;
     private final MeterRegistry meters;
     private final Fatal fatal;
@@ -142,6 +145,7 @@ final class ReplicationServices {
         this.formerMembers = formerMembers;
         this.tls = tls;
         this.dataDir = dataDir;
+        this.disk = new DiskStatus(dataDir, new LastBackup(dataDir, meters));
         this.version = version;
         this.meters = meters;
         this.fatal = fatal;
@@ -159,6 +163,7 @@ final class ReplicationServices {
             BackupSnapshots snapshots,
             LogEnds logEnds,
             DiskWatch disks,
+            LastBackup lastBackup,
             ClusterClock clock,
             ShardWatch shardWatch,
             MemoryBudget memory,
@@ -222,7 +227,7 @@ final class ReplicationServices {
         this.formation = Optional.of(formation);
         Reachability reachability = reachability(members);
         PeerServer peers = new PeerServer(
-                members, formation, config.bindAddress(), tls, version, this::uptimeMillis, clock, reachability);
+                members, formation, config.bindAddress(), tls, version, this::uptimeMillis, clock, reachability, disk);
         peers.start();
         shutdown.add("peer-server", peers::close);
         startRounds(new ClockRounds(members, links, clock, timer));
@@ -342,6 +347,7 @@ final class ReplicationServices {
                 new FormatDuty(members, on.host, on.router, status, on.formation.foundingFormat())::round,
                 () -> isFoundingAlone(on));
         on.tasks.every(MEMBERS_MILLIS, "members", new MemberDuty(members, on.host, changes)::round);
+        on.tasks.every(METERS_MILLIS, "disk-status", disk::measure);
         on.tasks.every(METERS_MILLIS, "backup-snapshots", snapshots::expire);
         ReplicaComparison comparison = new ReplicaComparison(members, on.links, digests, on.timer);
         return new Running(
@@ -354,6 +360,7 @@ final class ReplicationServices {
                 snapshots,
                 new LogEnds(clusterId, members, changes, status, clock),
                 disks,
+                disk.lastBackup(),
                 clock,
                 shardWatch,
                 memory,

@@ -64,7 +64,11 @@ public interface Administration {
             long clockDifferenceMillis,
             String raftAddress,
             MemberState state,
-            int tabletsVoting) {}
+            int tabletsVoting,
+            Disk disk) {}
+
+    /** The file system of a node's data directory, and the newest restore point that was read from it. */
+    record Disk(long freeBytes, long bytes, boolean low, long lastBackupMillis) {}
 
     /**
      * A tablet as reported by its replicas.

@@ -214,7 +214,12 @@ public final class ClusterAdministration implements Administration {
                     (int) Statuses.leaders(statuses).values().stream()
                             .filter(leader ->
                                     leader.getVotersList().contains(one.peer().toString()))
-                            .count()));
+                            .count(),
+                    new Administration.Disk(
+                            known.getDiskFreeBytes(),
+                            known.getDiskBytes(),
+                            known.getDiskLow(),
+                            known.getLastBackupMillis())));
         }
         return new ClusterStatus(cluster.clusterId(), membership.epoch(), nodes);
     }

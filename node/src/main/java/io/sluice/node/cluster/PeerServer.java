@@ -56,6 +56,7 @@ public final class PeerServer implements AutoCloseable {
     private final LongSupplier uptimeMillis;
     private final ClusterClock clock;
     private final Reachability reachability;
+    private final DiskStatus disk;
     private final PeerService service;
     private final Server server;
     private final CheckpointTransfers checkpointTransfers = new CheckpointTransfers();
@@ -72,7 +73,9 @@ public final class PeerServer implements AutoCloseable {
             String version,
             LongSupplier uptimeMillis,
             ClusterClock clock,
-            Reachability reachability) {
+            Reachability reachability,
+            DiskStatus disk) {
+        this.disk = disk;
         this.members = members;
         this.formation = formation;
         this.version = version;
@@ -159,6 +162,7 @@ public final class PeerServer implements AutoCloseable {
                 .setFormat(Format.NEWEST)
                 .setClockMillis(clock.ownMillis())
                 .setClockDifferenceMillis(clock.differenceMillis());
+        disk.addTo(status);
         status.setIncarnation(members.peer().incarnation())
                 .setAddress(MembershipCodec.toRecord(members.address(members.self())));
         Membership membership = members.membership();

@@ -1,6 +1,7 @@
 package io.sluice.node.command;
 
 import io.sluice.codegen.Proto;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.GroupState;
 import io.sluice.node.model.queue.browse.BrowseCursor;
@@ -16,6 +17,8 @@ public sealed interface QueueQuery extends Query {
 
     /** Visitor with one rule per query. */
     interface Rules<T, R> {
+        R countMessages(CountMessages query, T read);
+
         R describeQueue(DescribeQueue query, T read);
 
         R peek(Peek query, T read);
@@ -200,6 +203,19 @@ public sealed interface QueueQuery extends Query {
         @Override
         public boolean scans() {
             return true;
+        }
+    }
+
+    /** Reads the counters of the queues whose ids follow {@code after}. Replies with {@link QueueReply.Counted}. */
+    record CountMessages(long after, int countMax) implements QueueQuery {
+        @Override
+        public int formatMin() {
+            return Format.SEVENTH;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T read) {
+            return rules.countMessages(this, read);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.sluice.node.model.queue.DeliverySettings;
 import io.sluice.node.model.queue.GroupEntry;
 import io.sluice.node.model.queue.GroupPolicy;
 import io.sluice.node.model.queue.MessageOrigin;
+import io.sluice.node.model.queue.QueueCount;
 import io.sluice.node.model.queue.Receipt;
 import io.sluice.node.model.queue.ScheduleEntry;
 import io.sluice.node.model.queue.ThrottleReason;
@@ -261,4 +262,7 @@ public sealed interface QueueReply extends Reply {
             messages = List.copyOf(messages);
         }
     }
+
+    /** The counters of many queues, in the order of their ids. */
+    record Counted(List<QueueCount> queues) implements QueueReply {}
 }

@@ -243,7 +243,22 @@ final class EdgeServerTest {
                     "c1",
                     0,
                     List.of(new NodeStatus(
-                            NODE, "g", "h", "p", true, false, 1, 2, 5, "0.1.0", 2, 0, "r", MemberState.ACTIVE, 2))));
+                            NODE,
+                            "g",
+                            "h",
+                            "p",
+                            true,
+                            false,
+                            1,
+                            2,
+                            5,
+                            "0.1.0",
+                            2,
+                            0,
+                            "r",
+                            MemberState.ACTIVE,
+                            2,
+                            new Administration.Disk(0, 0, false, 0)))));
         }
 
         @Override

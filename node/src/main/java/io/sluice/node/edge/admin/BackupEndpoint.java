@@ -21,6 +21,7 @@ import io.sluice.api.v1.TabletSnapshot;
 import io.sluice.api.v1.VerifySnapshotRequest;
 import io.sluice.api.v1.VerifySnapshotResponse;
 import io.sluice.node.cluster.BackupSnapshots;
+import io.sluice.node.cluster.LastBackup;
 import io.sluice.node.cluster.LogEnds;
 import io.sluice.node.command.codec.BytesCodec;
 import io.sluice.node.edge.call.ApiCall;
@@ -62,7 +63,8 @@ public record BackupEndpoint(
         binder.blocking(service, BackupServiceGrpc.getReadLogMethod(), executor, this::readLog);
 
         binder.blocking(service, BackupServiceGrpc.getVerifySnapshotMethod(), executor, this::verify);
-        binder.blocking(service, BackupServiceGrpc.getRecordBackupMethod(), executor, last::record);
+        binder.blocking(
+                service, BackupServiceGrpc.getRecordBackupMethod(), executor, (call, request) -> last.record(request));
         return service.build();
     }
 

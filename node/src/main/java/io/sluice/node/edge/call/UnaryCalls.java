@@ -72,6 +72,13 @@ public final class UnaryCalls<Q, R> implements ServerCallHandler<Q, R> {
         return begin(request, new ApiCall(deadlineNanos.applyAsLong(request), caller, action, origin, false, memory));
     }
 
+    /** Starts a call of the gRPC API that came as JSON. */
+    public Begun<R> beginAsGrpc(Q request, Caller caller, Reservation memory) {
+        return begin(
+                request,
+                new ApiCall(deadlineNanos.applyAsLong(request), caller, action, Optional.empty(), true, memory));
+    }
+
     private Begun<R> begin(Q request, ApiCall begun) {
         CompletableFuture<R> reply = execute(request, begun);
         if (administrative || !begun.caller().identity().trusted()) {

@@ -87,7 +87,7 @@ public final class Mailer {
             transport.sendMessage(message, message.getAllRecipients());
             accepted = Optional.of(Answer.of(
                     Answer.Verdict.DELIVERED, transport.getLastReturnCode(), transport.getLastServerResponse()));
-            return accepted.get();
+            return accepted.orElseThrow();
         } catch (MessagingException | IOException e) {
             // The relay has the mail after DATA, whatever happens to QUIT.
             return accepted.orElseGet(() -> failed(e));

@@ -62,7 +62,7 @@ final class BoundOperation {
         return new BoundOperation(operation, definition, (UnaryCalls<Message, ?>) calls, model);
     }
 
-    private static Message prototype(MethodDescriptor.Marshaller<?> marshaller) {
+    static Message prototype(MethodDescriptor.Marshaller<?> marshaller) {
         if (marshaller instanceof MethodDescriptor.PrototypeMarshaller<?> known
                 && known.getMessagePrototype() instanceof Message message) {
             return message;

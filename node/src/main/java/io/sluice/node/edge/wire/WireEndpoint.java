@@ -102,7 +102,9 @@ public final class WireEndpoint implements HttpService {
     @Override
     public HttpResponse serve(ServiceRequestContext context, HttpRequest request) {
         String id = ids.fresh();
-        if (origins.refuse(request.headers())) {
+        if (origins.refuse(request.headers())
+                || (origins.refuseUnnamed(request.headers())
+                        && !router.isUnsignedLink(came(context, request, HttpData.empty())))) {
             WireResponse wireResponse = refusal(
                     WireRequest.bare(request.headers()),
                     errors -> errors.denied("Pages of other machines may not call in development mode."),
@@ -164,7 +166,7 @@ public final class WireEndpoint implements HttpService {
     }
 
     /** Operations answer their own errors, so one of the caller's that comes this far is about its credentials. */
-    private static void audit(ServiceRequestContext context, Throwable thrown) {
+    static void audit(ServiceRequestContext context, Throwable thrown) {
         if (Failures.cause(thrown) instanceof ApiFailure failure
                 && failure.error().senderFault()) {
             RequestHeaders headers = context.request().headers();

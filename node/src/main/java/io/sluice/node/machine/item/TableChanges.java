@@ -65,7 +65,7 @@ final class TableChanges {
                 .withDeletionProtected(command.deletionProtected().orElse(before.deletionProtected()));
 
         SortedMap<String, String> values = new TreeMap<>(old.values());
-        command.removed().forEach(values::remove);
+        values.keySet().removeAll(command.removed());
         values.putAll(command.set().values());
         TableSettings settings = new TableSettings(values).withoutUnused(table);
 

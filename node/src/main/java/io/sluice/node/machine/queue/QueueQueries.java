@@ -18,11 +18,13 @@ import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.machine.queue.move.Moves;
 import io.sluice.node.machine.queue.schedule.ScheduleQueries;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.QueueCount;
 import io.sluice.node.model.queue.browse.MoveEntry;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
 import io.sluice.node.state.queue.MessageStateRow;
 import io.sluice.node.state.queue.MoveRow;
+import io.sluice.node.state.queue.QueueStateRow;
 import io.sluice.node.state.queue.QueueTables;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,6 +147,32 @@ public final class QueueQueries implements QueueQuery.Rules<ReadContext, Reply> 
                 .get(QueueTables.SETTINGS, new Keys.OfResource(query.queue()))
                 .<Reply>map(row -> new Reply.Tags(row.tags()))
                 .orElseGet(() -> new Reply.Rejected(RejectionCode.RESOURCE_MISSING, ""));
+    }
+
+    @Override
+    public Reply countMessages(QueueQuery.CountMessages query, ReadContext context) {
+        List<QueueCount> counts = new ArrayList<>();
+        context.view()
+                .scan(
+                        QueueTables.STATES,
+                        new Keys.OfResource(new ResourceId(query.after() + 1)),
+                        new Keys.OfResource(new ResourceId(Long.MAX_VALUE)),
+                        (key, row) -> {
+                            long added = added(row) - added(QueueStateRow.EMPTY);
+                            if (added > 0) {
+                                QueueLedger.of(context.view(), key.resource())
+                                        .ifPresent(ledger -> counts.add(new QueueCount(
+                                                key.resource(),
+                                                added,
+                                                ledger.visible() + ledger.leased() + ledger.delayed())));
+                            }
+                            return counts.size() < query.countMax();
+                        });
+        return new QueueReply.Counted(counts);
+    }
+
+    private static long added(QueueStateRow row) {
+        return row.nextSequence() + row.nextDelayed() + row.arrivals().next();
     }
 
     private static Reply described(QueueLedger ledger, ReadContext context) {

@@ -98,9 +98,10 @@ public final class DevCommand implements Callable<Integer> {
                         () -> Fields.of("aws", url, "grpc", grpc, "data", data.toString()),
                         () -> String.join(
                                 "\n",
-                                "AWS   " + url,
-                                "gRPC  " + grpc + (found ? "" : " (for --endpoints)"),
-                                "data  " + data + (temporary ? " (temporary)" : ""),
+                                "console  " + url + "/",
+                                "AWS      " + url,
+                                "gRPC     " + grpc + (found ? "" : " (for --endpoints)"),
+                                "data     " + data + (temporary ? " (temporary)" : ""),
                                 "Ready."));
         if (untilEof) {
             System.in.transferTo(OutputStream.nullOutputStream());

@@ -83,6 +83,8 @@ public final class UpCommand implements Callable<Integer> {
             String url = (cluster.hasTls() ? "https" : "http") + "://127.0.0.1:" + (node.grpcPort() + 1);
             out.printf("  n%s  gRPC %s  AWS %s  metrics %s/metrics%n", node.number(), node.address(), url, url);
         }
+        out.println("  console  " + (cluster.hasTls() ? "https" : "http") + "://127.0.0.1:"
+                + (nodes.get(0).grpcPort() + 1) + "/");
         if (cluster.hasTls()) {
             out.println("  everything speaks TLS; for other programs: export SLUICE_TLS_CA=" + cluster.authority());
         }

@@ -63,7 +63,7 @@ public record SubscriptionAttributes(TopicArns arns, Subscriber subscriber) {
         shown.remove(SubscriptionVersion.TOKEN);
         showDeliveries(status, shown);
         if (!withAdded) {
-            ADDED.forEach(shown::remove);
+            shown.keySet().removeAll(ADDED);
         }
         shown.putIfAbsent(RAW, "false");
         if (shown.containsKey(FILTER)) {

@@ -1,11 +1,10 @@
-package io.sluice.node.edge.admin;
+package io.sluice.node.cluster;
 
 import com.google.protobuf.TextFormat;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.api.v1.RecordBackupRequest;
 import io.sluice.api.v1.RecordBackupResponse;
-import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.storage.file.SmallFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +36,11 @@ public final class LastBackup {
                 .register(meters);
     }
 
-    synchronized RecordBackupResponse record(ApiCall call, RecordBackupRequest request) throws IOException {
+    long millis() {
+        return last.getMillis();
+    }
+
+    public synchronized RecordBackupResponse record(RecordBackupRequest request) throws IOException {
         last = RecordBackupRequest.newBuilder()
                 .setMillis(request.getMillis())
                 .setFollows(request.getFollows())

@@ -1,0 +1,220 @@
+// Whole tasks in the console, on three nodes with access keys: tasks.js ENDPOINT
+// Prints "kill N" and "start N" for the test that owns the nodes.
+import assert from 'node:assert/strict';
+import {
+  act,
+  call,
+  check,
+  endpoint,
+  fill,
+  finish,
+  follow,
+  key,
+  open,
+  page,
+  press,
+  row,
+  sees,
+  signIn,
+} from './browser.js';
+import { createShop, hook, trade } from './shop.js';
+
+const MARKUP = '<img src=x onerror=alert(1)><script>alert(2)</script>';
+
+async function findAndRedriveAPoisonMessage() {
+  await follow('orders-dead');
+  await sees('payment timed out');
+  await check('dead-letters');
+  await follow('unknown currency');
+  await follow('XXX');
+  await sees('worker-2');
+  await page.reload();
+  await sees('"currency": "XXX"');
+  await check('message');
+  await act('Redrive', { effect: '1 message goes back to orders' });
+  const { messages } = await call('Queue/ReceiveMessage', {
+    queueUrl: 'orders',
+    waitTimeSeconds: 20,
+    visibilityTimeout: 900,
+  });
+  assert.match(messages[0].body, /XXX/);
+
+  await sees('completed');
+  await act('Redrive', { within: row('payment timed out'), values: {}, effect: '7 messages will go back' });
+  await sees('holds no dead letters');
+  await act('Undo', { within: row(/7\s*Undo/), effect: 'Up to 7 messages' });
+  await row(/7\s*Redrive/).waitFor();
+}
+
+async function findWhySubscriptionsAreSilent() {
+  await open('topics/events');
+  await row(/waerhouse.*failing/).waitFor();
+  await row(/ops@example.test.*confirmation link/).waitFor();
+  await row(/crm.*status 404/).waitFor();
+  await check('topic');
+  await follow('invoices');
+  await sees('All subscriptions');
+  await press('Try a message');
+  await fill({ body: '{"kind": "order"}' });
+  await press('Try a message', page.getByRole('dialog'));
+  await sees('Set FilterPolicyScope to MessageBody');
+  await check('filter');
+  await page.keyboard.press('Escape');
+  await act('Change', { within: row('FilterPolicyScope'), values: { value: 'MessageBody' } });
+  assert.equal((await call('Queue/ReceiveMessage', { queueUrl: 'invoices', waitTimeSeconds: 20 })).messages.length, 1);
+
+  await follow('All subscriptions');
+  await follow('/crm');
+  await sees('<b>no such route</b>');
+  await check('subscription');
+  hook.status = 200;
+  await act('Redeliver', { effect: 'will be sent again' });
+  await sees('delivered 200');
+}
+
+async function splitAHotShardAndResetAGroup() {
+  await open('streams/clicks');
+  await act('Split', { within: row(/shard 0 hot/), effect: 'Two new shards' });
+  await sees('closed · 25 %');
+  await row(/shard 5.*user-/).waitFor();
+  await check('shards');
+  await follow('Consumers');
+  await act('Reset', {
+    within: page.locator('section', { hasText: 'analytics' }),
+    values: { at: '2020-01-01T00:00' },
+    effect: '1 record will be read again, and 0 skipped',
+  });
+  await check('consumers');
+}
+
+async function createChangeAndDeleteEachKind() {
+  await open('queues');
+  await act('Create', { values: { name: 'payments.fifo' } });
+  await act('Send', { values: { body: MARKUP, attributes: `note=${MARKUP}`, group: '<i>customer</i>' } });
+  await call('Queue/SendMessage', {
+    queueUrl: 'payments.fifo',
+    messageBody: 'the end'.padStart(1 << 20, 'x'),
+    messageGroupId: 'g',
+    messageDeduplicationId: 'd',
+  });
+  await follow('Message groups');
+  await act('Park', { within: row('<i>customer</i>'), effect: '1 message will wait' });
+  await check('message-groups');
+  await follow('<i>customer</i>');
+  await follow(MARKUP);
+  await row(`noteString${MARKUP}`).waitFor();
+  assert.equal(await page.locator('main :is(img, script, i)').count(), 0);
+  await open('queues/payments.fifo/messages?search=the+end');
+  await follow('xxx');
+  assert.equal((await page.locator('pre', { hasText: 'the end' }).textContent()).length, 1 << 20);
+  await follow('Settings');
+  await act('Change', { within: row('ContentBased'), values: { value: 'true' } });
+  await check('settings');
+  await follow('Schedules');
+  await act('Schedule', { values: { scheduleId: 'leap-day', cron: '0 9 29 2 *', body: 'report', group: 'g' } });
+  await sees('leap-day');
+  await check('schedules');
+  await act('Delete', { effect: '2 messages will be deleted' });
+
+  await follow('Topics');
+  await act('Create', { values: { name: 'brief' } });
+  await act('Publish', { values: { body: 'hello' } });
+  await act('Subscribe', { values: { endpoint: 'shipping' } });
+  await act('Delete', { effect: '1 subscription' });
+
+  await follow('Streams');
+  await act('Create', { values: { name: 'brief', shards: '1' } });
+  await act('Put', { values: { partitionKey: MARKUP, data: 'Grüße' } });
+  await call('Stream/PutRecord', { streamName: 'brief', partitionKey: 'k', data: 'AP8=' });
+  await follow('Records');
+  await sees('(binary) 00 ff');
+  await row(`Grüße${MARKUP}`).waitFor();
+  await follow('Settings');
+  await act('Change', { within: row('Retention'), values: { value: '48' }, effect: 'No record will be deleted' });
+  await act('Delete', { effect: '2 records will be deleted' });
+}
+
+async function lookAtTheOtherPages() {
+  const expected = {
+    '': 'Deliveries fail',
+    queues: '1 to 5 of 5',
+    'queues/checkouts': 'delivering',
+    'queues/orders-dead/messages': '4107',
+    'streams/clicks/records': 'user-',
+    map: 'leads to queue orders-dead',
+    inbox: 'You have chosen to subscribe',
+    keys: key.id,
+  };
+  for (const [view, text] of Object.entries(expected)) {
+    await open(view);
+    await sees(text);
+    await check(view.replaceAll('/', '-') || 'home');
+  }
+}
+
+async function watchNodesDieAndReturn() {
+  await open('cluster');
+  await sees('Healthy: 3 of 3');
+  console.log('kill 3');
+  await sees('n3 is down');
+  await check('cluster');
+  console.log('start 3');
+  await sees('Healthy: 3 of 3');
+
+  console.log('kill 1');
+  await sees('Not connected');
+  assert.equal(await page.getByRole('table').count(), 0);
+  console.log('start 1');
+  await sees('Healthy: 3 of 3');
+}
+
+async function aKeySeesOnlyWhatItMay() {
+  const narrow = { id: 'narrow', secret: 'narrow' };
+  await call('Admin/CreateAccessKey', {
+    name: 'narrow',
+    keyId: narrow.id,
+    secret: narrow.secret,
+    actions: ['sqs:List*', 'sqs:Get*'],
+    resources: ['*:orders*'],
+  });
+  const Policy = JSON.stringify({
+    Statement: [{ Effect: 'Deny', Principal: '*', Action: 'sqs:GetQueueAttributes', Resource: '*' }],
+  });
+  await call('Queue/SetQueueAttributes', { queueUrl: 'orders-dead', attributes: { Policy } });
+  await open('cluster');
+  await press('Sign out');
+  await signIn(narrow);
+  await sees('not authorized to perform: sluice:');
+  await follow('Queues');
+  await sees('1 to 1 of 1');
+  await open('queues/orders/messages');
+  await sees('not authorized to perform: sqs:');
+  assert.ok((await call('Overview/GetHistory', { kind: 'stream' }, narrow)).inPerSecond.every((rate) => rate === 0));
+  await assert.rejects(call('Overview/GetHistory', { kind: 'queue' }, { ...narrow, secret: 'wrong' }), /401/);
+  await assert.rejects(call('Queue/ListQueues', { unknown: Array(30_000).fill(0) }), /400.*Token count/);
+  await assert.rejects(
+    call('Topic/Publish', { topicArn: 'arn:aws:sns:eu-west-1:000000000000:t', message: 'm' }),
+    /edge.region is us-east-1/,
+  );
+}
+
+page.on('request', (request) => assert.ok(request.url().startsWith(endpoint), request.url()));
+await open('queues');
+await signIn(key);
+await sees('sluice queue create');
+await createShop();
+let trading = true;
+const traded = trade(() => trading);
+await follow('Home');
+await findAndRedriveAPoisonMessage();
+await findWhySubscriptionsAreSilent();
+await splitAHotShardAndResetAGroup();
+await createChangeAndDeleteEachKind();
+await lookAtTheOtherPages();
+trading = false;
+await traded;
+await aKeySeesOnlyWhatItMay();
+await press('Sign out');
+await signIn(key);
+await watchNodesDieAndReturn();
+await finish();

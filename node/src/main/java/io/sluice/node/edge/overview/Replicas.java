@@ -1,0 +1,96 @@
+package io.sluice.node.edge.overview;
+
+import io.sluice.node.cluster.routing.Router;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
+import io.sluice.node.command.Query;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.StreamQuery;
+import io.sluice.node.command.StreamReply;
+import io.sluice.node.command.TopicQuery;
+import io.sluice.node.command.TopicReply;
+import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.model.JournalSummary;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.model.queue.QueueCount;
+import io.sluice.node.raft.api.Tablets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Reads this node's replicas. Blocks. */
+record Replicas(Tablets tablets, Router router) {
+    static final int RESOURCES_MAX = 50_000;
+
+    private static final int PAGE = 1_000;
+
+    /** Empty if the resource is gone. A replica that cannot answer fails the call, so that nothing is left out. */
+    <R extends Reply> Optional<R> read(TabletId tablet, Query query, Class<R> type) {
+        Reply reply = tablets.queryStale(tablet, query)
+                .orElseThrow(() -> new ApiFailure(
+                        ErrorShape.SERVICE_UNAVAILABLE, "This node has no usable replica of " + tablet + " now."));
+        return Optional.of(reply).filter(type::isInstance).map(type::cast);
+    }
+
+    Optional<LocatedResource> locate(ResourceName name) {
+        return router.known(name).map(placed -> LocatedResource.of(name, placed));
+    }
+
+    List<ResourceName> names(ResourceKind kind, String account) {
+        List<ResourceName> names = new ArrayList<>();
+        for (boolean more = true; more && names.size() < RESOURCES_MAX; ) {
+            String after = names.isEmpty() ? "" : names.get(names.size() - 1).name();
+            CatalogReply.Names page = read(
+                            TabletId.CATALOG,
+                            new CatalogQuery.ListNames(kind, account, "", after, PAGE),
+                            CatalogReply.Names.class)
+                    .orElseThrow();
+            names.addAll(page.names());
+            more = page.more();
+        }
+        return names;
+    }
+
+    Map<ResourceId, RateHistory.Counters> counters() {
+        Map<ResourceId, RateHistory.Counters> counters = new HashMap<>();
+        List<JournalSummary> journals = new ArrayList<>();
+        for (TabletId tablet : tablets.held()) {
+            countQueues(tablet, counters);
+            read(tablet, new TopicQuery.Statistics(10 * PAGE), TopicReply.Statistics.class)
+                    .ifPresent(found -> journals.addAll(found.journals()));
+            read(tablet, new StreamQuery.Statistics(10 * PAGE), StreamReply.Statistics.class)
+                    .ifPresent(found -> journals.addAll(found.journals()));
+        }
+        journals.stream()
+                .collect(Collectors.groupingBy(
+                        JournalSummary::resource, Collectors.summingLong(JournalSummary::appended)))
+                .forEach((id, added) -> counters.put(id, new RateHistory.Counters(added, 0, 0)));
+        return counters;
+    }
+
+    private void countQueues(TabletId tablet, Map<ResourceId, RateHistory.Counters> counters) {
+        long after = 0;
+        List<QueueCount> page;
+        do {
+            page = read(tablet, new QueueQuery.CountMessages(after, PAGE), QueueReply.Counted.class)
+                    .map(QueueReply.Counted::queues)
+                    .orElse(List.of());
+            for (QueueCount count : page) {
+                counters.put(
+                        count.queue(),
+                        new RateHistory.Counters(count.added(), count.added() - count.stored(), count.stored()));
+                after = count.queue().value();
+            }
+        } while (page.size() == PAGE && counters.size() < RESOURCES_MAX);
+    }
+}

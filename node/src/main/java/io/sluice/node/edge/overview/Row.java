@@ -1,0 +1,49 @@
+package io.sluice.node.edge.overview;
+
+import io.sluice.api.v1.ResourceSummary;
+import io.sluice.node.edge.access.Action;
+import io.sluice.node.edge.access.Caller;
+import io.sluice.node.edge.access.Policy;
+import io.sluice.node.edge.access.RequestContext;
+import io.sluice.node.edge.call.Access;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.model.ResourceKind;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** A resource with all its figures, before it is known who asks. */
+record Row(LocatedResource resource, String policy, ResourceSummary summary) {
+    /** Has only what the caller could also learn through the operations named here. */
+    Optional<Row> seenBy(Caller caller, Instant now) {
+        if (caller.identity().trusted()) {
+            return Optional.of(this);
+        }
+        ResourceKind kind = resource.name().kind();
+        Optional<Policy> parsed =
+                Optional.of(policy).filter(text -> !text.isEmpty()).map(Policy::parse);
+        Predicate<String> may = operation -> Access.ofResource(
+                        new RequestContext(caller, Action.of(kind, operation), summary.getArn(), caller.account(), now),
+                        parsed)
+                .match(allowed -> true, denied -> false);
+        List<String> toSee = switch (kind) {
+            case QUEUE -> List.of("ListQueues", "GetQueueAttributes");
+            case TOPIC -> List.of("ListTopics", "GetTopicAttributes");
+            default -> List.of("ListStreams", "DescribeStreamSummary");
+        };
+        ResourceSummary.Builder shown = summary.toBuilder();
+        if (kind == ResourceKind.TOPIC
+                && !Stream.of("ListSubscriptionsByTopic", "GetSubscriptionAttributes")
+                        .allMatch(may)) {
+            shown.clearLinks().clearFailingSubscriptions();
+        }
+        if (kind == ResourceKind.STREAM
+                && !Stream.of("ListPipes", "ListConsumerGroups", "DescribeConsumerGroup")
+                        .allMatch(may)) {
+            shown.clearLinks().clearBacklog().clearAgeMillis().clearSlowestGroup();
+        }
+        return toSee.stream().allMatch(may) ? Optional.of(new Row(resource, policy, shown.build())) : Optional.empty();
+    }
+}

@@ -1,0 +1,228 @@
+package io.sluice.node.edge.overview;
+
+import com.google.common.base.Suppliers;
+import io.sluice.api.v1.ResourceLink;
+import io.sluice.api.v1.ResourceSummary;
+import io.sluice.node.command.ConsumerQuery;
+import io.sluice.node.command.ConsumerReply;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.StreamQuery;
+import io.sluice.node.command.StreamReply;
+import io.sluice.node.command.TopicQuery;
+import io.sluice.node.command.TopicReply;
+import io.sluice.node.edge.queue.routing.QueueRouting;
+import io.sluice.node.edge.resource.Arn;
+import io.sluice.node.edge.resource.JsonObjects;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.resource.PolicyCache;
+import io.sluice.node.edge.topic.settings.SubscriptionAttributes;
+import io.sluice.node.edge.topic.settings.SubscriptionEndpoints;
+import io.sluice.node.edge.topic.settings.TopicArns;
+import io.sluice.node.edge.topic.settings.TopicAttributes;
+import io.sluice.node.model.QueueAttribute;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.LeaseState;
+import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.model.stream.ShardLease;
+import io.sluice.node.model.stream.ShardPlacement;
+import io.sluice.node.model.topic.DeliveryAttempt;
+import io.sluice.node.model.topic.Subscriber;
+import io.sluice.node.model.topic.SubscriptionVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Reads the figures of resources for one call. Blocks. */
+final class RowReader {
+    static final String DEAD_LETTERS = "dead letters";
+
+    private static final int LINKS_MAX = 50;
+    private static final int SUBSCRIPTIONS_MAX = 1_000;
+    private static final int DETAILS_MAX = 20_000;
+
+    private final Replicas replicas;
+    private final String region;
+    private final boolean countsRecords;
+    private final Supplier<List<Pipe>> pipes;
+
+    /** Subscriptions and shard leases that may still be read. */
+    private int detailsLeft = DETAILS_MAX;
+
+    private boolean incomplete;
+
+    RowReader(Replicas replicas, String region, boolean countsRecords) {
+        this.countsRecords = countsRecords;
+        this.replicas = replicas;
+        this.region = region;
+        this.pipes = Suppliers.memoize(
+                () -> replicas.read(TabletId.CATALOG, new ConsumerQuery.ListPipes(), ConsumerReply.Pipes.class)
+                        .orElseThrow()
+                        .pipes());
+    }
+
+    boolean isIncomplete() {
+        return incomplete || detailsLeft < 0;
+    }
+
+    Optional<Row> read(LocatedResource resource) {
+        ResourceSummary.Builder summary =
+                ResourceSummary.newBuilder().setName(resource.name().name()).setArn(Arn.of(region, resource.name()));
+        return switch (resource.name().kind()) {
+            case QUEUE ->
+                replicas.read(
+                                resource.tablet(),
+                                new QueueQuery.DescribeQueue(resource.id()),
+                                QueueReply.QueueDescribed.class)
+                        .map(found -> queue(resource, found, summary));
+            case TOPIC ->
+                replicas.read(resource.tablet(), new TopicQuery.Describe(resource.id()), TopicReply.Described.class)
+                        .map(found -> topic(resource, found, summary));
+            default ->
+                replicas.read(
+                                TabletId.CATALOG,
+                                new StreamQuery.Describe(resource.id(), true),
+                                StreamReply.Described.class)
+                        .map(found -> stream(resource, found, summary));
+        };
+    }
+
+    private Row queue(LocatedResource queue, QueueReply.QueueDescribed found, ResourceSummary.Builder summary) {
+        summary.setBacklog(found.visible())
+                .setInFlight(found.inFlight())
+                .setDelayed(found.delayed())
+                .setWithheld(found.withheld());
+        if (found.oldestMillis() > 0) {
+            summary.setAgeMillis(Math.max(0, replicas.tablets().logMillis(queue.tablet()) - found.oldestMillis()));
+        }
+        Optional.ofNullable(found.attributes().get(QueueAttribute.REDRIVE_POLICY.awsName()))
+                .flatMap(policy -> Arn.parse(JsonObjects.parseValue(policy)
+                        .path("deadLetterTargetArn")
+                        .asText()))
+                .ifPresent(target -> link(summary, toQueue(DEAD_LETTERS, target.resource())));
+        return new Row(queue, QueueRouting.POLICIES.text().apply(found), summary.build());
+    }
+
+    private Row topic(LocatedResource topic, TopicReply.Described found, ResourceSummary.Builder summary) {
+        summary.setBacklog(found.undelivered()).setSubscriptions(found.subscriptions() + found.unconfirmed());
+        if (summary.getSubscriptions() > 0 && detailsLeft >= 0) {
+            replicas.read(
+                            topic.tablet(),
+                            new TopicQuery.ListSubscriptions(topic.id(), 0, SUBSCRIPTIONS_MAX),
+                            TopicReply.Subscriptions.class)
+                    .ifPresent(page -> {
+                        detailsLeft -= page.subscriptions().size();
+                        incomplete |= page.more();
+                        page.subscriptions().forEach(one -> addSubscription(topic, one, summary));
+                    });
+        }
+        return new Row(topic, found.settings().attribute(TopicAttributes.POLICY), summary.build());
+    }
+
+    private void addSubscription(
+            LocatedResource topic, SubscriptionVersion subscription, ResourceSummary.Builder summary) {
+        Subscriber subscriber = subscription.subscriber();
+        Optional<ResourceName> target = TopicArns.queue(subscriber.endpoint())
+                .or(() -> TopicArns.stream(subscriber.endpoint()))
+                .filter(name -> name.account().equals(topic.name().account()));
+        Optional<TopicReply.SubscriptionStatus> status = replicas.read(
+                topic.tablet(),
+                new TopicQuery.GetSubscription(topic.id(), subscription.id()),
+                TopicReply.SubscriptionStatus.class);
+        boolean failing = target.filter(name -> replicas.locate(name).isEmpty()).isPresent()
+                || status.stream()
+                        .flatMap(found -> found.lastAttempt().stream())
+                        .anyMatch(attempt ->
+                                !attempt.outcome().isSuccess() && (subscriber.isOutside() || isRecent(attempt, topic)));
+        summary.setBacklog(summary.getBacklog()
+                        + status.map(TopicReply.SubscriptionStatus::waiting).orElse(0))
+                .setFailingSubscriptions(summary.getFailingSubscriptions() + (failing ? 1 : 0));
+        link(
+                summary,
+                ResourceLink.newBuilder()
+                        .setType("subscription")
+                        .setFailing(failing)
+                        .setKind(target.map(name -> name.kind() == ResourceKind.QUEUE ? "queue" : "stream")
+                                .orElse(subscriber.protocol()))
+                        .setName(target.map(ResourceName::name).orElse(SubscriptionEndpoints.shown(subscriber))));
+        SubscriptionAttributes.deadLetterQueue(subscription)
+                .filter(queue -> queue.account().equals(topic.name().account()))
+                .ifPresent(queue -> link(summary, toQueue(DEAD_LETTERS, queue.name())));
+    }
+
+    /** Deliveries to queues and streams record only their failures, so no success would replace an old one. */
+    private boolean isRecent(DeliveryAttempt attempt, LocatedResource topic) {
+        return replicas.tablets().logMillis(topic.tablet()) - attempt.millis() < TimeUnit.HOURS.toMillis(1);
+    }
+
+    private Row stream(LocatedResource stream, StreamReply.Described found, ResourceSummary.Builder summary) {
+        summary.setShards((int) found.shards().stream()
+                .filter(shard -> shard.closedMillis() == 0)
+                .count());
+        if (countsRecords) {
+            summary.setRecords(found.shards().stream()
+                    .flatMap(shard -> replicas
+                            .read(
+                                    shard.tablet(),
+                                    new StreamQuery.Lag(stream.id(), shard.index(), 0),
+                                    StreamReply.Lag.class)
+                            .stream())
+                    .mapToLong(StreamReply.Lag::records)
+                    .sum());
+        }
+        pipes.get().stream()
+                .filter(pipe -> pipe.stream().equals(stream.id()))
+                .forEach(pipe -> link(summary, toQueue("pipe", pipe.queueName())));
+        Map<Integer, TabletId> tablets =
+                found.shards().stream().collect(Collectors.toMap(ShardPlacement::index, ShardPlacement::tablet));
+        for (String group : replicas.read(
+                        TabletId.CATALOG, new ConsumerQuery.ListGroups(stream.id()), ConsumerReply.Groups.class)
+                .map(ConsumerReply.Groups::names)
+                .orElse(List.of())) {
+            List<StreamReply.Lag> lags = detailsLeft < 0 ? List.of() : lags(stream.id(), group, tablets);
+            long ageMillis =
+                    lags.stream().mapToLong(StreamReply.Lag::ageMillis).max().orElse(0);
+            if (ageMillis >= summary.getAgeMillis()) {
+                summary.setSlowestGroup(group)
+                        .setAgeMillis(ageMillis)
+                        .setBacklog(lags.stream()
+                                .mapToLong(StreamReply.Lag::records)
+                                .sum());
+            }
+        }
+        return new Row(stream, PolicyCache.STREAMS.text().apply(found), summary.build());
+    }
+
+    private List<StreamReply.Lag> lags(ResourceId stream, String group, Map<Integer, TabletId> tablets) {
+        List<StreamReply.Lag> lags = new ArrayList<>();
+        for (ShardLease lease : replicas.read(
+                        TabletId.CATALOG, new ConsumerQuery.Describe(stream, group), ConsumerReply.Described.class)
+                .map(ConsumerReply.Described::leases)
+                .orElse(List.of())) {
+            detailsLeft--;
+            TabletId tablet = tablets.get(lease.shard());
+            if (tablet != null && lease.state() != LeaseState.DONE) {
+                replicas.read(tablet, new StreamQuery.Lag(stream, lease.shard(), lease.next()), StreamReply.Lag.class)
+                        .ifPresent(lags::add);
+            }
+        }
+        return lags;
+    }
+
+    private static ResourceLink.Builder toQueue(String type, String name) {
+        return ResourceLink.newBuilder().setType(type).setKind("queue").setName(name);
+    }
+
+    private static void link(ResourceSummary.Builder summary, ResourceLink.Builder link) {
+        if (summary.getLinksCount() < LINKS_MAX && !summary.getLinksList().contains(link.build())) {
+            summary.addLinks(link);
+        }
+    }
+}

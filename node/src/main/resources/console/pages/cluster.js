@@ -1,0 +1,142 @@
+// Nodes, disks, tablets and backups.
+import { call } from '../api.js';
+import { bytes, count, duration, some } from '../format.js';
+import { action } from '../forms.js';
+import { badge, buttons, card, empty, heading, link, loadBar, loaded, notice, table, time } from '../parts.js';
+
+/** @typedef {import('../load.js').Loading<Awaited<ReturnType<readCluster>>>} ClusterState */
+
+/**
+ * The HTTP addresses that were last seen.
+ * @type {string[]}
+ */
+let addresses = [];
+
+export async function readCluster() {
+  const [{ nodes }, { tablets }] = await Promise.all([call('Admin/ListNodes', {}), call('Admin/ListTablets', {})]);
+  addresses = nodes.map((node) => node.httpAddress);
+  return { nodes, tablets };
+}
+
+/** Links to this view on the other nodes. */
+export const otherConsoles = () =>
+  addresses.length > 1 && [
+    'Or use another: ',
+    addresses
+      .filter((address) => address !== location.host)
+      .map((address) => [link(`${location.protocol}//${address}/${location.hash}`, address), ' ']),
+  ];
+
+/**
+ * The health of the cluster in one line.
+ * @param {ClusterState} cluster
+ * @param {boolean} evenIfGood
+ */
+export function health({ data, error }, evenIfGood) {
+  if (!data)
+    return error && error.status !== 403 && notice('bad', `The state of the cluster is unknown. ${error.message}`);
+  const { nodes, tablets } = data;
+  const down = nodes.filter((node) => !node.reachable);
+  const problems = [
+    ...down.map((node) => `${node.nodeId} is down`),
+    ...nodes.filter((node) => node.diskLow).map((node) => `the disk of ${node.nodeId} is nearly full`),
+    ...tablets.filter((tablet) => !tablet.leaderNodeId).map((tablet) => `tablet ${tablet.tabletId} has no leader`),
+  ];
+  const up = `${nodes.length - down.length} of ${some(nodes.length, 'node')} up`;
+  return problems.length
+    ? notice('bad', `${up}: ${problems.join(', ')}.`)
+    : evenIfGood && notice('good', `Healthy: ${up}, and every tablet has a leader.`);
+}
+
+/** @param {{cluster: ClusterState}} props */
+export function Cluster({ cluster }) {
+  return [
+    heading('Cluster'),
+    loaded(cluster, ({ nodes, tablets }) => [
+      card('Nodes', nodeTable(nodes)),
+      card(
+        'Tablets',
+        table(tablets, {
+          Tablet: ({ tabletId }) => tabletId || '0 (catalog)',
+          Replicas: (tablet) => tablet.replicas.map((one) => [replica(one, tablet.leaderNodeId), ' ']),
+          '#Resources': (tablet) => count(tablet.resources),
+          '#Term': (tablet) => count(tablet.term),
+          '#Format': (tablet) => tablet.format,
+          Actions: ({ tabletId, leaderNodeId }) =>
+            nodes.length > 1 &&
+            buttons(
+              action('Move leader', {
+                title: `Move the leader of tablet ${tabletId}`,
+                fields: {
+                  nodeId: {
+                    label: 'To',
+                    options: Object.fromEntries(
+                      nodes
+                        .filter((node) => node.reachable && node.nodeId !== leaderNodeId)
+                        .map(({ nodeId }) => [nodeId, nodeId]),
+                    ),
+                  },
+                },
+                run: ({ nodeId }) => call('Admin/TransferLeader', { tabletId, nodeId }),
+              }),
+            ),
+        }),
+      ),
+      card(
+        'Backups',
+        table(
+          nodes.filter((node) => Number(node.lastBackupMillis)),
+          {
+            'Newest restore point': (node) => time(node.lastBackupMillis),
+            Age: (node) => duration(Date.now() - Number(node.lastBackupMillis)),
+            'Read from': (node) => node.nodeId,
+          },
+          empty('No running node knows of a backup.', 'backup create /var/backups/sluice'),
+        ),
+      ),
+    ]),
+  ];
+}
+
+/** @param {Api.NodeStatus[]} nodes */
+const nodeTable = (nodes) =>
+  table(nodes, {
+    Node: (node) => node.nodeId,
+    State: (node) =>
+      !node.reachable
+        ? badge('bad', 'down')
+        : node.draining
+          ? badge('warn', 'drained')
+          : badge('good', node.memberState.toLowerCase()),
+    gRPC: (node) => node.grpcAddress,
+    Version: (node) => node.version,
+    Disk: (node) =>
+      Number(node.diskBytes) > 0 && [
+        loadBar(1 - Number(node.diskFreeBytes) / Number(node.diskBytes), node.diskLow ? 'bad' : undefined),
+        ` ${bytes(node.diskFreeBytes)} free`,
+      ],
+    '#Leads': (node) => (node.reachable ? `${node.tabletsLed} of ${node.tabletsHeld}` : '–'),
+    '#Up for': (node) => duration(node.uptimeMillis),
+    Actions: ({ nodeId, draining, tabletsLed }) =>
+      nodes.length > 1 &&
+      buttons(
+        action(draining ? 'Undrain' : 'Drain', {
+          title: `${draining ? 'Undrain' : 'Drain'} ${nodeId}`,
+          effect: () =>
+            draining
+              ? 'It will lead tablets again.'
+              : `It will hand over the lead of ${some(tabletsLed, 'tablet')}, and keep its data.`,
+          run: () => call('Admin/DrainNode', { nodeId, undrain: draining }),
+        }),
+      ),
+  });
+
+/**
+ * @param {Api.TabletStatus['replicas'][0]} status
+ * @param {string} leader
+ */
+function replica({ nodeId, reachable, lagEntries }, leader) {
+  if (!reachable) return badge('bad', `${nodeId} down`);
+  if (Number(lagEntries) > 1000) return badge('warn', `${nodeId}: ${count(lagEntries)} behind`);
+  return nodeId === leader ? badge('good', `${nodeId} leads`) : badge('muted', nodeId);
+}

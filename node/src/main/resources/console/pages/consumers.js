@@ -1,0 +1,126 @@
+// The consumer groups and pipes of a stream.
+import { call } from '../api.js';
+import { count, duration, shardName, some, sum } from '../format.js';
+import { action } from '../forms.js';
+import { useLoad } from '../load.js';
+import {
+  buttons,
+  card,
+  clipped,
+  empty,
+  hint,
+  html,
+  loadBar,
+  loaded,
+  notice,
+  pager,
+  resourceLink,
+  table,
+} from '../parts.js';
+
+const PAGE = 10;
+
+/** @param {import('../parts.js').TabProps} props */
+export function Consumers({ name: streamName, query: { page } }) {
+  const offset = Number(page ?? 0);
+  const groups = useLoad(() => call('ConsumerGroup/ListConsumerGroups', { streamName }), []);
+  const pipes = useLoad(() => call('ConsumerGroup/ListPipes', { streamName }), []);
+  return [
+    loaded(groups, ({ groupNames }) => [
+      groupNames
+        .slice(offset, offset + PAGE)
+        .map((groupName) => html`<${Group} key=${groupName} streamName=${streamName} groupName=${groupName} />`),
+      !groupNames.length &&
+        card('Consumer groups', empty('No consumer group reads this stream.', `stream consume ${streamName} billing`)),
+      pager(offset + PAGE < groupNames.length && String(offset + PAGE)),
+    ]),
+    card(
+      'Pipes',
+      loaded(pipes, (found) =>
+        table(
+          found.pipes,
+          {
+            Name: (pipe) => pipe.pipeName,
+            Queue: (pipe) => resourceLink('queue', pipe.queueName),
+            Filter: (pipe) => (pipe.filterPolicy ? clipped(pipe.filterPolicy) : '–'),
+            Actions: ({ pipeName, queueName }) =>
+              buttons(
+                action('Delete pipe', {
+                  title: `Delete the pipe ${pipeName}`,
+                  style: 'bad',
+                  effect: () => `${queueName} will get no further record. No record or message is deleted.`,
+                  run: () => call('ConsumerGroup/DeletePipe', { streamName, pipeName }),
+                }),
+              ),
+          },
+          hint('A pipe sends each record to a queue.'),
+        ),
+      ),
+      action('Create pipe', {
+        title: 'Create a pipe',
+        fields: {
+          pipeName: { label: 'Name', required: true },
+          queueName: { label: 'Queue', required: true },
+          filterPolicy: { label: 'Filter', lines: 3, example: '{"page": ["checkout"]}' },
+          type: { label: 'From', options: { LATEST: 'now', TRIM_HORIZON: 'the oldest record' } },
+        },
+        run: ({ type, ...pipe }) => call('ConsumerGroup/CreatePipe', { streamName, pipe, startingPosition: { type } }),
+      }),
+    ),
+  ];
+}
+
+/** @param {{streamName: string, groupName: string}} props */
+function Group({ streamName, groupName }) {
+  const group = { streamName, groupName };
+  const found = useLoad(() => call('ConsumerGroup/DescribeConsumerGroup', group), []);
+  /** @type {(values: Record<string, string>, dryRun: boolean) => Promise<Api.ResetConsumerGroupResponse>} */
+  const reset = ({ type, at }, dryRun) =>
+    call('ConsumerGroup/ResetConsumerGroup', {
+      ...group,
+      dryRun,
+      position: { type, timestamp: at && type === 'AT_TIMESTAMP' ? String(Date.parse(at)) : undefined },
+    });
+  return card(
+    groupName,
+    loaded(found, ({ memberNames, shards }) => {
+      const worst = Math.max(...shards.map((one) => Number(one.lagRecords)));
+      return [
+        memberNames.length ? hint(some(memberNames.length, 'member')) : notice('warn', 'No member is running.'),
+        table(
+          shards.filter((one) => one.state !== 'DONE'),
+          {
+            Shard: (one) => shardName(one.shardId),
+            Owner: (one) => one.owner || '–',
+            Lag: (one) => loadBar(Number(one.lagRecords) / worst),
+            '#Unread': (one) => count(one.lagRecords),
+            '#Behind': (one) => duration(one.lagMillis),
+          },
+        ),
+      ];
+    }),
+    action('Reset', {
+      title: `Reset ${groupName}`,
+      fields: {
+        type: {
+          label: 'Position',
+          options: { AT_TIMESTAMP: 'a time', TRIM_HORIZON: 'the oldest record', LATEST: 'the end' },
+        },
+        at: { label: 'That time', type: 'datetime-local' },
+      },
+      effect: (values) =>
+        reset(values, true).then(
+          ({ shards }) =>
+            `${some(sum(shards.map((one) => one.repeatedRecords)), 'record')} will be read again, and ${count(sum(shards.map((one) => one.skippedRecords)))} skipped.`,
+        ),
+      run: (values) => reset(values, false),
+    }),
+    found.data &&
+      action('Delete group', {
+        title: `Delete the consumer group ${groupName}`,
+        style: 'bad',
+        effect: () => `${some(found.data?.shards.length ?? 0, 'checkpoint')} will be deleted. The records stay.`,
+        run: () => call('ConsumerGroup/DeleteConsumerGroup', group),
+      }),
+  );
+}
