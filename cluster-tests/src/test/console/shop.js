@@ -59,11 +59,14 @@ export async function createShop() {
 
 /** Nearly all clicks go to the first of four shards. */
 export async function trade(running) {
-  const users = range(600).map((n) => `user-${n}`).filter((user, n) => n < 8 || createHash('md5').update(user).digest()[0] < 64);
-for (let turn = 0; running(); turn++) {
+  const users = range(600)
+    .map((n) => `user-${n}`)
+    .filter((user, n) => n < 8 || createHash('md5').update(user).digest()[0] < 64);
+  for (let turn = 0; running(); turn++) {
     const records = range(60 + Math.round(30 * Math.sin(turn / 15))).map((n) => ({
       partitionKey: users[n],
-      data: btoa(JSON.stringify({ page: n % 20 ? 'home' : 'checkout', user: n })) }));
+      data: btoa(JSON.stringify({ page: n % 20 ? 'home' : 'checkout', user: n })),
+    }));
     await call('Stream/PutRecords', { streamName: 'clicks', records });
     await call('Topic/Publish', { topicArn: 'events', message: order(turn) });
     const { messages } = await call('Queue/ReceiveMessage', { queueUrl: 'checkouts', maxNumberOfMessages: 10 });

@@ -30,6 +30,7 @@ async function findAndRedriveAPoisonMessage() {
   await sees('worker-2');
   await page.reload();
   await sees('"currency": "XXX"');
+  await page.getByRole('columnheader', { name: 'Event' }).waitFor();
   await check('message');
   await act('Redrive', { effect: '1 message goes back to orders' });
   const { messages } = await call('Queue/ReceiveMessage', {
@@ -77,6 +78,7 @@ async function splitAHotShardAndResetAGroup() {
   await act('Split', { within: row(/shard 0 hot/), effect: 'Two new shards' });
   await sees('closed · 25 %');
   await row(/shard 5.*user-/).waitFor();
+  await sees('Open shards5');
   await check('shards');
   await follow('Consumers');
   await act('Reset', {
@@ -210,6 +212,7 @@ await findAndRedriveAPoisonMessage();
 await findWhySubscriptionsAreSilent();
 await splitAHotShardAndResetAGroup();
 await createChangeAndDeleteEachKind();
+await page.getByText(': done').waitFor({ state: 'hidden' });
 await lookAtTheOtherPages();
 trading = false;
 await traded;

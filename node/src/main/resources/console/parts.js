@@ -124,7 +124,7 @@ export function table(rows, cells, ifNone) {
         ${rows.map(
           (row) =>
             html`<tr>
-              ${all.map(({ cell, style }) => html`<td class=${style}>${cell(row)}</td>`)}
+              ${all.map(({ title, cell, style }) => html`<td class=${style} data-label=${title === 'Actions' ? null : title}>${cell(row)}</td>`)}
             </tr>`,
         )}
       </tbody>

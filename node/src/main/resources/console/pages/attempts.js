@@ -23,15 +23,13 @@ export function Attempts({ source, ifNone }) {
         .toSorted((a, b) => Number(b.millis) - Number(a.millis))
         .slice(0, SHOWN_MAX),
       {
-        Time: (one) => time(one.millis),
+        Time: (one) => [time(one.millis), hint(`attempt ${one.attempt}, ${duration(one.durationMillis)}`)],
         Outcome: (one) =>
           badge(
             one.outcome === 'FAILED' ? 'bad' : one.outcome === 'RETRYING' ? 'warn' : 'good',
             `${one.outcome.toLowerCase()} ${one.status || ''}`.trim(),
           ),
-        'Answer, or what was captured': (one) => one.answer && body(one.answer),
-        '#Attempt': (one) => one.attempt,
-        '#Took': (one) => duration(one.durationMillis),
+        Text: (one) => one.answer && body(one.answer),
       },
       ifNone,
     ),

@@ -115,7 +115,7 @@ function Group({ streamName, groupName }) {
         ),
       run: (values) => reset(values, false),
     }),
-    found.data &&
+    !groupName.startsWith('pipe:') &&
       action('Delete group', {
         title: `Delete the consumer group ${groupName}`,
         style: 'bad',

@@ -69,7 +69,11 @@ function problem(one) {
       tone: 'bad',
       label: 'Deliveries fail',
       tab: '',
-      text: `${one.failingSubscriptions} of ${some(one.subscriptions, 'subscription')}; ${count(one.backlog)} waiting`,
+      text: `${one.failingSubscriptions} of ${some(one.subscriptions, 'subscription')}: ${one.links
+        .filter((to) => to.failing)
+        .slice(0, 3)
+        .map((to) => to.name)
+        .join(', ')}`,
     };
   if (one.deadLetterQueue) {
     const growth = one.inPerSecond ? `, and ${count(60 * one.inPerSecond)} more each minute` : '';

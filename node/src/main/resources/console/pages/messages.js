@@ -49,10 +49,16 @@ export function Messages({ name: queueUrl, query: { search, mode, state, reason,
     return html`<${Message} queueUrl=${queueUrl} id=${open} read=${() => readWhole(open, request, expression)} />`;
   return card('', [
     filters({
-      search: { label: 'Search', type: 'search', example: 'Text, or an expression such as json.total > 100' },
+      search: {
+        label: 'Search',
+        type: 'search',
+        example: 'Text, a message id, or an expression such as json.total > 100',
+      },
       mode: { label: 'As', options: { '': 'text in the body', cel: 'CEL expression' } },
       state: { label: 'State', options: STATES },
     }),
+    /^[\da-f-]{36}$/.test(search ?? '') &&
+      link(here({ open: search, search: '' }), 'Show the trace of the message with this id'),
     (reason || group) &&
       hint(
         `Only ${reason ? `dead letters with the reason “${reason}”` : `the message group ${group}`}. `,
@@ -121,16 +127,17 @@ async function readWhole(id, request, expression) {
 /** @param {{queueUrl: string, id: string, read: () => Promise<Api.BrowsedMessage[]>}} props */
 function Message({ queueUrl, id, read }) {
   const found = useLoad(read, [id], false);
-  const trace = useLoad(() => call('Queue/TraceMessage', { queueUrl, messageId: id }), [id]);
+  const source = found.data?.[0]?.deadLetter?.sourceQueue ?? queueUrl;
+  const trace = useLoad(() => call('Queue/TraceMessage', { queueUrl: source, messageId: id }), [source, id]);
   return [
     link(here({ open: '' }), '← All messages'),
     loaded(found, ([one]) =>
       one
         ? details(queueUrl, one)
-        : notice('muted', 'This message has left the queue, or no longer matches the search.'),
+        : notice('muted', 'This message is not on this page of the queue. It may have left.'),
     ),
     card(
-      'Trace',
+      `Trace in ${source}`,
       loaded(trace, ({ entries, kept }) =>
         table(
           entries,
@@ -142,7 +149,7 @@ function Message({ queueUrl, id, read }) {
           },
           kept
             ? hint('Nothing is recorded for this message.')
-            : empty('This queue keeps no traces.', `queue set ${queueUrl} TraceRetentionPeriod=3600`),
+            : empty('This queue keeps no traces.', `queue set ${source} TraceRetentionPeriod=3600`),
         ),
       ),
     ),

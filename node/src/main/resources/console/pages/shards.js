@@ -83,7 +83,7 @@ function lineage(all) {
     return {
       id: shard.shardId,
       title: shardName(shard.shardId),
-      detail: `${isClosed(shard) ? 'closed' : 'open'} · ${count(100 * share)} % of the hash range`,
+      detail: `${isClosed(shard) ? 'closed' : 'open'} · ${count(100 * share)} % of all keys`,
       tone: isClosed(shard) ? 'muted' : '',
     };
   });

@@ -3,7 +3,7 @@ import { allPages, call } from '../api.js';
 import { nameOf, parseAttributes, shortId, some, sum } from '../format.js';
 import { MESSAGE_FIELDS, action } from '../forms.js';
 import { useLoad } from '../load.js';
-import { badge, card, facts, hint, html, link, loaded, notice, table } from '../parts.js';
+import { badge, card, columns, facts, hint, html, link, loaded, notice, table } from '../parts.js';
 import { go, here } from '../route.js';
 import { Attempts } from './attempts.js';
 import { settingsTable } from './settings.js';
@@ -132,13 +132,6 @@ export function Subscription({ name: topicArn, query: { open, page }, resource }
               Waiting: attributes.DeliveriesWaiting,
               'Failed for good': attributes.DeliveriesFailed,
             }),
-            settingsTable(attributes, SETTINGS, (attributeName, value) =>
-              call('Topic/SetSubscriptionAttributes', {
-                subscriptionArn,
-                attributeName,
-                attributeValue: value || undefined,
-              }),
-            ),
           ],
           tryMessage([attributes]),
           Number(attributes.DeliveriesFailed) > 0 &&
@@ -155,12 +148,24 @@ export function Subscription({ name: topicArn, query: { open, page }, resource }
             run: () => call('Topic/Unsubscribe', { subscriptionArn }).then(() => go('topics', topicArn)),
           }),
         ),
-        card(
-          'Attempts',
-          html`<${Attempts}
-            source=${subscriptionArn}
-            ifNone=${hint('None is recorded. For queues and streams only failures are.')}
-          />`,
+        columns(
+          card(
+            'Attempts',
+            html`<${Attempts}
+              source=${subscriptionArn}
+              ifNone=${hint('None is recorded. For queues and streams only failures are.')}
+            />`,
+          ),
+          card(
+            'Settings',
+            settingsTable(attributes, SETTINGS, (attributeName, value) =>
+              call('Topic/SetSubscriptionAttributes', {
+                subscriptionArn,
+                attributeName,
+                attributeValue: value || undefined,
+              }),
+            ),
+          ),
         ),
       ];
     }),

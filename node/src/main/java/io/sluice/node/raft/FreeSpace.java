@@ -2,7 +2,6 @@ package io.sluice.node.raft;
 
 import io.sluice.node.model.NodeId;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
@@ -66,7 +65,11 @@ final class FreeSpace {
     }
 
     void check() throws IOException {
-        evaluate(Files.getFileStore(directory).getUsableSpace());
+        // Not by its FileStore, which needs a mount point, and a chroot may show none.
+        if (directory.toFile().getTotalSpace() == 0) {
+            throw new IOException("cannot measure the file system of " + directory);
+        }
+        evaluate(directory.toFile().getUsableSpace());
     }
 
     void evaluate(long freeBytes) {

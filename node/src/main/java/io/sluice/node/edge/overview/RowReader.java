@@ -164,7 +164,7 @@ final class RowReader {
 
     private Row stream(LocatedResource stream, StreamReply.Described found, ResourceSummary.Builder summary) {
         summary.setShards((int) found.shards().stream()
-                .filter(shard -> shard.closedMillis() == 0)
+                .filter(shard -> shard.isOpenIn(found.definition().revision().layout()))
                 .count());
         if (countsRecords) {
             summary.setRecords(found.shards().stream()

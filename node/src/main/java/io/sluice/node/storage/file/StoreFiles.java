@@ -34,7 +34,7 @@ public final class StoreFiles {
     /** Copies a store. Files that never change become hard links if both are on one file system. */
     public static void copy(Path store, Path target) throws IOException {
         Files.createDirectories(target);
-        boolean links = Files.getFileStore(store).equals(Files.getFileStore(target));
+        boolean links = isOneMount(store, target);
         for (Path file : list(store)) {
             String name = file.getFileName().toString();
             if (links && isImmutable(file)) {
@@ -76,6 +76,14 @@ public final class StoreFiles {
                     throw e.getCause();
                 }
             }
+        }
+    }
+
+    private static boolean isOneMount(Path one, Path other) throws IOException {
+        try {
+            return Files.getFileStore(one).equals(Files.getFileStore(other));
+        } catch (IOException noMountPointInChroot) {
+            return Files.getAttribute(one, "unix:dev").equals(Files.getAttribute(other, "unix:dev"));
         }
     }
 }

@@ -115,6 +115,8 @@ public final class DevCommand implements Callable<Integer> {
     private static Map<String, String> settings(GlobalOptions options, InetAddress address, DevPorts ports, Path data) {
         Map<String, String> settings = new HashMap<>();
         settings.put("SLUICE_CLUSTER_DATA_TABLETS", "1");
+        settings.put("SLUICE_EDGE_CONNECTIONS_MAX", "1000");
+        settings.put("SLUICE_HTTP_CONNECTIONS_MAX", "4000");
         settings.put("SLUICE_LOGGING_LEVEL", "warn");
         settings.put("SLUICE_STORAGE_BLOCK_CACHE_BYTES", "32MB");
         settings.put("SLUICE_STORAGE_WRITE_BUFFERS_BYTES_MAX", "16MB");
