@@ -5,7 +5,7 @@ set -euo pipefail
 cd "$1"
 
 if [[ ${3:-} != isolated ]]; then
-    skopeo --insecure-policy copy --quiet --dest-oci-accept-uncompressed-layers "docker-archive:$(echo sluice-image-*.tar)" oci:oci:sluice
+    skopeo --insecure-policy copy --quiet "docker-archive:$(echo sluice-image-*.tar)" oci:oci:sluice
     umoci unpack --image oci:sluice bundle
     # Its own loopback, mounts and processes, which all end with it.
     exec unshare --net --mount --pid --fork --kill-child --mount-proc "$0" "$1" "$2" isolated

@@ -3,10 +3,13 @@ package io.sluice.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.client.cli.Main;
 import io.sluice.cluster.harness.Commands.Result;
 import io.sluice.cluster.harness.Launcher;
 import io.sluice.cluster.harness.PageCommands;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,8 +71,8 @@ final class LauncherTest {
         for (String verb : VERBS) {
             for (Result help : List.of(
                     LAUNCHER.run(verb, "--help"),
-                    LAUNCHER.run(verb, "--data", nowhere.toString(), "-h"),
-                    LAUNCHER.run("help", verb))) {
+                    inThisJvm(verb, "--data", nowhere.toString(), "-h"),
+                    inThisJvm("help", verb))) {
                 assertThat(help.output()).startsWith("Usage: sluice " + verb);
                 assertThat(help.exitCode()).isZero();
             }
@@ -188,5 +191,11 @@ final class LauncherTest {
             }
         }
         return living;
+    }
+
+    private static Result inThisJvm(String... words) {
+        StringWriter printed = new StringWriter();
+        return new Result(
+                Main.run(Map.of(), new PrintWriter(printed), new PrintWriter(printed), words), printed.toString());
     }
 }

@@ -71,7 +71,7 @@ final class OutsideServers implements AutoCloseable {
                 .tls(TlsKeyPair.of(key.toFile(), certificate.toFile()))
                 .requestTimeoutMillis(0)
                 .service(
-                        "/SimpleNotificationService.pem",
+                        "glob:/SimpleNotificationService-*.pem",
                         (context, request) -> WebClient.of(node).get(request.path()))
                 .serviceUnder(
                         "/hook",

@@ -10,6 +10,7 @@ import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.call.CallMemory;
+import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.EventSource;
 import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.call.StatusMapping;
@@ -17,6 +18,7 @@ import io.sluice.node.edge.call.UnaryCalls.Begun;
 import io.sluice.node.edge.wire.codec.MalformedInputException;
 import io.sluice.node.edge.wire.shape.Constraints;
 import io.sluice.node.edge.wire.shape.ServiceModel;
+import io.sluice.node.edge.wire.shape.Shape;
 import io.sluice.node.edge.wire.shape.Structure;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -60,6 +62,9 @@ record WireCall(RoutedRequest.Call choice, String requestId, ApiMetrics metrics,
         regions.translateRequest(input, caller);
         Begun<?> begun;
         try {
+            if (choice.service().model().name().equals("SNS")) {
+                requireArns(input);
+            }
             begun = choice.operation().begin(input, invocation, traceHeader, caller, origin, memory);
         } catch (ApiFailure unsupported) {
             return refused(measure, errors.of(unsupported.error()));
@@ -73,6 +78,17 @@ record WireCall(RoutedRequest.Call choice, String requestId, ApiMetrics metrics,
                     begun.call().cancel();
                 },
                 begun.call()::end);
+    }
+
+    /** SNS tells an absent ARN from an empty one, which a gRPC message cannot. */
+    private static void requireArns(Structure input) {
+        for (Shape.Member member : input.shape().members()) {
+            if (member.required() && member.name().endsWith("Arn") && input.of(member) == null) {
+                throw new ApiFailure(
+                        ErrorShape.INVALID_PARAMETER,
+                        "Invalid parameter: " + member.name() + " Reason: no value for required parameter");
+            }
+        }
     }
 
     private Running refused(ApiMetrics.Measure measure, WireError fault) {

@@ -92,8 +92,10 @@ public final class RaftSettings {
         Rpc.setTimeoutMin(settings, time(config.electionMin()));
         Rpc.setTimeoutMax(settings, time(config.electionMax()));
         // At startup there is no leader to disturb, so the first election may begin earlier.
-        Rpc.setFirstElectionTimeoutMin(settings, time(config.electionMin().dividedBy(2)));
-        Rpc.setFirstElectionTimeoutMax(settings, time(config.electionMax()));
+        // A node without others has no leader to wait for.
+        int haste = config.peers().get().addresses().size() == 1 ? 8 : 1;
+        Rpc.setFirstElectionTimeoutMin(settings, time(config.electionMin().dividedBy(2L * haste)));
+        Rpc.setFirstElectionTimeoutMax(settings, time(config.electionMax().dividedBy(haste)));
         // An append without an answer is sent again after this time: longer than an fsync on a busy disk, but short
         // enough that a lost append does not delay a follower by more than 3 s.
         Rpc.setRequestTimeout(settings, millis(2_000));

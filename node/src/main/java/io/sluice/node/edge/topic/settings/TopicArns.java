@@ -76,7 +76,7 @@ public record TopicArns(String region) {
     }
 
     Arn parse(String text, String parameter) {
-        TopicErrors.require(!text.isEmpty(), parameter + " Reason: no value for required parameter");
+
         int elements = text.split(":", Arn.PARTS).length;
         if (elements < Arn.PARTS) {
             throw TopicErrors.invalid(parameter + " Reason: An ARN must have at least 6 elements, not " + elements);
