@@ -274,6 +274,9 @@ http:
   # /metrics needs "Authorization: Bearer ID:SECRET" of a key that allows sluice:GetMetrics.
   metricsNeedKey: false
 
+  # Whether this port serves the console, and with it the gRPC API as JSON, administration included.
+  console: true
+
 tls:
   # Server certificate for clients of the gRPC and HTTP ports, with its intermediate certificates: a PEM file. Empty:
   # client connections are not encrypted. The node reloads all files of this section when they change, without a

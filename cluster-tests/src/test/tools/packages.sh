@@ -24,7 +24,7 @@ entry=$(jq -r '.process.args[0]' bundle/config.json)
 await() { curl --fail --silent --retry 180 --retry-delay 1 --retry-all-errors --output /dev/null "$@"; }
 
 stop_all() {
-    jobs -p | xargs kill
+    jobs -pr | xargs kill
     wait
 }
 

@@ -194,7 +194,8 @@ final class ApiServers {
         WireEndpoint aws = new WireEndpoint(parts, config.edge().region());
         JsonApi json = new JsonApi(grpc.map(BindableService::bindService).toList(), access.callers(), parts);
         http.limitPages(new AllowedOrigins(access.verifier().isPresent()));
-        http.serve((context, request) -> (json.serves(request) ? json : aws).serve(context, request));
+        http.serve((context, request) ->
+                (config.http().console() && json.serves(request) ? json : aws).serve(context, request));
         LOG.atInfo()
                 .addKeyValue("access", access.mode())
                 .addKeyValue("port", config.self().httpPort())

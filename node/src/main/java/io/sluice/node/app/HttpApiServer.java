@@ -112,7 +112,8 @@ final class HttpApiServer implements AutoCloseable {
                 .service("regex:" + EnvelopeSigner.CERTIFICATE_PATHS, offLoop(this::certificate))
                 .serviceUnder(
                         "/",
-                        (context, request) -> (ConsoleFiles.serves(request) ? console : aws).serve(context, request))
+                        (context, request) -> (settings.console() && ConsoleFiles.serves(request) ? console : aws)
+                                .serve(context, request))
                 .build();
     }
 

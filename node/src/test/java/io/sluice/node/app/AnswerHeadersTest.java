@@ -120,7 +120,7 @@ final class AnswerHeadersTest {
         logged.start();
         faults.addAppender(logged);
         try (TestHttpServer hasty =
-                TestHttpServer.started(new HttpSettings(Duration.ofMillis(100), 10, List.of(), false))) {
+                TestHttpServer.started(new HttpSettings(Duration.ofMillis(100), 10, List.of(), false, true))) {
             hasty.serve(wire.endpoint());
 
             answers(hasty, 408, "POST /" + HOST + JSON + "ListQueues\r\nContent-Length: 2\r\n\r\n{");

@@ -11,9 +11,14 @@ import java.util.List;
  * @param connectionsMax maximum number of open connections; further ones are closed at once
  * @param trustedProxies addresses and ranges of proxies whose X-Forwarded headers are trusted
  * @param metricsNeedKey whether {@code /metrics} asks for an access key
+ * @param console whether the port serves the console, and the gRPC API as JSON
  */
 public record HttpSettings(
-        Duration requestTimeout, int connectionsMax, List<String> trustedProxies, boolean metricsNeedKey)
+        Duration requestTimeout,
+        int connectionsMax,
+        List<String> trustedProxies,
+        boolean metricsNeedKey,
+        boolean console)
         implements Section {
     private static final int PROXIES_MAX = 100;
 
@@ -29,6 +34,6 @@ public record HttpSettings(
     }
 
     static HttpSettings defaults() {
-        return new HttpSettings(Duration.ofSeconds(10), 16_384, List.of(), false);
+        return new HttpSettings(Duration.ofSeconds(10), 16_384, List.of(), false, true);
     }
 }

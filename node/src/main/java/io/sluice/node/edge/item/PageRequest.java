@@ -24,6 +24,8 @@ final class PageRequest {
     /** A larger table is sorted on a snapshot, so that entries go on meanwhile. */
     private static final long SMALL_TABLE_BYTES = 128 * 1024;
 
+    private static final int SMALL_TABLE_ITEMS = 500;
+
     private final ReadItemsRequest request;
     private final ItemReply.Configured table;
     private final ItemIndex index;
@@ -89,14 +91,9 @@ final class PageRequest {
             return new ItemQuery.Scan(stored, after, scanned.get(), request.getSegment(), segments, limit);
         }
         boolean oneItem = onePartition && table.key().size() == 1;
-        return new ItemQuery.Select(
-                stored,
-                index.key(),
-                keyText,
-                after,
-                descending,
-                limit,
-                !oneItem && table.table().bytes() > SMALL_TABLE_BYTES);
+        boolean small =
+                table.table().bytes() <= SMALL_TABLE_BYTES && table.table().items() <= SMALL_TABLE_ITEMS;
+        return new ItemQuery.Select(stored, index.key(), keyText, after, descending, limit, !oneItem && !small);
     }
 
     ReadItemsResponse response(ItemReply.Page page) {

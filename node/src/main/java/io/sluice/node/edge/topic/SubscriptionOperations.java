@@ -48,8 +48,13 @@ import java.util.function.LongSupplier;
 /** Makes, confirms, shows, changes and ends subscriptions. */
 record SubscriptionOperations(
         TopicRouting routing, SubscriptionEndpoints endpoints, LongSupplier clockMillis, boolean showAddedAttributes) {
+    private static final int UNCHECKED_CHARS_MAX = 8_192;
+
     CompletableFuture<SubscribeResponse> subscribe(ApiCall call, SubscribeRequest request) {
         String protocol = request.getProtocol();
+        // Policies match patterns against both before they are checked.
+        TopicErrors.require(
+                protocol.length() + request.getEndpoint().length() <= UNCHECKED_CHARS_MAX, "Endpoint Reason: too long");
         call.setConditionKeys(Map.of(
                 "sns:protocol", protocol, "sns:endpoint", endpoints.complete(call, protocol, request.getEndpoint())));
         return routing.locate(call, request.getTopicArn())
