@@ -235,7 +235,7 @@ final class TopicsTest {
                 () -> topics.publishBatch(topic, List.of(good, TopicMessage.of(""))),
                 "cannot carry",
                 () -> topics.publish(topic, TopicMessage.of("\0")),
-                "to number",
+                "scale must be",
                 () -> topics.publish(topic, good.withAttribute("n", MessageAttribute.number("1e999"))),
                 "different tags",
                 () -> topics.createTopic("strict", Map.of(), Map.of("a", "2")),

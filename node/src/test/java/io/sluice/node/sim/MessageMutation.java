@@ -18,13 +18,28 @@ import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyResult;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.queue.Receipt;
 import io.sluice.node.state.Tx;
 import java.util.List;
 import java.util.OptionalLong;
 
 /** Mistakes with what becomes of a message after its send. */
 enum MessageMutation implements Mistake {
-    ACCEPTS_AN_OUTDATED_RECEIPT(Rule.Q5_FENCING, Rule.LEASES) {
+    IGNORES_AN_EARLIER_RECEIPT(Rule.Q4_DELETE_IS_FINAL, Rule.Q8_CONSERVATION, Rule.CONTRACT, Rule.LEASES) {
+        @Override
+        public Command command(Command command, Tx tx) {
+            if (!(command instanceof QueueCommand.Delete delete) || delete.strict()) {
+                return command;
+            }
+            List<Receipt> newest = ((QueueCommand.Delete) withNewestReceipts(delete, tx)).receipts();
+            return new QueueCommand.Delete(
+                    delete.queue(),
+                    delete.receipts().stream()
+                            .map(one -> newest.contains(one) ? one : new Receipt(one.sequence(), 0))
+                            .toList());
+        }
+    },
+    ACCEPTS_AN_OUTDATED_RECEIPT(Rule.LEASES, Rule.Q5_FENCING) {
         @Override
         public Command command(Command command, Tx tx) {
             return withNewestReceipts(command, tx);

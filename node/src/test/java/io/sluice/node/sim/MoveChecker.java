@@ -159,7 +159,7 @@ final class MoveChecker {
         } else if (item.command() instanceof QueueCommand.Delete delete) {
             for (Receipt receipt : delete.receipts()) {
                 Keys.InResource key = new Keys.InResource(delete.queue(), receipt.sequence());
-                if (leases.getOrDefault(key, 0L) == receipt.lease()) {
+                if (leases.getOrDefault(key, 0L) >= receipt.lease()) {
                     before.map(rows -> rows.messages.get(key)).ifPresent(placed -> mayGo.add(placed.body()));
                 }
             }

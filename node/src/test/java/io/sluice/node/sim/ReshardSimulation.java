@@ -290,7 +290,7 @@ final class ReshardSimulation {
             all.addAll(page.getRecordsList());
             totals.add(all.size() + page.getRecordsBehindLatest());
             Rule.S10_LAG.holds(
-                    Long.signum(page.getMillisBehindLatest()) == Integer.signum(page.getRecordsCount()), page);
+                    Long.signum(page.getMillisBehindLatest()) == Long.signum(page.getRecordsBehindLatest()), page);
         } while (!iterator.isEmpty() && page.getRecordsCount() > 0);
         Rule.S10_LAG.holds(totals.equals(Set.of((long) all.size())), "the lag promised ", totals, " of ", all.size());
         boolean closed =

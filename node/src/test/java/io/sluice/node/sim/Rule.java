@@ -72,7 +72,7 @@ enum Rule {
     S8_NO_ORPHANS,
     /** A consumer that subscribes again and again gets each record once. */
     S9_FAN_OUT,
-    /** The lag is exact, and 0 ms only with nothing to read. */
+    /** The lag is exact, and 0 ms only at the end of the shard. */
     S10_LAG,
     /** Records stay for the retention period, and expired ones never return. */
     S11_RETENTION,
