@@ -87,7 +87,7 @@ class ConfigLoaderTest {
                         + "mean electionTimeoutMin?",
                 "https: {} | https: unknown key; did you mean http?",
                 "http: {colour: 1} | http.colour: unknown key; valid here: requestTimeout, connectionsMax, "
-                        + "trustedProxies, metricsNeedKey",
+                        + "trustedProxies, metricsNeedKey, console",
                 "http: {trustedProxies: [proxy]} | http.trustedProxies: 'proxy' must be an address or a range, as in "
                         + "10.0.0.0/8",
                 "raft: {electionTimeoutMin: 600} | raft.electionTimeoutMin: '600' is not a duration: "
