@@ -44,8 +44,11 @@ export async function serve(handler) {
   return server.address().port;
 }
 
-export const open = (view) => page.goto(`${endpoint}/#/${view}`);
-export const follow = (name) => page.getByRole('link', { name }).first().click();
+/** Or the next step could find a button of the same name on the view before. */
+const drawn = () => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))));
+
+export const open = (view) => page.goto(`${endpoint}/#/${view}`).then(drawn);
+export const follow = (name) => page.getByRole('link', { name }).first().click().then(drawn);
 export const row = (hasText) => page.getByRole('row').filter({ hasText });
 export const press = (name, within = page) => within.getByRole('button', { name, exact: true }).first().click();
 export const sees = (text) =>
