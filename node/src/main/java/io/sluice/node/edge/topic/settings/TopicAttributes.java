@@ -21,11 +21,10 @@ public final class TopicAttributes {
     public static final String SIGNATURE_VERSION = "SignatureVersion";
 
     /** Not on AWS: {@code false} leaves the signature out of envelopes, which saves a millisecond per message. */
+    public static final String SIGN_ENVELOPES = "SignEnvelopes";
 
     /** Never shown. The region in the envelopes of a topic that was created in another than the cluster's. */
     public static final String REGION = "Region";
-
-    public static final String SIGN_ENVELOPES = "SignEnvelopes";
 
     public static final int SIZE_BYTES_MAX = 1 << 20;
     private static final int SIZE_BYTES_MIN = 1024;
