@@ -27,6 +27,7 @@
     <module>client/cli</module>
     <module>client/junit</module>
     <module>client/aws-bench</module>
+    <module>client/peer-bench</module>
     <module>cluster-tests/foreign-clients</module>
     <module>cluster-tests</module>
   </modules>
@@ -58,6 +59,8 @@
     <angus.mail.version>2.0.5</angus.mail.version>
     <jsmpp.version>3.0.2</jsmpp.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <corretto.crypto.version>2.5.0</corretto.crypto.version>
+    <corretto.crypto.classifier>linux-x86_64</corretto.crypto.classifier>
     <guava.version>33.8.0-jre</guava.version>
     <jspecify.version>1.0.1</jspecify.version>
 
@@ -68,6 +71,9 @@
     <archunit.version>1.5.0</archunit.version>
     <greenmail.version>2.1.13</greenmail.version>
     <awssdk.version>2.42.28</awssdk.version>
+    <rabbitmq.version>5.37.1</rabbitmq.version>
+    <nats.version>2.26.2</nats.version>
+    <kafka.version>4.4.0</kafka.version>
     <sqs.jms.version>2.1.4</sqs.jms.version>
     <spring.cloud.aws.version>4.1.0</spring.cloud.aws.version>
 
@@ -278,6 +284,12 @@
         <groupId>org.eclipse.angus</groupId>
         <artifactId>angus-mail</artifactId>
         <version>${angus.mail.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.cryptools</groupId>
+        <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+        <version>${corretto.crypto.version}</version>
+        <classifier>${corretto.crypto.classifier}</classifier>
       </dependency>
       <dependency>
         <groupId>org.jsmpp</groupId>
@@ -688,6 +700,7 @@
       </activation>
       <properties>
         <buf.classifier>linux-aarch_64</buf.classifier>
+        <corretto.crypto.classifier>linux-aarch_64</corretto.crypto.classifier>
       </properties>
     </profile>
     <profile>

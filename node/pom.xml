@@ -166,6 +166,11 @@
       <artifactId>angus-mail</artifactId>
     </dependency>
     <dependency>
+      <groupId>software.amazon.cryptools</groupId>
+      <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+      <classifier>${corretto.crypto.classifier}</classifier>
+    </dependency>
+    <dependency>
       <groupId>org.jsmpp</groupId>
       <artifactId>jsmpp</artifactId>
     </dependency>

@@ -29,8 +29,9 @@ release=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$(dirname "$(readlink -f 
 # With an archive of its classes, a JVM starts with half of the work or less.
 node_archive=$archives/classes-java$release.jsa
 cli_archive=$archives/client-classes-java$release.jsa
+aot_cache=$archives/node-java$release.aot
 
-jvm=(-Xshare:auto -Xlog:cds=off -Xlog:cds+dynamic=off)
+jvm=(-Xlog:cds=off -Xlog:cds+dynamic=off)
 ((release < 24)) || jvm+=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
 
 # Adds the lines of node.options to `jvm`, except those that match a pattern. Takes huge pages where the kernel gives

@@ -1,4 +1,4 @@
-# Applied while the archive of classes for `sluice dev` is written, so that it holds those of each kind.
+# Applied while an archive of classes is written, so that it holds those of each kind.
 queues:
   warm-up:
 topics:

@@ -2,7 +2,7 @@ package io.sluice.node.app;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.sluice.node.cluster.StatusPoll;
+import io.sluice.node.cluster.peer.Reachability;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.raft.RaftHost;
 import java.util.Optional;
@@ -11,12 +11,12 @@ import java.util.TreeSet;
 
 /** Tracks which nodes are low on disk space, and reports the consequences to operators. */
 final class DiskWatch {
-    private final StatusPoll statusPoll;
+    private final Reachability reachability;
     private final RaftHost host;
 
     /** Registers the disk gauges. */
-    DiskWatch(StatusPoll statusPoll, RaftHost host, MeterRegistry meters) {
-        this.statusPoll = statusPoll;
+    DiskWatch(Reachability reachability, RaftHost host, MeterRegistry meters) {
+        this.reachability = reachability;
         this.host = host;
         Gauge.builder("sluice.disk.low", host, each -> each.diskLow() ? 1 : 0)
                 .description(
@@ -27,13 +27,10 @@ final class DiskWatch {
                 .register(meters);
     }
 
-    /**
-     * Polls every node; blocks up to the timeout of the status poll. A node that does not answer counts as having
-     * space.
-     */
-    void ask() {
+    /** A node that does not answer counts as having space. */
+    void update() {
         Set<NodeId> low = new TreeSet<>();
-        statusPoll.take().join().forEach((node, status) -> {
+        reachability.statuses().forEach((node, status) -> {
             if (status.getDiskLow()) {
                 low.add(node);
             }

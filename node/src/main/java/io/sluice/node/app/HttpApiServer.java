@@ -2,6 +2,7 @@ package io.sluice.node.app;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.linecorp.armeria.common.ExchangeType;
 import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpHeaderNames;
 import com.linecorp.armeria.common.HttpRequest;
@@ -11,6 +12,7 @@ import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.common.util.EventLoopGroups;
 import com.linecorp.armeria.common.util.ThreadFactories;
 import com.linecorp.armeria.server.HttpService;
+import com.linecorp.armeria.server.RoutingContext;
 import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.ServiceRequestContext;
@@ -80,14 +82,15 @@ final class HttpApiServer implements AutoCloseable {
             Supplier<List<String>> alive,
             Readiness ready) {
         this.bindAddress = address.getHostString();
-        EventLoopGroup loop = eventLoop();
+
         Supplier<HttpResponse> scrape = () -> HttpResponse.of(HttpStatus.OK, PROMETHEUS, registry.scrape());
         ServerBuilder builder = Server.builder();
         tls.ifPresent(used -> secure(builder, used.http()));
         this.server = builder.http(address)
                 .meterRegistry(registry)
-                .bossGroupFactory(name -> loop)
-                .workerGroup(loop, true)
+                // On a busy thread, new connections would wait for seconds to be accepted.
+                .bossGroupFactory(name -> eventLoop(1))
+                .workerGroup(eventLoop(Runtime.getRuntime().availableProcessors()), true)
                 .blockingTaskExecutor(BLOCKING_THREADS)
                 // The AWS protocols reject oversized requests with their own errors; no other endpoint takes a body.
                 .maxRequestLength(0)
@@ -110,10 +113,7 @@ final class HttpApiServer implements AutoCloseable {
                         EmulatorHealth.PATHS,
                         offLoop(() -> EmulatorHealth.answer(ready.reasons().isEmpty())))
                 .service("regex:" + EnvelopeSigner.CERTIFICATE_PATHS, offLoop(this::certificate))
-                .serviceUnder(
-                        "/",
-                        (context, request) -> (settings.console() && ConsoleFiles.serves(request) ? console : aws)
-                                .serve(context, request))
+                .serviceUnder("/", new OtherPaths(settings.console()))
                 .build();
     }
 
@@ -199,13 +199,10 @@ final class HttpApiServer implements AutoCloseable {
         server.close();
     }
 
-    /**
-     * One event loop thread per core, which accepts and serves. Unlike the library's default group, it shuts down
-     * without a quiet period.
-     */
-    private static EventLoopGroup eventLoop() {
+    /** Unlike the library's default group, it shuts down without a quiet period. */
+    private static EventLoopGroup eventLoop(int threads) {
         return EventLoopGroups.builder()
-                .numThreads(Runtime.getRuntime().availableProcessors())
+                .numThreads(threads)
                 .threadFactory(ThreadFactories.newEventLoopThreadFactory("http", true))
                 .gracefulShutdown(STOP_QUIET, STOP_MAX)
                 .build();
@@ -233,6 +230,27 @@ final class HttpApiServer implements AutoCloseable {
             return HttpResponse.of(status, MediaType.JSON_UTF_8, HttpData.wrap(json.writeValueAsBytes(body)));
         } catch (JsonProcessingException impossible) {
             throw new IllegalStateException("text that is not text: " + reasons, impossible);
+        }
+    }
+
+    private final class OtherPaths implements HttpService {
+        private final boolean withConsole;
+
+        OtherPaths(boolean withConsole) {
+            this.withConsole = withConsole;
+        }
+
+        @Override
+        public HttpResponse serve(ServiceRequestContext context, HttpRequest request) throws Exception {
+            return (withConsole && ConsoleFiles.serves(request) ? console : aws).serve(context, request);
+        }
+
+        /** A response that is not streamed leaves in one write, with its headers. */
+        @Override
+        public ExchangeType exchangeType(RoutingContext routing) {
+            return routing.headers().get("x-amz-target", "").contains("SubscribeToShard")
+                    ? ExchangeType.BIDI_STREAMING
+                    : ExchangeType.REQUEST_STREAMING;
         }
     }
 }

@@ -2,7 +2,7 @@ package io.sluice.node.app;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.netty.util.HashedWheelTimer;
+import io.netty.util.Timer;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sluice.node.app.config.NodeConfig;
 import io.sluice.node.app.meters.GroupLagMeters;
@@ -81,7 +81,6 @@ import org.slf4j.LoggerFactory;
 /** Creates and connects the layers between disk and API: storage, raft, cluster and leader. */
 final class ReplicationServices {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicationServices.class);
-    private static final int TIMER_TICK_MILLIS = 10;
 
     /** How soon a node creates a replica that the catalog assigns to it. */
     private static final long KEEPER_MILLIS = 500;
@@ -89,7 +88,7 @@ final class ReplicationServices {
     /**
      * How soon a node learns that the disks of other nodes are nearly full; the remaining space must last that long.
      */
-    private static final long DISKS_MILLIS = 1_000;
+    private static final long DISKS_MILLIS = 500;
 
     /**
      * Each run polls the status of every node. Leadership moves only if two consecutive runs agree, so it follows a
@@ -218,7 +217,7 @@ final class ReplicationServices {
     }
 
     private Running run() throws IOException, InterruptedException, StartException {
-        HashedWheelTimer timer = timer();
+        Timer timer = timer();
 
         PeerLinks links = new PeerLinks(members, tls);
         shutdown.add("peer-links", links::close);
@@ -230,7 +229,8 @@ final class ReplicationServices {
                 members, formation, config.bindAddress(), tls, version, this::uptimeMillis, clock, reachability, disk);
         peers.start();
         shutdown.add("peer-server", peers::close);
-        startRounds(new ClockRounds(members, links, clock, timer));
+        ClockRounds clocks = new ClockRounds(members, links, clock, timer);
+        startRounds(clocks);
         String clusterId = formation.await();
         if (members.isRemoved()) {
             throw removed(members);
@@ -258,8 +258,8 @@ final class ReplicationServices {
         tasks.every(METERS_MILLIS, "queue-meters", new QueueMeters(leadership, host, meters)::measure);
         tasks.every(METERS_MILLIS, "journal-meters", new JournalMeters(host, meters)::measure);
         tasks.every(METERS_MILLIS, "group-lag-meters", new GroupLagMeters(host, meters)::measure);
-        Started started = new Started(formation, links, timer, host, catalog, router, tasks);
-        followMembers(started, reachability);
+        Started started = new Started(formation, links, reachability, timer, host, catalog, router, tasks);
+        followMembers(started, clocks);
         BackupSnapshots snapshots = new BackupSnapshots(dataDir.resolve("snapshots"), host, segments, repair);
         return startDuties(started, new StatusPoll(members, links, peers), snapshots, digests, clock);
     }
@@ -293,7 +293,8 @@ final class ReplicationServices {
     private record Started(
             Formation formation,
             PeerLinks links,
-            HashedWheelTimer timer,
+            Reachability reachability,
+            Timer timer,
             RaftHost host,
             CatalogCache catalog,
             Router router,
@@ -307,16 +308,16 @@ final class ReplicationServices {
                 null);
     }
 
-    private void followMembers(Started on, Reachability reachability) {
-        MemberDiscovery discovery = new MemberDiscovery(members, on.formation, on.links, reachability);
-        reachability.start(on.links, on.timer, (node, status) -> {
+    private void followMembers(Started on, ClockRounds clocks) {
+        MemberDiscovery discovery = new MemberDiscovery(members, on.formation, on.links, on.reachability);
+        on.reachability.start(on.links, clocks, on.timer, (node, status) -> {
             boolean member = discovery.heard(node, status);
             if (member) {
                 on.host.answers(node);
             }
             return member;
         });
-        on.tasks.every(MEMBERS_MILLIS, "member-discovery", () -> {
+        on.tasks.every(KEEPER_MILLIS, "member-discovery", () -> {
             discovery.round();
             on.host.peersChanged();
         });
@@ -330,11 +331,11 @@ final class ReplicationServices {
     private Running startDuties(
             Started on, StatusPoll status, BackupSnapshots snapshots, ReplicaDigests digests, ClusterClock clock) {
         LeaderTransfers transfers = new LeaderTransfers(members, on.host, on.links);
-        DiskWatch disks = new DiskWatch(status, on.host, meters);
+        DiskWatch disks = new DiskWatch(on.reachability, on.host, meters);
         MemberAdministration changes = new MemberAdministration(members, on.formation, on.router, status);
 
         String clusterId = on.formation.clusterId();
-        on.tasks.every(DISKS_MILLIS, "disk-watch", disks::ask);
+        on.tasks.every(DISKS_MILLIS, "disk-watch", disks::update);
         on.tasks.every(
                 DUTIES_MILLIS,
                 "catalog-duties",
@@ -367,7 +368,7 @@ final class ReplicationServices {
                 fanoutsLater);
     }
 
-    private Leadership leadership(HashedWheelTimer timer) {
+    private Leadership leadership(Timer timer) {
         ExecutorService leading = Executors.newSingleThreadExecutor(new DefaultThreadFactory("leader", true));
         shutdown.add("leader-work", leading::shutdownNow);
         ExecutorService delivering = Executors.newFixedThreadPool(
@@ -385,9 +386,8 @@ final class ReplicationServices {
         return new Leadership(tabletsLater::join, catalogLater::join, routerLater::join, timer, leading, kinds);
     }
 
-    private HashedWheelTimer timer() {
-        HashedWheelTimer timer =
-                new HashedWheelTimer(new DefaultThreadFactory("timer", true), TIMER_TICK_MILLIS, TimeUnit.MILLISECONDS);
+    private Timer timer() {
+        Timer timer = new TicklessTimer();
         shutdown.add("timer", timer::stop);
         return timer;
     }

@@ -29,6 +29,11 @@ public interface Duty {
         return 500;
     }
 
+    /** Whether ticks would do nothing until the next effect. They then stop, so that an idle tablet wakes no thread. */
+    default boolean isIdle() {
+        return false;
+    }
+
     /** Takes over a call instead of having it proposed at once; empty to leave it to others. */
     default Optional<CompletableFuture<Reply>> serve(ForwardedCommand call) {
         return Optional.empty();

@@ -23,6 +23,8 @@ final class LedTablet {
     /** Resources that were deleted while the rows were read; empty once the duties have recovered. */
     private final Set<ResourceId> deletedEarly = ConcurrentHashMap.newKeySet();
 
+    private final Set<Duty> ticking = ConcurrentHashMap.newKeySet();
+
     private volatile boolean recovered;
     private volatile boolean ended;
 
@@ -46,21 +48,26 @@ final class LedTablet {
             duties.forEach(duty -> duty.recover(hint));
         }
         recovered = true;
+        duties.forEach(this::tickLater);
         deletedEarly.forEach(resource -> notice(new Effect.Gone(resource)));
         deletedEarly.clear();
     }
 
+    /** Ticks fall on multiples of their period, so that those of all duties and tablets share one wake-up. */
     private void tickLater(Duty duty) {
-        context.timer()
-                .newTimeout(
-                        timeout -> {
-                            if (!ended) {
-                                tickLater(duty);
-                                duty.tick();
-                            }
-                        },
-                        duty.tickMillis(),
-                        TimeUnit.MILLISECONDS);
+        if (!duty.isIdle() && !ticking.contains(duty) && ticking.add(duty)) {
+            long periodNanos = TimeUnit.MILLISECONDS.toNanos(duty.tickMillis());
+            long delayNanos = periodNanos - Math.floorMod(System.nanoTime(), periodNanos);
+            context.timer().newTimeout(timeout -> tick(duty), delayNanos, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void tick(Duty duty) {
+        if (!ended) {
+            ticking.remove(duty);
+            tickLater(duty);
+            duty.tick();
+        }
     }
 
     CompletableFuture<Reply> execute(ForwardedCommand call) {
@@ -83,7 +90,10 @@ final class LedTablet {
         if (!recovered && effect instanceof Effect.Gone gone) {
             deletedEarly.add(gone.resource());
         }
-        duties.forEach(duty -> duty.notice(effect));
+        for (Duty duty : duties) {
+            duty.notice(effect);
+            tickLater(duty);
+        }
     }
 
     <D extends Duty> Optional<D> duty(Class<D> type) {

@@ -83,4 +83,9 @@ public final class TimedDuty implements Duty {
     public void end() {
         dueMillis.clear();
     }
+
+    @Override
+    public boolean isIdle() {
+        return dueMillis.isEmpty();
+    }
 }

@@ -1,10 +1,9 @@
 package io.sluice.node.raft;
 
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -14,12 +13,12 @@ import java.util.function.Consumer;
  * accumulated, and role changes. After {@link #close}, tasks run on the submitter's thread.
  */
 final class CallbackThread implements Executor {
-    private final ExecutorService thread;
+    private final ScheduledExecutorService thread;
     private final Consumer<Throwable> fatal;
 
     CallbackThread(String name, Consumer<Throwable> fatal) {
         this.fatal = fatal;
-        this.thread = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
+        this.thread = new ScheduledThreadPoolExecutor(1, task -> {
             Thread made = new Thread(task, name);
             made.setDaemon(true);
             return made;
@@ -30,6 +29,14 @@ final class CallbackThread implements Executor {
     public void execute(Runnable task) {
         try {
             thread.execute(() -> guarded(task));
+        } catch (RejectedExecutionException closed) {
+            guarded(task);
+        }
+    }
+
+    void schedule(Runnable task, long delayNanos) {
+        try {
+            var unused = thread.schedule(() -> guarded(task), delayNanos, TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException closed) {
             guarded(task);
         }

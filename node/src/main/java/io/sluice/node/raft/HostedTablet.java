@@ -58,7 +58,7 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
     private final RaftGroupId group;
     private final RaftParts parts;
     private final LogSubmit submit;
-    private final Executor channel;
+    private final CallbackThread channel;
     private final ScanExecutor scans;
     private final DiskGuard guard;
     private final LogClock clock;
@@ -186,6 +186,11 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
     @Override
     public void replied(Batch batch, List<Reply> replies) {
         proposer.replied(batch, replies);
+    }
+
+    @Override
+    public void schedule(Runnable task, long delayNanos) {
+        channel.schedule(task, delayNanos);
     }
 
     @Override

@@ -205,6 +205,14 @@ public final class RaftHost implements Tablets, AutoCloseable {
     }
 
     @Override
+    public OptionalLong appliedIndex(TabletId tablet) {
+        HostedTablet found = hosted.get(tablet);
+        return found == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(found.stateMachine().writtenIndex());
+    }
+
+    @Override
     public Optional<NodeId> leaderOf(TabletId tablet) {
         return Optional.ofNullable(hosted.get(tablet)).flatMap(HostedTablet::leader);
     }

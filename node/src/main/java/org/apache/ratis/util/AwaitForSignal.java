@@ -10,11 +10,16 @@ import java.util.concurrent.TimeUnit;
  * signal is kept for the next wait. Ratis has one waiting thread for each instance.
  */
 public class AwaitForSignal {
+    /** The thread that applies entries polls ten times a second, only to make up for lost signals. */
+    private static final long UPDATER_WAIT_SECONDS = 1;
+
+    private final boolean updater;
     private final String name;
     private final BlockingQueue<Boolean> signal = new ArrayBlockingQueue<>(1);
 
     public AwaitForSignal(Object name) {
         this.name = name + "-AwaitForSignal";
+        this.updater = name.toString().endsWith("StateMachineUpdater");
     }
 
     public void await() throws InterruptedException {
@@ -23,7 +28,7 @@ public class AwaitForSignal {
 
     /** Whether a signal came in time. */
     public boolean await(long time, TimeUnit unit) throws InterruptedException {
-        return signal.poll(time, unit) != null;
+        return (updater ? signal.poll(UPDATER_WAIT_SECONDS, TimeUnit.SECONDS) : signal.poll(time, unit)) != null;
     }
 
     public void signal() {

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,6 +46,8 @@ final class DemoCommand implements Callable<Integer> {
     private static final int BATCH = 10;
     private static final int MESSAGE_BYTES = 100;
     private static final int SHARDS = 3;
+    private static final List<String> COLUMNS =
+            List.of("SERVICE", "ACKNOWLEDGED", "RECEIVED", "LOST", "DUPLICATED", "LONGEST STALL");
 
     @Mixin
     private Cluster cluster;
@@ -110,39 +113,42 @@ final class DemoCommand implements Callable<Integer> {
 
     private int report(Output out, DemoResult queue, Map<String, FanoutLoad> beside) throws InterruptedException {
         Map<String, Object> all = queue.describe();
-        StringBuilder tables = new StringBuilder(table(queue));
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(row(
+                "queue",
+                queue.acknowledged(),
+                queue.received(),
+                queue.lost(),
+                queue.duplicated(),
+                queue.longestStallMillis()));
         boolean accounted = queue.lost() == 0;
         for (Map.Entry<String, FanoutLoad> load : beside.entrySet()) {
-            FanoutResult result = load.getValue().await(cluster.err()::println);
+            FanoutResult result = load.getValue().await(progress -> {});
             all.put(load.getKey(), result.describe());
-            tables.append(table(load.getKey().toUpperCase(Locale.ROOT) + ", 2 READERS", result));
+            rows.add(row(
+                    load.getKey() + ", 2 readers",
+                    result.acknowledged(),
+                    result.received(),
+                    result.faults().getOrDefault("lost", 0L),
+                    result.faults().getOrDefault("duplicated", 0L),
+                    result.longestStallMillis()));
+            if (!result.isClean()) {
+                cluster.err().println("sluice: the " + load.getKey() + " failed its checks: " + result.faults());
+            }
             accounted &= result.isClean();
         }
-        out.print(() -> all, tables::toString);
+        String verdict = accounted ? "\n\nEverything that was acknowledged has arrived." : "";
+        out.print(() -> all, () -> "\n" + Output.table(COLUMNS, rows) + verdict);
         queue.killTrouble().ifPresent(trouble -> cluster.err().println("sluice: " + trouble));
         return accounted && queue.killTrouble().isEmpty() ? ExitCode.OK : ExitCode.ERROR;
     }
 
-    private static String table(String title, FanoutResult result) {
-        List<List<String>> rows = new ArrayList<>(
-                List.of(row("acknowledged", result.acknowledged()), row("received", result.received())));
-        result.faults().forEach((name, count) -> rows.add(row(name, count)));
-        return "\n\n" + Output.table(List.of(title, "COUNT"), rows);
-    }
-
-    private static String table(DemoResult result) {
-        return Output.table(
-                List.of("MESSAGES", "COUNT"),
-                List.of(
-                        row("sent", result.sent()),
-                        row("acknowledged", result.acknowledged()),
-                        row("received", result.received()),
-                        row("lost", result.lost()),
-                        row("duplicated", result.duplicated()),
-                        List.of("longest stall", String.format(Locale.ROOT, "%,.0f ms", result.longestStallMillis()))));
-    }
-
-    private static List<String> row(String name, long count) {
-        return List.of(name, String.format(Locale.ROOT, "%,d", count));
+    private static List<String> row(
+            String name, long acknowledged, long received, long lost, long repeated, double stallMillis) {
+        List<String> cells = new ArrayList<>(List.of(name));
+        LongStream.of(acknowledged, received, lost, repeated)
+                .forEach(count -> cells.add(String.format(Locale.ROOT, "%,d", count)));
+        cells.add(String.format(Locale.ROOT, "%.1f s", stallMillis / 1000));
+        return cells;
     }
 }

@@ -1,5 +1,7 @@
 package io.sluice.client.cli;
 
+import io.netty.util.internal.logging.InternalLoggerFactory;
+import io.netty.util.internal.logging.JdkLoggerFactory;
 import io.sluice.client.cli.admin.AwaitReadyCommand;
 import io.sluice.client.cli.admin.BackupCommands;
 import io.sluice.client.cli.admin.CertsCommand;
@@ -125,6 +127,8 @@ public final class Main implements Runnable {
         System.setProperty("logback.configurationFile", "io/sluice/client/cli/logback.xml");
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
+        // Through the bridge, so that Logback starts only if there is something to log.
+        InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
         PrintWriter out = writer(FileDescriptor.out);
         PrintWriter err = writer(FileDescriptor.err);
         int code = ExitCode.USAGE;

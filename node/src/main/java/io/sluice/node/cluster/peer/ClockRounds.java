@@ -2,7 +2,12 @@ package io.sluice.node.cluster.peer;
 
 import io.netty.util.Timer;
 import io.sluice.node.model.NodeId;
+import io.sluice.peer.v1.StatusResponse;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Keeps a {@link ClusterClock} up to date by polling the clocks of all other members. */
 public final class ClockRounds implements AutoCloseable {
@@ -15,6 +20,9 @@ public final class ClockRounds implements AutoCloseable {
     private final PeerLinks links;
     private final ClusterClock clock;
     private final Timer timer;
+    /** The nodes that were asked for another purpose since the last round. */
+    private final Set<NodeId> observed = ConcurrentHashMap.newKeySet();
+
     private volatile boolean closed;
 
     /**
@@ -33,18 +41,30 @@ public final class ClockRounds implements AutoCloseable {
             return;
         }
         clock.readOwn();
-        members.others().stream().filter(members.voters()::contains).forEach(this::ask);
+        for (NodeId node : members.others()) {
+            if (!observed.remove(node) || !clock.agreed()) {
+                var unused = read(node, () -> links.to(node).status(ROUND_MILLIS));
+            }
+        }
         var unused = timer.newTimeout(
                 timeout -> start(), clock.agreed() ? ROUND_MILLIS : FIRST_ROUNDS_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private void ask(NodeId node) {
+    /** Makes a status request for another purpose, which spares the next round its own. */
+    CompletableFuture<StatusResponse> observe(NodeId node, Supplier<CompletableFuture<StatusResponse>> request) {
+        observed.add(node);
+        return read(node, request);
+    }
+
+    private CompletableFuture<StatusResponse> read(NodeId node, Supplier<CompletableFuture<StatusResponse>> request) {
         long askedMillis = clock.steadyMillis();
-        var unused = links.to(node).status(ROUND_MILLIS).thenAccept(status -> {
+        return request.get().thenApply(status -> {
+            boolean timely = clock.steadyMillis() - askedMillis <= ROUND_MILLIS;
             // Releases that do not report their clock send 0.
-            if (status.getClockMillis() != 0) {
+            if (timely && status.getClockMillis() != 0 && members.voters().contains(node)) {
                 clock.heard(node, status.getClockMillis(), askedMillis);
             }
+            return status;
         });
     }
 

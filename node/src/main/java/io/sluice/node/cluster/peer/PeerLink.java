@@ -63,6 +63,7 @@ public final class PeerLink implements AutoCloseable {
         NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address.host(), address.peerPort());
         tls.ifPresentOrElse(builder::sslContext, builder::usePlaintext);
         this.channel = builder.directExecutor()
+                .disableRetry()
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX)
                 .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)

@@ -9,6 +9,7 @@ import io.sluice.peer.v1.StatusResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +26,7 @@ public final class Reachability implements AutoCloseable {
     private final Members members;
     private final LongSupplier nanoClock;
     private final Map<NodeId, Long> heardNanos = new ConcurrentHashMap<>();
+    private final Map<NodeId, StatusResponse> statuses = new ConcurrentHashMap<>();
     private final Set<NodeId> asking = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
@@ -40,25 +42,29 @@ public final class Reachability implements AutoCloseable {
      *
      * @param listener called for each answer, on a thread that must not block; false if another node has answered
      */
-    public void start(PeerLinks links, Timer timer, BiPredicate<NodeId, StatusResponse> listener) {
+    public void start(PeerLinks links, ClockRounds clocks, Timer timer, BiPredicate<NodeId, StatusResponse> listener) {
         if (closed) {
             return;
         }
         heardNanos.keySet().retainAll(members.others());
-        members.others().stream().filter(asking::add).forEach(node -> ask(node, links, listener));
-        Timeout unused = timer.newTimeout(timeout -> start(links, timer, listener), ASK_MILLIS, TimeUnit.MILLISECONDS);
+        statuses.keySet().retainAll(heardNanos.keySet());
+        members.others().stream().filter(asking::add).forEach(node -> ask(node, links, clocks, listener));
+        Timeout unused =
+                timer.newTimeout(timeout -> start(links, clocks, timer, listener), ASK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private void ask(NodeId node, PeerLinks links, BiPredicate<NodeId, StatusResponse> listener) {
+    private void ask(NodeId node, PeerLinks links, ClockRounds clocks, BiPredicate<NodeId, StatusResponse> listener) {
         StatusRequest request = StatusRequest.newBuilder()
                 .setMember(MembershipCodec.toRecord(members.address(members.self())))
                 .build();
-        var unused = links.to(node).status(request, SILENT_MILLIS).whenComplete((status, failure) -> {
-            asking.remove(node);
-            if (failure == null && listener.test(node, status)) {
-                answered(node);
-            }
-        });
+        var unused = clocks.observe(node, () -> links.to(node).status(request, SILENT_MILLIS))
+                .whenComplete((status, failure) -> {
+                    asking.remove(node);
+                    if (failure == null && listener.test(node, status)) {
+                        statuses.put(node, status);
+                        answered(node);
+                    }
+                });
     }
 
     /** Records an answer of a node. */
@@ -76,6 +82,13 @@ public final class Reachability implements AutoCloseable {
             }
         });
         return reached;
+    }
+
+    /** The latest status of each other node that is reachable; usually less than a second old. */
+    public Map<NodeId, StatusResponse> statuses() {
+        Map<NodeId, StatusResponse> latest = new TreeMap<>(statuses);
+        latest.keySet().retainAll(reached());
+        return latest;
     }
 
     /** True if this node cannot reach a majority. It can then serve nothing, but other nodes may. */

@@ -13,8 +13,10 @@ import io.sluice.node.raft.api.Tablets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the catalog from this node's own replica, which may lag. A resource that it returns may already be deleted; the
@@ -30,6 +32,10 @@ public final class CatalogCache {
     private final AtomicLong changes = new AtomicLong();
 
     private volatile boolean founded;
+    private volatile @Nullable Described described;
+
+    /** The cluster, as it was read after this entry. */
+    private record Described(long index, CatalogReply.Cluster cluster) {}
 
     public CatalogCache(Tablets tablets) {
         this.tablets = tablets;
@@ -59,8 +65,18 @@ public final class CatalogCache {
 
     /** The cluster; empty if this node has no replica of the catalog, or if the cluster is not founded yet. */
     public Optional<CatalogReply.Cluster> cluster() {
-        return tablets.queryStale(TabletId.CATALOG, new CatalogQuery.DescribeCluster(), CatalogReply.Cluster.class)
+        OptionalLong index = tablets.appliedIndex(TabletId.CATALOG);
+        Described known = described;
+        if (known != null && index.equals(OptionalLong.of(known.index()))) {
+            return Optional.of(known.cluster());
+        }
+        Optional<CatalogReply.Cluster> read = tablets.queryStale(
+                        TabletId.CATALOG, new CatalogQuery.DescribeCluster(), CatalogReply.Cluster.class)
                 .filter(cluster -> !cluster.clusterId().isEmpty());
+        if (index.isPresent() && read.isPresent()) {
+            described = new Described(index.getAsLong(), read.get());
+        }
+        return read;
     }
 
     /** The masks of a resource's message ids, which never change within a cluster. Throws before it is known. */

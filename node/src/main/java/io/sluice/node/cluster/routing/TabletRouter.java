@@ -248,7 +248,7 @@ public final class TabletRouter implements Router {
 
         /** Checks periodically whether leadership has moved, because a frozen node does not report that it lost it. */
         private void watch(NodeId asked, CompletableFuture<Reply> reply) {
-            var unused = timer.newTimeout(
+            Timeout check = timer.newTimeout(
                     timeout -> {
                         if (reply.isDone()) {
                             return;
@@ -263,6 +263,7 @@ public final class TabletRouter implements Router {
                     },
                     RETRY_MILLIS,
                     TimeUnit.MILLISECONDS);
+            var unused = reply.whenComplete((done, thrown) -> check.cancel());
         }
 
         private void failed(ProposeFailure failure) {

@@ -1,5 +1,7 @@
 package io.sluice.node.leader.topic;
 
+import io.sluice.node.cluster.peer.ForwardedCommand;
+import io.sluice.node.command.Reply;
 import io.sluice.node.leader.Duty;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.ResourceId;
@@ -33,9 +35,11 @@ final class DeliveryDuty implements Duty {
     private final Set<ResourceId> running = new HashSet<>();
     private final Set<ResourceId> failed = new LinkedHashSet<>();
     private final Map<ResourceId, TopicDelivery> deliveries = new ConcurrentHashMap<>();
+    private final PublishThrottles throttles;
     private boolean ended;
 
-    DeliveryDuty(CompletableFuture<TopicDelivery.Parts> parts, Executor executor) {
+    DeliveryDuty(CompletableFuture<TopicDelivery.Parts> parts, PublishThrottles throttles, Executor executor) {
+        this.throttles = throttles;
         this.parts = parts;
         this.executor = executor;
     }
@@ -50,7 +54,13 @@ final class DeliveryDuty implements Duty {
     }
 
     @Override
+    public Optional<CompletableFuture<Reply>> serve(ForwardedCommand call) {
+        return throttles.serve(call);
+    }
+
+    @Override
     public synchronized void tick() {
+        throttles.tick();
         waiting.addAll(failed);
         failed.clear();
         startRounds();
@@ -59,6 +69,7 @@ final class DeliveryDuty implements Duty {
     @Override
     public synchronized void end() {
         ended = true;
+        throttles.clear();
     }
 
     private synchronized void wake(ResourceId topic) {
@@ -90,6 +101,12 @@ final class DeliveryDuty implements Duty {
 
     private synchronized void finished(ResourceId topic, boolean more, @Nullable Throwable thrown) {
         running.remove(topic);
+        TopicDelivery delivery = deliveries.get(topic);
+        if (more && !ended && delivery != null && delivery.next() > 0) {
+            throttles.deliveredBefore(topic, delivery.next());
+        } else {
+            throttles.remove(topic);
+        }
         if (thrown != null) {
             boolean expected = ended || thrown.getCause() instanceof ProposeFailure;
             LOG.atLevel(expected ? Level.DEBUG : Level.WARN)

@@ -24,6 +24,9 @@ final class DeliveryRound {
     /** A message as it is stored, parsed, delivered and encoded. */
     private static final int COPIES = 4;
 
+    /** So many signatures are spread over all processors. */
+    private static final int PARALLEL_MESSAGES_MIN = 16;
+
     private final Destinations destinations;
     private final long next;
     private final List<Transfer> direct = new ArrayList<>();
@@ -43,7 +46,8 @@ final class DeliveryRound {
             List<Fanout.Message> wanted =
                     messages.stream().filter(message -> message.matches(route)).toList();
             // Signs here, and not on the threads that complete calls.
-            wanted.forEach(message -> message.item(route));
+            boolean parallel = destinations.fanout().signs(route) && wanted.size() >= PARALLEL_MESSAGES_MIN;
+            (parallel ? wanted.parallelStream() : wanted.stream()).forEach(message -> message.item(route));
             filtered += messages.size() - wanted.size();
             matched.add(new Transfer(route, route.resource(), false, wanted));
             List<Fanout.Message> fit = wanted.stream()

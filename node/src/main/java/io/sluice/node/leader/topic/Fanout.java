@@ -25,6 +25,9 @@ public interface Fanout {
 
     Message open(JournalBatch message, boolean replayed);
 
+    /** Whether the route's messages are signed, which takes far longer than all else. */
+    boolean signs(Route route);
+
     /** Whether a queue or a stream lets the topic send to it. */
     CompletableFuture<Boolean> isAllowed(Route route, ResourceName resource, CatalogReply.Placed placed);
 

@@ -70,6 +70,7 @@ public final class SendingDuty implements Duty {
 
     private final Map<String, RequestBudget> budgetsByProtocol = new HashMap<>();
     private final Map<ResourceId, List<AttemptReport>> reports = new TreeMap<>();
+    private volatile boolean used;
     private volatile boolean ended;
 
     private static final class Endpoint {
@@ -98,12 +99,18 @@ public final class SendingDuty implements Duty {
     @Override
     public void notice(Effect effect) {
         if (effect instanceof Effect.Outbound id) {
+            used = true;
             later(() -> {
                 Endpoint endpoint = endpoints.computeIfAbsent(id, Endpoint::new);
                 endpoint.dueMillis = 0;
                 serveInTurn(endpoint);
             });
         }
+    }
+
+    @Override
+    public boolean isIdle() {
+        return !used;
     }
 
     @Override

@@ -89,6 +89,11 @@ public final class TopicDelivery {
                 .whenComplete((more, thrown) -> memory.close());
     }
 
+    /** The number of the first message that this instance has not delivered; 0 before its first round. */
+    long next() {
+        return next;
+    }
+
     /** Does not keep the messages while it waits for memory, but reads them again. */
     private CompletableFuture<Boolean> withMemory(
             Reservation memory, long bytes, Supplier<CompletableFuture<Boolean>> round) {

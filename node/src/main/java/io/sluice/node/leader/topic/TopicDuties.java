@@ -28,6 +28,8 @@ public record TopicDuties(
                 .orElseThrow(() -> ProposeFailure.unknown("the replica of " + context.tablet() + " is closed"));
         CompletableFuture<TopicDelivery.Parts> parts = fanouts.thenApply(factory -> new TopicDelivery.Parts(
                 context.tablet(), replica, context.router().get(), factory, meters, memory, executor));
-        return List.of(new DeliveryDuty(parts, executor), new SendingDuty(parts, context::logMillis, executor));
+        return List.of(
+                new DeliveryDuty(parts, new PublishThrottles(context::propose), executor),
+                new SendingDuty(parts, context::logMillis, executor));
     }
 }

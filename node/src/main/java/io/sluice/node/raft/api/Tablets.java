@@ -11,6 +11,7 @@ import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /** The tablets whose replicas this node holds. Futures fail only with {@link ProposeFailure}. */
@@ -37,6 +38,11 @@ public interface Tablets {
      * Never later than the format in force, so every node understands what is written in it.
      */
     int format(TabletId tablet);
+
+    /** The last entry in the rows of this node's replica; empty if unknown. Cheap enough for every call. */
+    default OptionalLong appliedIndex(TabletId tablet) {
+        return OptionalLong.empty();
+    }
 
     /** The leader of the tablet, as far as this node knows. */
     Optional<NodeId> leaderOf(TabletId tablet);

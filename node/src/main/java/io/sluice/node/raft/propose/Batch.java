@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Batch implements Message {
     private final List<Proposal> proposals;
+    private final int calls;
     private final Entry entry;
     private final ByteString content;
     private final long submittedNanos;
@@ -23,8 +24,9 @@ public final class Batch implements Message {
     private volatile @Nullable TransactionContext transaction;
     private volatile boolean applied;
 
-    Batch(List<Proposal> proposals, Entry entry, ByteString content, long submittedNanos) {
+    Batch(List<Proposal> proposals, int calls, Entry entry, ByteString content, long submittedNanos) {
         this.proposals = proposals;
+        this.calls = calls;
         this.entry = entry;
         this.content = content;
         this.submittedNanos = submittedNanos;
@@ -36,6 +38,11 @@ public final class Batch implements Message {
 
     int commands() {
         return proposals.size();
+    }
+
+    /** The commands without the long polls that joined them. */
+    int calls() {
+        return calls;
     }
 
     long submittedNanos() {

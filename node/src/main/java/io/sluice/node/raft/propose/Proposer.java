@@ -15,6 +15,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -24,10 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Group commit of one tablet: all waiting commands become one log entry, and commands wait because the number of
- * entries in flight is limited. There is no thread and no timer. A caller that adds a command submits the next entry if
- * a slot is free; otherwise the thread that frees a slot does. Only one thread assembles entries at a time; the others
- * enqueue their commands and return. Commands whose callers have given up are dropped, otherwise an overloaded tablet
- * would only work on requests that nobody waits for.
+ * entries in flight is limited. A caller that adds a command submits the next entry if a slot is free, unless that
+ * should {@link Linger}; otherwise the thread that frees a slot does. Only one thread assembles entries at a time; the
+ * others enqueue their commands and return. Commands whose callers have given up are dropped, otherwise an overloaded
+ * tablet would only work on requests that nobody waits for.
  */
 public final class Proposer {
     /** Maximum number of commands in an entry; bounds the time that applying it takes. */
@@ -57,6 +58,8 @@ public final class Proposer {
     private final AtomicLong waitingBytes = new AtomicLong();
     private final AtomicInteger inFlight = new AtomicInteger();
     private final AtomicInteger drains = new AtomicInteger();
+    private final Linger linger = new Linger();
+    private final AtomicBoolean lingering = new AtomicBoolean();
     private final Queue<Batch> flying = new ConcurrentLinkedQueue<>();
 
     /** Set when an entry got no answer in time; cleared when one does. */
@@ -82,6 +85,9 @@ public final class Proposer {
 
         /** Appends an entry to the log. */
         CompletableFuture<RaftClientReply> append(Batch batch);
+
+        /** Runs a task on the tablet's callback thread after a delay. */
+        void schedule(Runnable task, long delayNanos);
     }
 
     public CompletableFuture<Reply> propose(RequestId requestId, Command command, byte[] encodedItem) {
@@ -102,8 +108,10 @@ public final class Proposer {
 
     /** Completes the proposals of a batch that was applied here; called on the tablet's callback thread. */
     public void replied(Batch batch, List<Reply> replies) {
+        long nowNanos = System.nanoTime();
+        linger.committed(batch.calls() + waiting.size(), nowNanos - batch.submittedNanos(), nowNanos);
         batch.reply(replies);
-        meters.committed(batch, System.nanoTime());
+        meters.committed(batch, nowNanos);
         release(batch);
     }
 
@@ -184,7 +192,7 @@ public final class Proposer {
     }
 
     private void submitWaiting() {
-        while (inFlight.get() < limits.entriesInFlightMax()) {
+        while (inFlight.get() < limits.entriesInFlightMax() && !lingers()) {
             Batch batch = assemble();
             if (batch == null) {
                 return;
@@ -194,6 +202,22 @@ public final class Proposer {
             CompletableFuture<RaftClientReply> unused =
                     polls.append(batch).whenComplete((reply, thrown) -> answered(batch, reply, thrown));
         }
+    }
+
+    /** An operator who allows several entries in flight prefers a short wait to large entries. */
+    private boolean lingers() {
+        long leftNanos = limits.entriesInFlightMax() > 1
+                ? 0
+                : linger.leftNanos(waiting.size(), waitingBytes.get(), System.nanoTime());
+        if (leftNanos > 0 && lingering.compareAndSet(false, true)) {
+            polls.schedule(this::endLinger, leftNanos);
+        }
+        return leftNanos > 0;
+    }
+
+    private void endLinger() {
+        lingering.set(false);
+        drain();
     }
 
     /** Assembles the next entry from as many waiting commands as fit. Null if nothing waits. */
@@ -218,6 +242,7 @@ public final class Proposer {
             proposals.add(next);
             items.add(next.item());
         }
+        int calls = proposals.size();
         for (PiggybackedReceive piggybacked : polls.piggybackedReceives(Collections.unmodifiableList(items))) {
             byte[] encodedItem = piggybacked.encodedItem().array();
             Proposal joined = new Proposal(piggybacked.requestId(), piggybacked.command(), encodedItem);
@@ -229,7 +254,11 @@ public final class Proposer {
         long stampMillis = clock.stamp();
         byte[] bytes = EntryBytes.assemble(stampMillis, proposals, size);
         return new Batch(
-                proposals, new Entry(stampMillis, items), UnsafeByteOperations.unsafeWrap(bytes), System.nanoTime());
+                proposals,
+                calls,
+                new Entry(stampMillis, items),
+                UnsafeByteOperations.unsafeWrap(bytes),
+                System.nanoTime());
     }
 
     private @Nullable Proposal takeUpTo(int bytesLeft) {

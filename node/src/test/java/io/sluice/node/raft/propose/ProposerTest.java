@@ -197,6 +197,11 @@ class ProposerTest {
             return answers.get(answers.size() - 1);
         }
 
+        @Override
+        public void schedule(Runnable task, long delayNanos) {
+            throw new AssertionError("with two entries in flight none lingers");
+        }
+
         void apply(int number, Proposer proposer) {
             Batch batch = batches.get(number);
             batch.markApplied();

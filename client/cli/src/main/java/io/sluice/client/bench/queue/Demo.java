@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class Demo {
     private static final long SECOND_NANOS = 1_000_000_000L;
     private static final int CONSUMER_THREADS = 4;
+    private static final int LINE_SECONDS = 5;
 
     private final SluiceClient client;
     private final DemoOptions options;
@@ -71,7 +72,7 @@ public final class Demo {
             Thread producer = new Thread(() -> produce(sender, window, acknowledgements), "sluice-demo-producer");
             producer.setDaemon(true);
             producer.start();
-            @Nullable LeaderKill kill = watch(window, acknowledgements, deliveries);
+            @Nullable LeaderKill kill = watch(window);
             sending.set(false);
             producer.join(TimeUnit.SECONDS.toMillis(options.drainSeconds()));
             drain(sender);
@@ -129,13 +130,14 @@ public final class Demo {
     }
 
     /** Starts killing the leader; returns null when no kill is requested. */
-    private @Nullable LeaderKill watch(Window window, Gap acknowledgements, Gap deliveries)
-            throws InterruptedException {
+    private @Nullable LeaderKill watch(Window window) throws InterruptedException {
         @Nullable LeaderKill kill = null;
         for (int second = 1; second <= options.seconds(); second++) {
             long waitNanos = window.fromNanos() + second * SECOND_NANOS - System.nanoTime();
             TimeUnit.NANOSECONDS.sleep(Math.max(0, waitNanos));
-            line(second, acknowledgements, deliveries);
+            if (second % LINE_SECONDS == 0) {
+                line(second);
+            }
             if (kill == null && !options.killCommand().isBlank() && second >= options.seconds() / 3) {
                 KillCommands death = new KillCommands(options.killCommand(), options.restartCommand());
                 kill = LeaderKill.start(client, queue, death, LeaderKill.Pace.USUAL, progress);
@@ -144,17 +146,9 @@ public final class Demo {
         return kill;
     }
 
-    private void line(int second, Gap acknowledgements, Gap deliveries) {
-        long nowNanos = System.nanoTime();
+    private void line(int second) {
         progress.accept(String.format(
-                Locale.ROOT,
-                "%4d s  sent %,9d  acknowledged %,9d  received %,9d  in flight %,6d  stall %,6d ms",
-                second,
-                sent.sum(),
-                acknowledged.sum(),
-                ledger.received(),
-                Math.max(0, sent.sum() - acknowledged.sum()),
-                Math.max(acknowledgements.openNanos(nowNanos), deliveries.openNanos(nowNanos)) / 1_000_000));
+                Locale.ROOT, "%4d s  acknowledged %,7d  received %,7d", second, acknowledged.sum(), ledger.received()));
     }
 
     private void drain(QueueSender sender) throws InterruptedException {
@@ -163,6 +157,8 @@ public final class Demo {
         while (ledger.lost() > 0 && System.nanoTime() - untilNanos < 0) {
             TimeUnit.MILLISECONDS.sleep(BenchRun.CHECK_INTERVAL.toMillis());
         }
-        progress.accept(answered ? "drained" : "some sends have no answer");
+        if (!answered) {
+            progress.accept("some sends have no answer");
+        }
     }
 }

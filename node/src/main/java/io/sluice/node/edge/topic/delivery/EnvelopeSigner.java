@@ -8,8 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
-import java.security.PrivateKey;
-import java.security.Signature;
 import java.security.spec.RSAKeyGenParameterSpec;
 import java.security.spec.RSAPrivateCrtKeySpec;
 import java.security.spec.RSAPublicKeySpec;
@@ -36,7 +34,7 @@ public final class EnvelopeSigner {
     private final Supplier<Optional<String>> secretHex;
     private Optional<SigningKey> key = Optional.empty();
 
-    private record SigningKey(PrivateKey privateKey, String certificate, String path) {}
+    private record SigningKey(RsaSigner signer, String certificate, String path) {}
 
     public EnvelopeSigner(Supplier<Optional<String>> secretHex) {
         this.secretHex = secretHex;
@@ -63,10 +61,9 @@ public final class EnvelopeSigner {
                 .forEach((name, value) ->
                         text.append(name).append('\n').append(value).append('\n'));
         try {
-            Signature signature = Signature.getInstance(version.equals("1") ? "SHA1withRSA" : "SHA256withRSA");
-            signature.initSign(known.privateKey());
-            signature.update(text.toString().getBytes(StandardCharsets.UTF_8));
-            return ByteString.copyFrom(signature.sign());
+            String algorithm = version.equals("1") ? "SHA1withRSA" : "SHA256withRSA";
+            return ByteString.copyFrom(
+                    known.signer().sign(algorithm, text.toString().getBytes(StandardCharsets.UTF_8)));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("cannot sign an envelope", e);
         }
@@ -97,7 +94,7 @@ public final class EnvelopeSigner {
             String digest =
                     Hashing.sha256().hashBytes(modulus.toByteArray()).toString().substring(0, 32);
             return new SigningKey(
-                    pair.getPrivate(),
+                    RsaSigner.fastest(pair.getPrivate()),
                     SelfSignedCertificate.pem(pair, "Sluice topics"),
                     "/SimpleNotificationService-" + digest + ".pem");
         } catch (GeneralSecurityException e) {

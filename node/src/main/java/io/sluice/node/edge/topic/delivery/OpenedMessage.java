@@ -23,8 +23,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A published message during one round of delivery. Each form of it is parsed, built and signed once. The round asks
- * for every item before it leaves its first thread.
+ * A published message during one round of delivery. Each form of it is parsed, built and signed once. One thread
+ * at a time builds them, all before the round sends anything.
  */
 final class OpenedMessage implements Fanout.Message {
     private static final int RAW_ATTRIBUTES_MAX = 10;

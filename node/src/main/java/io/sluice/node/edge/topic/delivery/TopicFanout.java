@@ -77,4 +77,9 @@ final class TopicFanout implements Fanout {
     public CompletableFuture<Boolean> isAllowed(Route route, ResourceName resource, CatalogReply.Placed placed) {
         return topic.isAllowed(route.subscription().subscriber(), resource, placed);
     }
+
+    @Override
+    public boolean signs(Route route) {
+        return options.get(route.index()).signed();
+    }
 }

@@ -1,0 +1,147 @@
+"""Measures Sluice beside other products in alternating turns, on Linux.
+
+RabbitMQ and NATS take part if rabbitmq-server and nats-server are on the PATH. Single calls need wrk.
+"""
+
+import argparse
+import sys
+from collections.abc import Sequence
+from contextlib import ExitStack
+from dataclasses import replace
+from pathlib import Path
+from shutil import which
+from tempfile import TemporaryDirectory
+
+from . import single_calls
+from .loads import BROKER_JAR, ROOT, Bench, Load, command_cpu_seconds, idle_percent
+from .report import Report
+from .servers import ElasticMq, Failure, Kafka, Nats, RabbitMq, Server, Sluice, run
+
+FIRST_SECONDS = 25
+PARTS = ["queues", "topics", "streams", "calls"]
+QUEUE = Bench("queue --senders 2 --receivers 2 --inflight 512", "--senders 8 --batch 64")
+PACED = Bench(f"{QUEUE.sluice} --single --rate 1000", "--senders 32 --batch 1 --rate 1000", latency=True, warmup=10)
+STREAM = Bench("stream --readers 2 --senders 56 --poll-ms 500", "--senders 110 --batch 500")
+
+
+class Comparison:
+    def __init__(self, options: argparse.Namespace, work: Path) -> None:
+        self.options = options
+        self.work = work
+        self.report = Report()
+        self.sluice = Sluice("Sluice", 21001, work, ROOT)
+        self.builds: list[Server] = [self.sluice]
+        if options.baseline:
+            self.builds.append(Sluice("baseline", 21101, work, options.baseline.resolve()))
+
+    def run(self) -> None:
+        with ExitStack() as running:
+            parts = [part for part in (self.queues, self.topics, self.streams) if part.__name__ in self.options.only]
+            for build in self.builds if parts else []:
+                running.enter_context(build)
+                self.first("queue, batches", replace(QUEUE, warmup=0), build)
+            for part in parts:
+                part()
+        if "calls" in self.options.only:
+            self.calls()
+
+    def first(self, name: str, load: Load, server: Server) -> None:
+        self.report.add(f"{name}, first {FIRST_SECONDS} s: messages/s", server.name, load(server, FIRST_SECONDS))
+
+    def warm(self, load: Load, servers: Sequence[Server]) -> None:
+        for server in servers:
+            print(f"warming up {server.name}", file=sys.stderr, flush=True)
+            load(server, self.options.warmup)
+
+    def turns(self, servers: Sequence[Server], rows: dict[str, Load]) -> None:
+        for _ in range(self.options.turns):
+            for row, load in rows.items():
+                for server in servers:
+                    self.report.add(row, server.name, load(server, self.options.secs))
+
+    def queues(self) -> None:
+        peers = {
+            "rabbitmq-server": RabbitMq("RabbitMQ", 21200, self.work),
+            "nats-server": Nats("NATS", 21300, self.work),
+        }
+        with ExitStack() as running:
+            servers = self.builds + [running.enter_context(peer) for program, peer in peers.items() if which(program)]
+            self.warm(QUEUE, self.builds)
+            self.turns(servers, {"queue, batches: messages/s": QUEUE})
+            self.turns(servers, {"1,000 single messages/s: ms to the receiver, 99th percentile": PACED})
+            self.turns(self.builds, {"`sluice send`: CPU-seconds": command_cpu_seconds})
+            for server, result in zip(servers, idle_percent(servers, self.options.secs), strict=True):
+                self.report.add("idle node: % of a core", server.name, result)
+        behind = replace(QUEUE, backlog=500_000)(self.sluice, self.options.secs)
+        self.report.add("queue, batches, over a backlog of 500,000: messages/s", "Sluice", behind)
+
+    def topics(self) -> None:
+        self.turns(self.builds, {"topic to a queue, signed (default): messages/s": Bench("topic --delivery signed")})
+        self.turns([self.sluice], {"topic to ten queues, raw: messages/s to each": Bench("topic --queues 10")})
+
+    def streams(self) -> None:
+        with ExitStack() as running:
+            servers: list[Server] = [self.sluice]
+            if self.options.kafka:
+                servers.append(running.enter_context(Kafka("Kafka", 21400, self.work, self.options.kafka)))
+            self.warm(STREAM, servers)
+            self.turns(servers, {"stream, batches, two readers: records/s": STREAM})
+
+    def calls(self) -> None:
+        jars = self.options.elasticmq
+        servers = self.builds + ([ElasticMq("ElasticMQ", 21500, self.work, jars)] if jars else [])
+        with ExitStack() as running:
+            for server in servers:
+                self.first("single SendMessage", single_calls.send, running.enter_context(server))
+            self.warm(single_calls.put, self.builds)
+            self.warm(single_calls.send, servers)
+            for _ in range(self.options.turns):
+                for server in servers:
+                    self.single_turn(server)
+            self.turns(self.builds, {"single Publish, signed: messages/s into the queue": single_calls.publish})
+
+    def single_turn(self, server: Server) -> None:
+        seconds = self.options.secs
+        self.report.add("single SendMessage: messages/s", server.name, single_calls.send(server, seconds))
+        if server in self.builds:
+            self.report.add("single PutRecord, four shards: records/s", server.name, single_calls.put(server, seconds))
+
+
+def parse_options() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(prog="compare", description=__doc__)
+    parser.add_argument("--only", nargs="+", choices=PARTS, default=PARTS)
+    parser.add_argument("--turns", type=int, default=3, help="of each product under each load (default: 3)")
+    parser.add_argument("--secs", type=int, default=15, help="measured in each turn (default: 15)")
+    parser.add_argument("--warmup", type=int, default=60, help="seconds of load for a JVM beforehand (default: 60)")
+    parser.add_argument("--kafka", type=Path, metavar="DIR", help="the jars of Kafka 4")
+    parser.add_argument("--elasticmq", type=Path, metavar="DIR", help="the jars of ElasticMQ")
+    parser.add_argument("--baseline", type=Path, metavar="DIR", help="another source tree of Sluice")
+    parser.add_argument("--output", type=Path, default=ROOT / "target", help="for results, and data meanwhile")
+    options = parser.parse_args()
+    if min(options.turns, options.secs, options.warmup) < 1:
+        parser.error("--turns, --secs and --warmup must be at least 1")
+    for folder in filter(None, [options.kafka, options.elasticmq, options.baseline]):
+        if not folder.is_dir():
+            parser.error(f"{folder} is no directory")
+    if "calls" in options.only and not which("wrk"):
+        parser.error("single calls need wrk: install it, or leave them out with --only")
+    return options
+
+
+def main() -> None:
+    options = parse_options()
+    if not BROKER_JAR.exists():
+        print("building", file=sys.stderr, flush=True)
+        run(ROOT / "mvnw", *"-q -Dquick -Dmaven.test.skip -pl node,client/peer-bench -am package".split())
+    options.output.mkdir(parents=True, exist_ok=True)
+    with TemporaryDirectory(dir=options.output) as work:
+        comparison = Comparison(options, Path(work).resolve())
+        comparison.run()
+    (options.output / "performance.svg").write_text(comparison.report.chart())
+    print(comparison.report.table(), end="")
+
+
+try:
+    main()
+except Failure as failure:
+    sys.exit(f"compare: {failure}")
