@@ -1,1 +1,1 @@
-"""Measures Sluice beside other products. node/docs/performance.md describes the method."""
+"""Measures Sluice beside other products."""

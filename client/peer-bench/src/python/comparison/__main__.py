@@ -53,11 +53,10 @@ class Comparison:
             print(f"warming up {server.name}", file=sys.stderr, flush=True)
             load(server, self.options.warmup)
 
-    def turns(self, servers: Sequence[Server], rows: dict[str, Load]) -> None:
+    def turns(self, servers: Sequence[Server], row: str, load: Load) -> None:
         for _ in range(self.options.turns):
-            for row, load in rows.items():
-                for server in servers:
-                    self.report.add(row, server.name, load(server, self.options.secs))
+            for server in servers:
+                self.report.add(row, server.name, load(server, self.options.secs))
 
     def queues(self) -> None:
         peers = {
@@ -67,17 +66,17 @@ class Comparison:
         with ExitStack() as running:
             servers = self.builds + [running.enter_context(peer) for program, peer in peers.items() if which(program)]
             self.warm(QUEUE, self.builds)
-            self.turns(servers, {"queue, batches: messages/s": QUEUE})
-            self.turns(servers, {"1,000 single messages/s: ms to the receiver, 99th percentile": PACED})
-            self.turns(self.builds, {"`sluice send`: CPU-seconds": command_cpu_seconds})
+            self.turns(servers, "queue, batches: messages/s", QUEUE)
+            self.turns(servers, "1,000 single messages/s: ms to the receiver, 99th percentile", PACED)
+            self.turns(self.builds, "`sluice send`: CPU-seconds", command_cpu_seconds)
             for server, result in zip(servers, idle_percent(servers, self.options.secs), strict=True):
                 self.report.add("idle node: % of a core", server.name, result)
         behind = replace(QUEUE, backlog=500_000)(self.sluice, self.options.secs)
         self.report.add("queue, batches, over a backlog of 500,000: messages/s", "Sluice", behind)
 
     def topics(self) -> None:
-        self.turns(self.builds, {"topic to a queue, signed (default): messages/s": Bench("topic --delivery signed")})
-        self.turns([self.sluice], {"topic to ten queues, raw: messages/s to each": Bench("topic --queues 10")})
+        self.turns(self.builds, "topic to a queue, signed (default): messages/s", Bench("topic --delivery signed"))
+        self.turns([self.sluice], "topic to ten queues, raw: messages/s to each", Bench("topic --queues 10"))
 
     def streams(self) -> None:
         with ExitStack() as running:
@@ -85,7 +84,7 @@ class Comparison:
             if self.options.kafka:
                 servers.append(running.enter_context(Kafka("Kafka", 21400, self.work, self.options.kafka)))
             self.warm(STREAM, servers)
-            self.turns(servers, {"stream, batches, two readers: records/s": STREAM})
+            self.turns(servers, "stream, batches, two readers: records/s", STREAM)
 
     def calls(self) -> None:
         jars = self.options.elasticmq
@@ -98,7 +97,7 @@ class Comparison:
             for _ in range(self.options.turns):
                 for server in servers:
                     self.single_turn(server)
-            self.turns(self.builds, {"single Publish, signed: messages/s into the queue": single_calls.publish})
+            self.turns(self.builds, "single Publish, signed: messages/s into the queue", single_calls.publish)
 
     def single_turn(self, server: Server) -> None:
         seconds = self.options.secs

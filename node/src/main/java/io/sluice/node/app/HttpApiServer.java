@@ -113,7 +113,7 @@ final class HttpApiServer implements AutoCloseable {
                         EmulatorHealth.PATHS,
                         offLoop(() -> EmulatorHealth.answer(ready.reasons().isEmpty())))
                 .service("regex:" + EnvelopeSigner.CERTIFICATE_PATHS, offLoop(this::certificate))
-                .serviceUnder("/", new OtherPaths(settings.console()))
+                .serviceUnder("/", new ConsoleAndApis(settings.console()))
                 .build();
     }
 
@@ -233,10 +233,10 @@ final class HttpApiServer implements AutoCloseable {
         }
     }
 
-    private final class OtherPaths implements HttpService {
+    private final class ConsoleAndApis implements HttpService {
         private final boolean withConsole;
 
-        OtherPaths(boolean withConsole) {
+        ConsoleAndApis(boolean withConsole) {
             this.withConsole = withConsole;
         }
 

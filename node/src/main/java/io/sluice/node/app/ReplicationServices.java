@@ -22,6 +22,7 @@ import io.sluice.node.cluster.MemberDiscovery;
 import io.sluice.node.cluster.PeerServer;
 import io.sluice.node.cluster.ReplicaKeeper;
 import io.sluice.node.cluster.StatusPoll;
+import io.sluice.node.cluster.TicklessTimer;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.peer.ClockRounds;
 import io.sluice.node.cluster.peer.ClusterClock;
@@ -107,6 +108,9 @@ final class ReplicationServices {
 
     /** How soon each step of a change of members follows the one before. */
     private static final long MEMBERS_MILLIS = 250;
+
+    /** As often as the statuses arrive that tell of new members. */
+    private static final long DISCOVERY_MILLIS = 500;
 
     private static final long REPAIR_MILLIS = 500;
 
@@ -317,7 +321,7 @@ final class ReplicationServices {
             }
             return member;
         });
-        on.tasks.every(KEEPER_MILLIS, "member-discovery", () -> {
+        on.tasks.every(DISCOVERY_MILLIS, "member-discovery", () -> {
             discovery.round();
             on.host.peersChanged();
         });

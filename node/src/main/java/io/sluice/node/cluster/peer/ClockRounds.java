@@ -20,7 +20,7 @@ public final class ClockRounds implements AutoCloseable {
     private final PeerLinks links;
     private final ClusterClock clock;
     private final Timer timer;
-    /** The nodes that were asked for another purpose since the last round. */
+    /** The nodes whose clocks {@link #observe} has requested since the last round. */
     private final Set<NodeId> observed = ConcurrentHashMap.newKeySet();
 
     private volatile boolean closed;
@@ -42,7 +42,8 @@ public final class ClockRounds implements AutoCloseable {
         }
         clock.readOwn();
         for (NodeId node : members.others()) {
-            if (!observed.remove(node) || !clock.agreed()) {
+            boolean due = !observed.remove(node) || !clock.agreed();
+            if (due && members.voters().contains(node)) {
                 var unused = read(node, () -> links.to(node).status(ROUND_MILLIS));
             }
         }
@@ -50,7 +51,7 @@ public final class ClockRounds implements AutoCloseable {
                 timeout -> start(), clock.agreed() ? ROUND_MILLIS : FIRST_ROUNDS_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Makes a status request for another purpose, which spares the next round its own. */
+    /** Reads a node's clock from the caller's status request, so that the next round need not send one. */
     CompletableFuture<StatusResponse> observe(NodeId node, Supplier<CompletableFuture<StatusResponse>> request) {
         observed.add(node);
         return read(node, request);

@@ -24,7 +24,7 @@ final class DeliveryRound {
     /** A message as it is stored, parsed, delivered and encoded. */
     private static final int COPIES = 4;
 
-    /** So many signatures are spread over all processors. */
+    /** From this many messages on, they are signed in parallel. */
     private static final int PARALLEL_MESSAGES_MIN = 16;
 
     private final Destinations destinations;

@@ -70,7 +70,7 @@ public final class SendingDuty implements Duty {
 
     private final Map<String, RequestBudget> budgetsByProtocol = new HashMap<>();
     private final Map<ResourceId, List<AttemptReport>> reports = new TreeMap<>();
-    private volatile boolean used;
+    private volatile boolean hadEndpoints;
     private volatile boolean ended;
 
     private static final class Endpoint {
@@ -99,7 +99,7 @@ public final class SendingDuty implements Duty {
     @Override
     public void notice(Effect effect) {
         if (effect instanceof Effect.Outbound id) {
-            used = true;
+            hadEndpoints = true;
             later(() -> {
                 Endpoint endpoint = endpoints.computeIfAbsent(id, Endpoint::new);
                 endpoint.dueMillis = 0;
@@ -110,7 +110,7 @@ public final class SendingDuty implements Duty {
 
     @Override
     public boolean isIdle() {
-        return !used;
+        return !hadEndpoints;
     }
 
     @Override

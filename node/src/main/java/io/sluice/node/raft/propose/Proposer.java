@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Group commit of one tablet: all waiting commands become one log entry, and commands wait because the number of
- * entries in flight is limited. A caller that adds a command submits the next entry if a slot is free, unless that
- * should {@link Linger}; otherwise the thread that frees a slot does. Only one thread assembles entries at a time; the
- * others enqueue their commands and return. Commands whose callers have given up are dropped, otherwise an overloaded
- * tablet would only work on requests that nobody waits for.
+ * entries in flight is limited. A caller that adds a command submits the next entry if a slot is free; otherwise the
+ * thread that frees a slot does. {@link Linger} may delay it. Only one thread assembles entries at a time; the others
+ * enqueue their commands and return. Commands whose callers have given up are dropped, otherwise an overloaded tablet
+ * would only work on requests that nobody waits for.
  */
 public final class Proposer {
     /** Maximum number of commands in an entry; bounds the time that applying it takes. */

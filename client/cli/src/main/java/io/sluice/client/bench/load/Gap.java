@@ -25,9 +25,4 @@ public final class Gap {
     public synchronized long longestNanos(long nowNanos) {
         return Math.max(longestNanos, window.clamp(nowNanos) - lastNanos);
     }
-
-    /** Returns the time since the last mark. */
-    public synchronized long openNanos(long nowNanos) {
-        return window.clamp(nowNanos) - lastNanos;
-    }
 }

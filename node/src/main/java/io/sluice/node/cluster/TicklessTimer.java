@@ -1,4 +1,4 @@
-package io.sluice.node.app;
+package io.sluice.node.cluster;
 
 import io.netty.util.Timeout;
 import io.netty.util.Timer;
@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A timer whose thread sleeps until a task is due. Netty's own wakes a hundred times a second. */
-final class TicklessTimer implements Timer {
+public final class TicklessTimer implements Timer {
     private static final Logger LOG = LoggerFactory.getLogger(TicklessTimer.class);
 
     /** Due times are rounded up to this, so that neighbours share a wake-up. */
@@ -26,7 +26,7 @@ final class TicklessTimer implements Timer {
     private final ScheduledThreadPoolExecutor thread =
             new ScheduledThreadPoolExecutor(1, new DefaultThreadFactory("timer", true));
 
-    TicklessTimer() {
+    public TicklessTimer() {
         thread.setRemoveOnCancelPolicy(true);
     }
 

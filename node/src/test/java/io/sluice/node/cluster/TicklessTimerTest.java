@@ -1,4 +1,4 @@
-package io.sluice.node.app;
+package io.sluice.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
