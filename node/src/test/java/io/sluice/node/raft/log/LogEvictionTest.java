@@ -12,8 +12,9 @@ import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
@@ -36,24 +37,35 @@ final class LogEvictionTest {
             long index = cluster.appliedIndex(cluster.leader());
             byte[] expected = entry(cluster, cluster.leader(), index).toByteArray();
             cluster.proposeAnywhere();
-            List<Reference<LogEntryProto>> cached = new ArrayList<>();
+            Map<NodeId, Reference<LogEntryProto>> cached = new HashMap<>();
             for (NodeId node : cluster.hosts.keySet()) {
                 await().atMost(WITHIN).until(() -> cluster.appliedIndex(node) > index);
-                cached.add(new WeakReference<>(entry(cluster, node, index)));
+                cached.put(node, new WeakReference<>(entry(cluster, node, index)));
                 new LogEviction().run(division(cluster, node), cluster.appliedIndex(node));
             }
-            assertThat(countOnHeap(cached)).isEqualTo(2);
+            assertThat(countCached(cluster, cached, index)).isEqualTo(2);
 
             cluster.start(away, LIMITS);
 
-            await().atMost(WITHIN).until(() -> countOnHeap(cached) == 0);
+            // Collections come last: in a JVM with a full heap, their pauses keep the cluster from electing a leader.
+            await().atMost(WITHIN).until(() -> countCached(cluster, cached, index) == 0);
+            await().atMost(WITHIN).pollInterval(Duration.ofSeconds(1)).until(() -> countOnHeap(cached.values()) == 0);
             for (NodeId node : cluster.hosts.keySet()) {
                 assertThat(entry(cluster, node, index).toByteArray()).isEqualTo(expected);
             }
         }
     }
 
-    private static long countOnHeap(List<Reference<LogEntryProto>> entries) {
+    private static int countCached(TestCluster cluster, Map<NodeId, Reference<LogEntryProto>> entries, long index)
+            throws IOException {
+        int count = 0;
+        for (var each : entries.entrySet()) {
+            count += each.getValue().refersTo(entry(cluster, each.getKey(), index)) ? 1 : 0;
+        }
+        return count;
+    }
+
+    private static long countOnHeap(Collection<Reference<LogEntryProto>> entries) {
         System.gc();
         return entries.stream().filter(entry -> !entry.refersTo(null)).count();
     }
