@@ -60,6 +60,14 @@ cluster:
   # `sluice add-tablets` adds more later. One per node spreads leadership over all nodes; many more make batches
   # smaller and each write more expensive.
   dataTablets: 3
+  # The rack or availability zone of this node. The replicas of a tablet are spread over as many zones as possible.
+  zone: ""
+  # How long a node may be silent before its replicas are rebuilt on the others, 1s to 7d. At least an hour for a
+  # drained node.
+  repairAfter: 5m
+  # The rate at which this node copies a replica that moves to it, 1MB to 64GB. It must exceed the rate of writes to
+  # the tablet.
+  copyBytesPerSecond: 100MB
 
 storage:
   # Rows that each tablet buffers in the heap before it flushes them to RocksDB, 1MB to 1GB. During a flush a tablet

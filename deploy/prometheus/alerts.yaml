@@ -197,3 +197,10 @@ groups:
         annotations:
           summary: "{{ $labels.node }} found damaged records of streams; outcome: {{ $labels.outcome }}"
           runbook: deploy/runbooks/SluiceSegmentDamaged.md
+      - alert: SluiceUnderReplicated
+        expr: max(sluice_placement_under_replicated{job="sluice"}) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} tablets lack a replica"
+          runbook: deploy/runbooks/SluiceUnderReplicated.md

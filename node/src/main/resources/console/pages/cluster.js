@@ -13,9 +13,13 @@ import { badge, buttons, card, empty, heading, link, loadBar, loaded, notice, ta
 let addresses = [];
 
 export async function readCluster() {
-  const [{ nodes }, { tablets }] = await Promise.all([call('Admin/ListNodes', {}), call('Admin/ListTablets', {})]);
+  const [{ nodes }, { tablets }, placement] = await Promise.all([
+    call('Admin/ListNodes', {}),
+    call('Admin/ListTablets', {}),
+    call('Placement/DescribePlacement', {}),
+  ]);
   addresses = nodes.map((node) => node.httpAddress);
-  return { nodes, tablets };
+  return { nodes, tablets, placement };
 }
 
 /** Links to this view on the other nodes. */
@@ -52,17 +56,22 @@ export function health({ data, error }, evenIfGood) {
 export function Cluster({ cluster }) {
   return [
     heading('Cluster'),
-    loaded(cluster, ({ nodes, tablets }) => [
-      card('Nodes', nodeTable(nodes)),
+    loaded(cluster, ({ nodes, tablets, placement }) => [
+      placement.warnings.map((warning) => notice('warn', warning)),
+      card('Nodes', nodeTable(nodes, placement.zones)),
+      placement.moves.length > 0 && card('Moves', moveTable(placement.moves)),
       card(
         'Tablets',
         table(tablets, {
-          Tablet: ({ tabletId }) => tabletId || '0 (catalog)',
+          Tablet: ({ tabletId }) => {
+            const owner = tabletId ? placement.owners[tabletId] : 'catalog';
+            return owner ? `${tabletId} (${owner})` : tabletId;
+          },
           Replicas: (tablet) => tablet.replicas.map((one) => [replica(one, tablet.leaderNodeId), ' ']),
           '#Resources': (tablet) => count(tablet.resources),
           '#Term': (tablet) => count(tablet.term),
           '#Format': (tablet) => tablet.format,
-          Actions: ({ tabletId, leaderNodeId }) =>
+          Actions: ({ tabletId, leaderNodeId, replicas }) =>
             nodes.length > 1 &&
             buttons(
               action('Move leader', {
@@ -71,7 +80,7 @@ export function Cluster({ cluster }) {
                   nodeId: {
                     label: 'To',
                     options: Object.fromEntries(
-                      nodes
+                      replicas
                         .filter((node) => node.reachable && node.nodeId !== leaderNodeId)
                         .map(({ nodeId }) => [nodeId, nodeId]),
                     ),
@@ -98,10 +107,27 @@ export function Cluster({ cluster }) {
   ];
 }
 
-/** @param {Api.NodeStatus[]} nodes */
-const nodeTable = (nodes) =>
+/** @param {Api.ReplicaMove[]} moves */
+const moveTable = (moves) =>
+  table(moves, {
+    Tablet: (move) => move.tabletId,
+    From: (move) => move.fromNodeId || '–',
+    To: (move) => move.toNodeId || '–',
+    Copied: ({ toNodeId, copiedBytes, totalBytes }) =>
+      toNodeId && [
+        loadBar(Number(copiedBytes) / (Number(totalBytes) || 1)),
+        ` ${bytes(copiedBytes)} of ${bytes(totalBytes)}`,
+      ],
+    State: (move) => move.state,
+  });
+
+/**
+ * @param {Api.NodeStatus[]} nodes
+ * @param {Record<string, string>} zones
+ */
+const nodeTable = (nodes, zones) =>
   table(nodes, {
-    Node: (node) => node.nodeId,
+    Node: ({ nodeId }) => (zones[nodeId] ? `${nodeId} (${zones[nodeId]})` : nodeId),
     State: (node) =>
       !node.reachable
         ? badge('bad', 'down')

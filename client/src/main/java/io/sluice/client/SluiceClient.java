@@ -33,6 +33,7 @@ public final class SluiceClient implements AutoCloseable {
     private final DeadLetterClient deadLetters;
     private final AdminClient admin;
     private final MemberClient members;
+    private final PlacementClient placement;
     private final AccessKeyClient keys;
 
     private SluiceClient(ClientConfig config) {
@@ -47,6 +48,7 @@ public final class SluiceClient implements AutoCloseable {
         this.delivery = new DeliveryClient(calls);
         this.deadLetters = new DeadLetterClient(calls);
         this.members = new MemberClient(calls);
+        this.placement = new PlacementClient(calls);
         this.admin = new AdminClient(transport, config);
         this.keys = new AccessKeyClient(transport, config);
     }
@@ -111,6 +113,11 @@ public final class SluiceClient implements AutoCloseable {
     /** Adds, removes, replaces and moves nodes. */
     public MemberClient members() {
         return members;
+    }
+
+    /** Which nodes hold each tablet. */
+    public PlacementClient placement() {
+        return placement;
     }
 
     /** Fails calls in progress with {@link SluiceException.Closed} and closes all connections. */

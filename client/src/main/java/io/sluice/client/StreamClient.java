@@ -22,6 +22,7 @@ import io.sluice.api.v1.PutRecordsRequestEntry;
 import io.sluice.api.v1.PutRecordsResultEntry;
 import io.sluice.api.v1.RemoveTagsFromStreamRequest;
 import io.sluice.api.v1.SplitShardRequest;
+import io.sluice.api.v1.SpreadStreamRequest;
 import io.sluice.api.v1.StreamModeDetails;
 import io.sluice.api.v1.StreamServiceGrpc;
 import io.sluice.api.v1.StreamTag;
@@ -174,6 +175,15 @@ public final class StreamClient {
                 .setScalingType("UNIFORM_SCALING")
                 .setRequestId(calls.requestId());
         call(StreamServiceGrpc.getUpdateShardCountMethod(), request.build());
+    }
+
+    /** Spreads the shards evenly over tablets by resharding. The stream first gets at least so many of its own. */
+    public void spread(String stream, int dedicatedTablets) {
+        var request = SpreadStreamRequest.newBuilder()
+                .setStreamName(stream)
+                .setDedicatedTablets(dedicatedTablets)
+                .setRequestId(calls.requestId());
+        call(StreamServiceGrpc.getSpreadStreamMethod(), request.build());
     }
 
     /** Whether shards split and merge by themselves. */

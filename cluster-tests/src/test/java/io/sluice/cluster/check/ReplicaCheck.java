@@ -10,11 +10,21 @@ import java.util.List;
 
 /** C2: at rest every replica has applied all that is committed, and at one index all have the same rows. */
 public final class ReplicaCheck {
-    private final int replicas;
+    private final int catalogReplicas;
+    private final int dataReplicas;
 
     /** A check that expects so many replicas of every tablet. */
     public ReplicaCheck(int replicas) {
-        this.replicas = replicas;
+        this(replicas, replicas);
+    }
+
+    public ReplicaCheck(int catalogReplicas, int dataReplicas) {
+        this.catalogReplicas = catalogReplicas;
+        this.dataReplicas = dataReplicas;
+    }
+
+    private int replicas(int tabletId) {
+        return tabletId == 0 ? catalogReplicas : dataReplicas;
     }
 
     /** What differs; to be asked again until a deadline, for followers learn of a commit late. */
@@ -28,7 +38,7 @@ public final class ReplicaCheck {
             if (tablet.getLeaderNodeId().isEmpty()) {
                 violations.add(new Violation("C2", name + " has no leader"));
             }
-            if (tablet.getReplicasCount() != replicas) {
+            if (tablet.getReplicasCount() != replicas(tablet.getTabletId())) {
                 violations.add(new Violation("C2", name + " has " + tablet.getReplicasCount() + " replicas"));
             }
             long commit = tablet.getReplicasList().stream()
@@ -49,7 +59,7 @@ public final class ReplicaCheck {
     public List<Violation> check(int tabletId, CompareReplicasResponse compared) {
         List<Violation> violations = new ArrayList<>();
         String name = "tablet " + tabletId;
-        if (compared.getReplicasCount() != replicas) {
+        if (compared.getReplicasCount() != replicas(tabletId)) {
             violations.add(new Violation("C2", name + " has digests of " + compared.getReplicasCount() + " replicas"));
         }
         if (differ(compared)) {

@@ -6,9 +6,12 @@ import io.grpc.StatusRuntimeException;
 import io.sluice.api.v1.CompareReplicasRequest;
 import io.sluice.api.v1.CompareReplicasResponse;
 import io.sluice.api.v1.CreateQueueRequest;
+import io.sluice.api.v1.DescribePlacementRequest;
+import io.sluice.api.v1.DescribePlacementResponse;
 import io.sluice.api.v1.ListNodesRequest;
 import io.sluice.api.v1.ListTabletsRequest;
 import io.sluice.api.v1.NodeStatus;
+import io.sluice.api.v1.PlacementServiceGrpc;
 import io.sluice.api.v1.TabletStatus;
 import io.sluice.client.AccessCredentials;
 import io.sluice.client.SluiceClient;
@@ -333,7 +336,7 @@ public final class Cluster implements AutoCloseable {
 
     /** Waits until all replicas have applied all that is committed and are equal (C2); returns what is otherwise. */
     public List<Violation> awaitConverged() {
-        ReplicaCheck check = new ReplicaCheck(nodes.size());
+        ReplicaCheck check = new ReplicaCheck(nodes.size(), dataReplicas());
         List<Violation> last = new ArrayList<>(List.of(new Violation("C2", "no node told how the replicas are")));
         try {
             await("replicas alike")
@@ -351,6 +354,23 @@ public final class Cluster implements AutoCloseable {
             return List.copyOf(last); // what was still wrong at the deadline
         }
         return List.copyOf(last);
+    }
+
+    /** How many replicas a data tablet should have. */
+    int dataReplicas() {
+        int wanted = nodes.size() > 3 && nodeStatuses().stream().allMatch(node -> node.getFormat() >= 8)
+                ? placement().getReplicas()
+                : 0;
+        return wanted == 0 ? nodes.size() : Math.min(wanted, nodes.size());
+    }
+
+    /** The placement as any node that answers describes it. */
+    public DescribePlacementResponse placement() {
+        return anyNode(
+                "describe the placement",
+                endpoint -> PlacementServiceGrpc.newBlockingStub(endpoint.channel())
+                        .withDeadlineAfter(COMPARED_WITHIN)
+                        .describePlacement(DescribePlacementRequest.getDefaultInstance()));
     }
 
     /** Adds what the digests of all replicas say; true when some differ, which no waiting makes good. */

@@ -43,7 +43,7 @@ public record ClusterPlan(
         return of(1);
     }
 
-    private static ClusterPlan of(int nodes) {
+    public static ClusterPlan of(int nodes) {
         return new ClusterPlan(nodes, 640, Map.of(), Map.of(), false, Optional.empty(), Optional.empty());
     }
 

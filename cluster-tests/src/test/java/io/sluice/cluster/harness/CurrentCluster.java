@@ -22,6 +22,9 @@ final class CurrentCluster implements AutoCloseable {
             cluster =
                     Cluster.start(plan.get(), Path.of("target", "clusters", kept == 0 ? wanted : wanted + "-" + kept));
             name = wanted;
+            if (Boolean.getBoolean("sluice.data.elsewhere")) {
+                new Placements(cluster).moveToNewNodes();
+            }
         }
         damaged = true; // unless it becomes whole
         get().nodes().forEach(NodeProcess::start);

@@ -3,6 +3,7 @@ package io.sluice.cluster.harness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.api.v1.ListNodesRequest;
+import io.sluice.api.v1.TabletStatus;
 import io.sluice.client.AccessCredentials;
 import io.sluice.client.cli.Main;
 import java.io.IOException;
@@ -49,7 +50,7 @@ public record Operator(Cluster cluster, Map<String, String> aws) {
                 .start();
     }
 
-    /** Waits until every node knows that exactly the cluster's nodes are active, and they vote on every tablet. */
+    /** Waits until every node knows that exactly the cluster's nodes are active, and vote where they should. */
     public void awaitSettled() {
         Awaitility.await("settled members, see " + cluster.directory())
                 .atMost(CHANGED_WITHIN)
@@ -57,7 +58,10 @@ public record Operator(Cluster cluster, Map<String, String> aws) {
                 .ignoreExceptions()
                 .untilAsserted(() -> {
                     cluster.nodes().forEach(NodeProcess::start);
-                    int tablets = cluster.tablets().size();
+                    assertThat(cluster.placement().getSettled()).isTrue();
+                    List<TabletStatus> tablets = cluster.tablets();
+                    assertThat(tablets.stream().skip(1).map(TabletStatus::getReplicasCount))
+                            .containsOnly(cluster.dataReplicas());
                     for (Endpoint endpoint : cluster.endpoints()) {
                         assertThat(endpoint.admin()
                                         .listNodes(ListNodesRequest.getDefaultInstance())
@@ -66,8 +70,10 @@ public record Operator(Cluster cluster, Map<String, String> aws) {
                                         + node.getMemberState()
                                         + node.getTabletsVoting()
                                         + node.getReachable())
-                                .containsExactlyInAnyOrderElementsOf(cluster.endpoints().stream()
-                                        .map(each -> each.address() + "ACTIVE" + tablets + true)
+                                .containsExactlyInAnyOrderElementsOf(cluster.nodes().stream()
+                                        .map(node -> cluster.endpoint(node).address() + "ACTIVE"
+                                                + Placements.heldBy(node, tablets)
+                                                        .size() + true)
                                         .toList());
                     }
                 });

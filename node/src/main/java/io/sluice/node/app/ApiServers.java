@@ -8,6 +8,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sluice.node.app.config.NodeConfig;
 import io.sluice.node.app.meters.MemoryMeters;
 import io.sluice.node.cluster.memory.MemoryBudget;
+import io.sluice.node.cluster.routing.NearestReplicas;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.AccessMode;
 import io.sluice.node.edge.EdgeConfig;
@@ -18,6 +19,7 @@ import io.sluice.node.edge.admin.AdminBinder;
 import io.sluice.node.edge.admin.AdminEndpoint;
 import io.sluice.node.edge.admin.BackupEndpoint;
 import io.sluice.node.edge.admin.ClusterEndpoint;
+import io.sluice.node.edge.admin.PlacementEndpoint;
 import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallIds;
@@ -169,7 +171,7 @@ final class ApiServers {
         tasks.every(
                 OverviewEndpoint.SAMPLE_MILLIS,
                 "rate-history",
-                () -> overview.sample(running.obstacle().isEmpty()));
+                () -> overview.sample(running.serving().obstacle().isEmpty()));
         return overview;
     }
 
@@ -264,8 +266,14 @@ final class ApiServers {
         Tablets tablets = running.tablets();
         BacklogPacer pacer = new BacklogPacer(new Processors()::haveRoom);
         tasks.every(BacklogPacer.TICK_MILLIS, "backlog-pacer", pacer::tick);
+        NearestReplicas nearest = new NearestReplicas(tablets, parts.router());
         LocalShards local = new LocalShards(
-                tablets::queryStale, tablets::answered, running.shardWatch()::nextChange, readers(shutdown), pacer);
+                nearest::query,
+                nearest::isRemote,
+                tablets::answered,
+                running.shardWatch()::nextChange,
+                readers(shutdown),
+                pacer);
         ShardScaler scaler = new ShardScaler(parts.router(), local, parts.clockMillis());
         tasks.every(ShardScaler.ROUND_MILLIS, "shard-scaler", () -> {
             if (tablets.leads(TabletId.CATALOG)) {
@@ -326,7 +334,8 @@ final class ApiServers {
                 new AccessKeyOperations(running.router(), parts.ids(), access.seal(), new SecureRandom());
         return List.of(
                 new AdminEndpoint(running.administration(), parts.ids(), binder, access.mode(), keys),
-                new ClusterEndpoint(running.memberAdministration(), binder, executor),
+                new PlacementEndpoint(running.placement(), binder),
+                new ClusterEndpoint(running.memberAdministration(), running.placement(), binder, executor),
                 new BackupEndpoint(
                         running.snapshots(),
                         running.logEnds(),

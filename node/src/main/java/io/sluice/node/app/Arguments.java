@@ -1,6 +1,8 @@
 package io.sluice.node.app;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -8,8 +10,9 @@ import org.jspecify.annotations.Nullable;
  * The command line of the node.
  *
  * @param config the configuration file; empty to use only defaults and environment variables
+ * @param survivors data directories of other nodes, for a recovery
  */
-record Arguments(Action action, Optional<Path> config) {
+record Arguments(Action action, Optional<Path> config, List<Path> survivors) {
     static final String USAGE = """
             usage: sluice-node [--config FILE] [--check-config | --recover-alone | --version | --help]
 
@@ -17,6 +20,7 @@ record Arguments(Action action, Optional<Path> config) {
               --check-config   read the configuration, say whether it is right, and end
               --recover-alone  when most nodes are gone for good: say what a new cluster made of this
                                stopped node may lose; with --accept-data-loss, prepare that cluster
+              --with DIR       for --recover-alone: a copy of another survivor's data directory; repeatable
               --version        print the version and end
               --help           print this and end
             """;
@@ -34,6 +38,7 @@ record Arguments(Action action, Optional<Path> config) {
     static Arguments parse(String... words) {
         Action action = Action.RUN;
         boolean accepted = false;
+        List<Path> survivors = new ArrayList<>();
         @Nullable Path config = null;
         for (int at = 0; at < words.length; at++) {
             switch (words[at]) {
@@ -49,12 +54,22 @@ record Arguments(Action action, Optional<Path> config) {
                     }
                     config = Path.of(words[at]);
                 }
+                case "--with" -> {
+                    at++;
+                    if (at == words.length) {
+                        throw new IllegalArgumentException("--with needs a directory");
+                    }
+                    survivors.add(Path.of(words[at]));
+                }
                 default -> throw new IllegalArgumentException("unknown argument " + words[at]);
             }
         }
         if (accepted && action != Action.PREVIEW_RECOVERY) {
             throw new IllegalArgumentException("--accept-data-loss needs --recover-alone");
         }
-        return new Arguments(accepted ? Action.RECOVER : action, Optional.ofNullable(config));
+        if (!survivors.isEmpty() && action != Action.PREVIEW_RECOVERY) {
+            throw new IllegalArgumentException("--with needs --recover-alone");
+        }
+        return new Arguments(accepted ? Action.RECOVER : action, Optional.ofNullable(config), survivors);
     }
 }

@@ -66,13 +66,14 @@ public final class Main {
         }
         return arguments.action() == Arguments.Action.RUN
                 ? start(config, arguments.config(), err)
-                : Optional.of(recoverAlone(config, arguments.action() == Arguments.Action.RECOVER, out, err));
+                : Optional.of(recoverAlone(config, arguments, out, err));
     }
 
-    private static int recoverAlone(NodeConfig config, boolean accepted, PrintStream out, PrintStream err) {
+    private static int recoverAlone(NodeConfig config, Arguments arguments, PrintStream out, PrintStream err) {
+        boolean accepted = arguments.action() == Arguments.Action.RECOVER;
         LogSetup.start(config.logging());
         try (DataDir dataDir = DataDir.open(config.dataDir(), config.nodeId())) {
-            LastCopy copy = new LastCopy(dataDir.path(), NodeSettings.store(config.storage()));
+            LastCopy copy = new LastCopy(dataDir.path(), arguments.survivors(), NodeSettings.store(config.storage()));
             out.println(copy.describe());
             if (accepted) {
                 copy.stage();

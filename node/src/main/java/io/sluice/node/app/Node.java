@@ -103,9 +103,10 @@ final class Node {
                 config, members, formerMembers, tls.peers(), dataDir.path(), version, registry, fatal, shutdown);
         readiness.startWaitsFor(replication::waitsFor);
         ReplicationServices.Running running = replication.start();
-        readiness.require(running::obstacle);
+        readiness.require(running.serving()::obstacle);
         readiness.note(running.disks()::notice);
         readiness.note(formerMembers::notice);
+        readiness.note(running.serving()::notice);
         EdgeServer edge = ApiServers.start(config, tls.edge(), dataDir.path(), running, registry, shutdown, http);
         edge.serve();
         readiness.started();

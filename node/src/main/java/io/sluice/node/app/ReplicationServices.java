@@ -20,7 +20,6 @@ import io.sluice.node.cluster.LogEnds;
 import io.sluice.node.cluster.MemberAdministration;
 import io.sluice.node.cluster.MemberDiscovery;
 import io.sluice.node.cluster.PeerServer;
-import io.sluice.node.cluster.ReplicaKeeper;
 import io.sluice.node.cluster.StatusPoll;
 import io.sluice.node.cluster.TicklessTimer;
 import io.sluice.node.cluster.memory.MemoryBudget;
@@ -31,6 +30,14 @@ import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.peer.PeerLinks;
 import io.sluice.node.cluster.peer.PeerReplicas;
 import io.sluice.node.cluster.peer.Reachability;
+import io.sluice.node.cluster.placement.CopyPolicy;
+import io.sluice.node.cluster.placement.NodeSurvey;
+import io.sluice.node.cluster.placement.PlacementAdministration;
+import io.sluice.node.cluster.placement.PlacementCatalog;
+import io.sluice.node.cluster.placement.PlacementTasks;
+import io.sluice.node.cluster.placement.ReplicaKeeper;
+import io.sluice.node.cluster.placement.ServingState;
+import io.sluice.node.cluster.placement.SpareTablets;
 import io.sluice.node.cluster.replica.PeerCheckpoints;
 import io.sluice.node.cluster.replica.ReplicaComparison;
 import io.sluice.node.cluster.replica.ReplicaDigest;
@@ -39,7 +46,6 @@ import io.sluice.node.cluster.routing.CatalogCache;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.cluster.routing.TabletRouter;
 import io.sluice.node.command.CatalogCommand;
-import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.queue.browse.PayloadFilters;
 import io.sluice.node.leader.CatalogDuties;
 import io.sluice.node.leader.FormatDuty;
@@ -56,7 +62,6 @@ import io.sluice.node.leader.topic.TopicDuties;
 import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.KnownTablet;
-import io.sluice.node.model.catalog.MemberState;
 import io.sluice.node.raft.RaftHost;
 import io.sluice.node.raft.api.LostData;
 import io.sluice.node.raft.api.PeerTls;
@@ -120,6 +125,7 @@ final class ReplicationServices {
     private final Optional<PeerTls> tls;
     private final Path dataDir;
     private final DiskStatus disk;
+    private final CopyPolicy copies;
     private final String version;
     private final MeterRegistry meters;
     private final Fatal fatal;
@@ -148,7 +154,11 @@ final class ReplicationServices {
         this.formerMembers = formerMembers;
         this.tls = tls;
         this.dataDir = dataDir;
-        this.disk = new DiskStatus(dataDir, new LastBackup(dataDir, meters));
+        this.disk = new DiskStatus(dataDir, config.cluster().zone(), new LastBackup(dataDir, meters));
+        this.copies = new CopyPolicy(
+                members,
+                () -> catalogLater.join().placement(),
+                config.cluster().copyBytesPerSecond().bytes());
         this.version = version;
         this.meters = meters;
         this.fatal = fatal;
@@ -163,6 +173,7 @@ final class ReplicationServices {
             Router router,
             Administration administration,
             MemberAdministration memberAdministration,
+            PlacementAdministration placement,
             BackupSnapshots snapshots,
             LogEnds logEnds,
             DiskWatch disks,
@@ -171,35 +182,9 @@ final class ReplicationServices {
             ShardWatch shardWatch,
             MemoryBudget memory,
             CompletableFuture<Fanout.Factory> fanouts) {
-        /** Why this node is not ready for requests yet; empty if it is. */
-        Optional<String> obstacle() {
-            if (!members.is(MemberState.ACTIVE)) {
-                return Optional.of(
-                        members.is(MemberState.JOINING)
-                                ? "this node is copying the tablets"
-                                : "this node is leaving the cluster");
-            }
-            Optional<CatalogReply.Cluster> cluster = catalog.cluster();
-            if (cluster.isEmpty()) {
-                return Optional.of("the catalog is not available yet");
-            }
-            if (cluster.get().tablets().stream().noneMatch(KnownTablet::servesData)) {
-                return Optional.of("the data tablets are being created");
-            }
-            List<TabletId> lost = ReplicaKeeper.lost(cluster.get(), members.self(), tablets.held());
-            if (!lost.isEmpty()) {
-                return Optional.of("this node has lost its replicas of " + lost + ": " + LostData.REMEDY);
-            }
-            List<TabletId> leaderless = tablets.held().stream()
-                    .filter(tablet -> router.leaderOf(tablet).isEmpty())
-                    .toList();
-            if (!leaderless.isEmpty()) {
-                return Optional.of("no known leader for " + leaderless);
-            }
-            List<TabletId> stalled = tablets.stalled();
-            return stalled.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of("replicas are stalled and apply no log entries: " + stalled);
+
+        ServingState serving() {
+            return new ServingState(members, tablets, catalog, router);
         }
     }
 
@@ -243,7 +228,7 @@ final class ReplicationServices {
         shutdown.add("storage", engine::close);
         SegmentTransfer segments = new SegmentTransfer(engine, Machines.TABLES);
         Leadership leadership = leadership(timer);
-        StoreRepair repair = new StoreRepair(members, new PeerReplicas(links), meters);
+        StoreRepair repair = new StoreRepair(copies::otherHolders, new PeerReplicas(links), meters);
         RaftHost host = startRaft(clusterId, segments, repair, links, leadership, clock);
 
         CatalogCache catalog = new CatalogCache(host);
@@ -252,8 +237,9 @@ final class ReplicationServices {
         joinCatalog(formation, host, members);
         ReplicaDigests digests = new ReplicaDigests((tablet, wanted) -> digest(host, tablet, wanted));
         shutdown.add("replica-digests", digests::close);
-        peers.join(host, leadership, host.copies()::withCheckpoint, segments, repair, digests);
-        Router router = new TabletRouter(members, host, leadership, links, catalog, reachability, timer);
+        SpareTablets spares = new SpareTablets(leadership);
+        peers.join(host, spares, host.copies()::withCheckpoint, segments, repair, digests);
+        Router router = new TabletRouter(members, host, spares, links, catalog, reachability, timer);
         routerLater.complete(router);
 
         shutdown.add("leadership", leadership::close);
@@ -261,11 +247,11 @@ final class ReplicationServices {
         shutdown.add("rounds", tasks::close);
         tasks.every(METERS_MILLIS, "queue-meters", new QueueMeters(leadership, host, meters)::measure);
         tasks.every(METERS_MILLIS, "journal-meters", new JournalMeters(host, meters)::measure);
-        tasks.every(METERS_MILLIS, "group-lag-meters", new GroupLagMeters(host, meters)::measure);
-        Started started = new Started(formation, links, reachability, timer, host, catalog, router, tasks);
+        tasks.every(METERS_MILLIS, "group-lag-meters", new GroupLagMeters(host, router, meters)::measure);
+        Started started = new Started(formation, links, reachability, timer, host, catalog, router, spares, tasks);
         followMembers(started, clocks);
         BackupSnapshots snapshots = new BackupSnapshots(dataDir.resolve("snapshots"), host, segments, repair);
-        return startDuties(started, new StatusPoll(members, links, peers), snapshots, digests, clock);
+        return startDuties(started, new StatusPoll(members, links, peers, reachability), snapshots, digests, clock);
     }
 
     private RaftHost startRaft(
@@ -283,7 +269,7 @@ final class ReplicationServices {
                         tablet -> Machines.create(new PayloadFilters()),
                         RocksTabletStore.opener(segments.engine(), new StoreMeters(meters, segments.engine()), repair),
                         leadership,
-                        new PeerCheckpoints(links, segments, repair, meters),
+                        new PeerCheckpoints(links, segments, repair, copies::bytesPerSecond, meters),
                         clock::millis,
                         meters,
                         cause -> fatal.broken("replication failed", cause)));
@@ -302,6 +288,7 @@ final class ReplicationServices {
             RaftHost host,
             CatalogCache catalog,
             Router router,
+            SpareTablets spares,
             PeriodicTasks tasks) {}
 
     static StartException removed(Members members) {
@@ -328,7 +315,8 @@ final class ReplicationServices {
         on.tasks.every(
                 KEEPER_MILLIS,
                 "replica-keeper",
-                new ReplicaKeeper(members, on.formation, on.host, on.catalog, on.router)::createMissingReplicas,
+                new ReplicaKeeper(members, on.formation, on.host, on.catalog, new PlacementCatalog(on.router), disk)
+                        ::round,
                 () -> isFoundingAlone(on));
     }
 
@@ -349,19 +337,25 @@ final class ReplicationServices {
         on.tasks.every(
                 FORMAT_MILLIS,
                 "formats",
-                new FormatDuty(members, on.host, on.router, status, on.formation.foundingFormat())::round,
+                new FormatDuty(members, on.host, on.catalog, on.router, status, on.formation.foundingFormat())::round,
                 () -> isFoundingAlone(on));
         on.tasks.every(MEMBERS_MILLIS, "members", new MemberDuty(members, on.host, changes)::round);
         on.tasks.every(METERS_MILLIS, "disk-status", disk::measure);
         on.tasks.every(METERS_MILLIS, "backup-snapshots", snapshots::expire);
         ReplicaComparison comparison = new ReplicaComparison(members, on.links, digests, on.timer);
+        NodeSurvey survey = new NodeSurvey(members, config.cluster().repairAfter(), System::nanoTime);
+        var placement = new PlacementAdministration(new PlacementCatalog(on.router), status, survey);
+        new PlacementTasks(members, on.host, on.catalog, placement)
+                .start(on.tasks::every, on.spares, disk, on.formation.foundingFormat(), meters);
         return new Running(
                 members,
                 on.host,
                 on.catalog,
                 on.router,
-                new ClusterAdministration(members, on.router, status, transfers, comparison, on.timer),
+                new ClusterAdministration(
+                        members, on.router, status, transfers, comparison, placement::addTablets, on.timer),
                 changes,
+                placement,
                 snapshots,
                 new LogEnds(clusterId, members, changes, status, clock),
                 disks,

@@ -2,7 +2,6 @@ package io.sluice.node.app;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.peer.PeerReplicas;
 import io.sluice.node.cluster.replica.Repairs;
 import io.sluice.node.command.Reply;
@@ -26,6 +25,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,7 +41,7 @@ final class StoreRepair implements Repairs {
 
     private static final long REBUILD_PAUSE_SECONDS = 10;
 
-    private final Members members;
+    private final Function<TabletId, List<NodeId>> otherHolders;
     private final PeerReplicas peers;
     private final Map<RocksStore, TabletId> stores = new ConcurrentHashMap<>();
     private final Counter repaired;
@@ -50,8 +50,8 @@ final class StoreRepair implements Repairs {
     private final Set<TabletId> rebuilding = ConcurrentHashMap.newKeySet();
     private int rebuilds;
 
-    StoreRepair(Members members, PeerReplicas peers, MeterRegistry meters) {
-        this.members = members;
+    StoreRepair(Function<TabletId, List<NodeId>> otherHolders, PeerReplicas peers, MeterRegistry meters) {
+        this.otherHolders = otherHolders;
         this.peers = peers;
         this.meters = meters;
         this.repaired = counter("repaired", meters);
@@ -107,7 +107,7 @@ final class StoreRepair implements Repairs {
     private void rebuild(TabletId tablet, Path file, ReplicaCopies copies) {
         LOG.error("a file of RocksDB is damaged, rebuilding the replica from another node file={}", file);
         rebuilding.add(tablet);
-        List<NodeId> sources = members.others();
+        List<NodeId> sources = otherHolders.apply(tablet);
         CompletableFuture<Void> rebuilt = sources.isEmpty()
                 ? CompletableFuture.failedFuture(new IOException("there is no other node; restore a backup"))
                 : copies.rebuild(tablet, sources.get(Math.floorMod(rebuilds++, sources.size())));
@@ -133,7 +133,7 @@ final class StoreRepair implements Repairs {
     }
 
     private int replaceRows(TabletId tablet, RocksStore store, List<Keys.InLine> damaged) {
-        List<NodeId> sources = new ArrayList<>(members.others());
+        List<NodeId> sources = new ArrayList<>(otherHolders.apply(tablet));
         Map<Keys.InLine, Bytes> copies = new TreeMap<>();
         int done = 0;
         long bytes = 0;

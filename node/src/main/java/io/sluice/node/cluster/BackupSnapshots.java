@@ -2,6 +2,7 @@ package io.sluice.node.cluster;
 
 import io.sluice.node.cluster.Administration.Refusal;
 import io.sluice.node.cluster.replica.Repairs;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.RaftHost;
 import io.sluice.node.storage.CheckpointVerifier;
@@ -57,7 +58,7 @@ public final class BackupSnapshots {
      * Takes a snapshot unless the reader has one, and returns an index that each tablet has reached in it. At the limit
      * the snapshot that was read longest ago goes, so killed backups block no others.
      */
-    public synchronized SortedMap<TabletId, Long> open(String reader) throws IOException {
+    public synchronized SortedMap<TabletId, Long> open(String reader, List<TabletId> wanted) throws IOException {
         Snapshot known = open.get(reader);
         if (known != null) {
             return known.indexes;
@@ -68,7 +69,7 @@ public final class BackupSnapshots {
         }
         SortedMap<TabletId, Long> indexes = new TreeMap<>();
         try {
-            for (TabletId tablet : host.held()) {
+            for (TabletId tablet : wanted.isEmpty() ? all() : wanted) {
                 indexes.put(tablet, host.copies().checkpoint(tablet, path(reader, tablet), reader));
             }
         } catch (IOException | RuntimeException e) {
@@ -77,6 +78,19 @@ public final class BackupSnapshots {
         }
         open.put(reader, new Snapshot(indexes, System.nanoTime()));
         return indexes;
+    }
+
+    /** Earlier tools take one node's snapshot for the whole cluster. */
+    private List<TabletId> all() {
+        for (int number = 1; number < Limits.TABLETS_MAX; number++) {
+            TabletId tablet = new TabletId(number);
+            if (host.placedVoters().find(tablet).isPresent() && !host.follows(tablet)) {
+                throw new Refusal(
+                        Refusal.Reason.CONFLICT,
+                        "this node does not hold " + tablet + "; use the command line of this release");
+            }
+        }
+        return host.held();
     }
 
     /** Where the files of a tablet are. Counts as a read. */

@@ -10,7 +10,6 @@ import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
-import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
@@ -20,6 +19,7 @@ import io.sluice.node.model.catalog.ClusterMember;
 import io.sluice.node.model.catalog.KnownTablet;
 import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.model.catalog.NodeAddress;
+import io.sluice.node.model.catalog.ReplicaSet;
 import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.peer.v1.ReplicaReport;
 import io.sluice.peer.v1.StatusResponse;
@@ -43,7 +43,13 @@ public final class ClusterAdministration implements Administration {
     private final StatusPoll statusPoll;
     private final LeaderTransfers transfers;
     private final ReplicaComparison comparison;
+    private final TabletAdder adder;
     private final Timer timer;
+
+    /** Adds tablets where they fit. */
+    public interface TabletAdder {
+        CompletableFuture<List<TabletId>> add(int count, RequestId requestId, long deadlineNanos);
+    }
 
     public ClusterAdministration(
             Members members,
@@ -51,7 +57,9 @@ public final class ClusterAdministration implements Administration {
             StatusPoll statusPoll,
             LeaderTransfers transfers,
             ReplicaComparison comparison,
+            TabletAdder adder,
             Timer timer) {
+        this.adder = adder;
         this.members = members;
         this.router = router;
         this.statusPoll = statusPoll;
@@ -71,7 +79,7 @@ public final class ClusterAdministration implements Administration {
                 .thenCombine(
                         statusPoll.take(),
                         (cluster, statuses) -> cluster.tablets().stream()
-                                .map(tablet -> tablet(tablet, statuses))
+                                .map(tablet -> tablet(tablet, holders(cluster, tablet.tablet()), statuses))
                                 .toList());
     }
 
@@ -80,6 +88,15 @@ public final class ClusterAdministration implements Administration {
         if (!members.all().contains(to)) {
             return CompletableFuture.failedFuture(new Refusal(Reason.MISSING, "there is no node " + to));
         }
+        return cluster(deadlineNanos).thenCompose(cluster -> {
+            if (!holders(cluster, tablet).contains(to)) {
+                throw new Refusal(Reason.CONFLICT, to + " has no replica of " + tablet);
+            }
+            return transferToHolder(tablet, to, deadlineNanos);
+        });
+    }
+
+    private CompletableFuture<Void> transferToHolder(TabletId tablet, NodeId to, long deadlineNanos) {
         Optional<NodeId> from = router.leaderOf(tablet);
         if (from.isEmpty()) {
             return CompletableFuture.failedFuture(
@@ -113,18 +130,7 @@ public final class ClusterAdministration implements Administration {
 
     @Override
     public CompletableFuture<List<TabletId>> addTablets(int count, RequestId requestId, long deadlineNanos) {
-        return execute(new CatalogCommand.AddTablets(count), requestId, deadlineNanos)
-                .thenApply(reply -> {
-                    if (reply instanceof CatalogReply.TabletsAdded added) {
-                        return added.tablets();
-                    }
-                    if (reply.equals(new Reply.Rejected(RejectionCode.RESOURCE_BUSY))) {
-                        throw new Refusal(
-                                Reason.CONFLICT, "a node is joining or leaving; add tablets when that is done");
-                    }
-                    String why = reply instanceof Reply.Rejected rejected ? rejected.detail() : reply.toString();
-                    throw new Refusal(Reason.CONFLICT, "no tablets were added; the bound is " + why);
-                });
+        return adder.add(count, requestId, deadlineNanos);
     }
 
     @Override
@@ -133,7 +139,7 @@ public final class ClusterAdministration implements Administration {
             if (cluster.tablets().stream().noneMatch(known -> known.tablet().equals(tablet))) {
                 throw new Refusal(Reason.MISSING, "there is no " + tablet);
             }
-            return comparison.compare(tablet, deadlineNanos);
+            return comparison.compare(tablet, holders(cluster, tablet), deadlineNanos);
         });
     }
 
@@ -224,7 +230,11 @@ public final class ClusterAdministration implements Administration {
         return new ClusterStatus(cluster.clusterId(), membership.epoch(), nodes);
     }
 
-    private TabletStatus tablet(KnownTablet tablet, SortedMap<NodeId, StatusResponse> statuses) {
+    private List<NodeId> holders(CatalogReply.Cluster cluster, TabletId tablet) {
+        return cluster.placement().find(tablet).map(ReplicaSet::nodes).orElseGet(members::all);
+    }
+
+    private TabletStatus tablet(KnownTablet tablet, List<NodeId> holders, SortedMap<NodeId, StatusResponse> statuses) {
         Optional<NodeId> leader = Optional.empty();
         long term = 0;
         long commit = 0;
@@ -242,7 +252,7 @@ public final class ClusterAdministration implements Administration {
         }
         List<ReplicaStatus> replicas = new ArrayList<>();
         int format = 0;
-        for (NodeId node : members.all()) {
+        for (NodeId node : holders) {
             // The replicas of a joining node are no copies to rely on yet.
             Optional<ReplicaReport> report = Optional.ofNullable(statuses.get(node))
                     .filter(status -> members.voters().contains(node))

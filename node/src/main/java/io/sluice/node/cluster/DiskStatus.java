@@ -1,16 +1,34 @@
 package io.sluice.node.cluster;
 
+import io.netty.util.internal.PlatformDependent;
+import io.sluice.node.model.Limits;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.RaftHost;
+import io.sluice.node.storage.file.StoreFiles;
 import io.sluice.peer.v1.StatusResponse;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 
-/** What a node tells the others about its data directory. Measured ahead, because a status must not wait for a disk. */
+/** What a node tells the others about its room for data. Measured ahead, because a status must not wait for a disk. */
 public final class DiskStatus {
+    /** Measuring the replicas takes at most one part in so many of the time. */
+    private static final int MEASURING_PAUSE_FACTOR = 50;
+
+    /** A replica has 4 MB of direct memory for its log, and as much again must remain for the network. */
+    private static final long REPLICA_DIRECT_BYTES = 8L << 20;
+
+    private final String zone;
     private final Path dataDir;
     private final LastBackup lastBackup;
     private volatile long freeBytes;
     private volatile long bytes;
+    private volatile Map<TabletId, Long> replicaBytes = Map.of();
+    private long replicasDueNanos = System.nanoTime();
 
-    public DiskStatus(Path dataDir, LastBackup lastBackup) {
+    public DiskStatus(Path dataDir, String zone, LastBackup lastBackup) {
+        this.zone = zone;
         this.dataDir = dataDir;
         this.lastBackup = lastBackup;
         measure();
@@ -21,11 +39,35 @@ public final class DiskStatus {
         bytes = dataDir.toFile().getTotalSpace();
     }
 
+    /** Adds up the files of each replica. For one thread only. */
+    public void measureReplicas(RaftHost host) {
+        long beganNanos = System.nanoTime();
+        if (beganNanos - replicasDueNanos < 0) {
+            return;
+        }
+        Map<TabletId, Long> measured = new HashMap<>();
+        for (TabletId tablet : host.held()) {
+            try {
+                measured.put(tablet, StoreFiles.bytes(host.lifecycle().folder(tablet)));
+            } catch (IOException deleted) {
+                measured.put(tablet, 0L);
+            }
+        }
+        replicaBytes = measured;
+        replicasDueNanos = beganNanos + MEASURING_PAUSE_FACTOR * (System.nanoTime() - beganNanos);
+    }
+
+    long bytesOf(TabletId tablet) {
+        return replicaBytes.getOrDefault(tablet, 0L);
+    }
+
     public LastBackup lastBackup() {
         return lastBackup;
     }
 
     void addTo(StatusResponse.Builder status) {
         status.setDiskFreeBytes(freeBytes).setDiskBytes(bytes).setLastBackupMillis(lastBackup.millis());
+        status.setZone(zone).setReplicasMax((int)
+                Math.min(Limits.TABLETS_MAX, PlatformDependent.maxDirectMemory() / REPLICA_DIRECT_BYTES));
     }
 }

@@ -2,8 +2,11 @@ package io.sluice.node.cluster;
 
 import io.sluice.node.cluster.peer.ClusterClock;
 import io.sluice.node.cluster.peer.Members;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.model.NodeId;
+import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.KnownTablet;
 import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.peer.v1.ReplicaReport;
 import io.sluice.peer.v1.StatusResponse;
@@ -24,7 +27,9 @@ public record LogEnds(
      * commit index if a majority is still in its term. Blocks.
      */
     public List<Long> indexes(long deadlineNanos) {
-        List<TabletId> tablets = administration.tablets(deadlineNanos);
+        CatalogReply.Cluster cluster = administration.describe(deadlineNanos);
+        List<TabletId> tablets =
+                cluster.tablets().stream().map(KnownTablet::tablet).toList();
         Map<NodeId, StatusResponse> statuses = statusPoll.take().join();
         Map<TabletId, ReplicaReport> leaders = Statuses.leaders(statuses);
         List<Long> indexes = new ArrayList<>();
@@ -37,7 +42,11 @@ public record LogEnds(
                             .noneMatch(replica -> leader != null
                                     && replica.getTablet() == tablet.value()
                                     && replica.getTerm() == leader.getTerm()));
-            if (leader == null || !Statuses.hasMajority(members.membership().voters(), following)) {
+            List<List<PeerId>> quorums = cluster.placement()
+                    .find(tablet)
+                    .map(set -> List.of(set.voters(), set.planned()))
+                    .orElse(List.of(members.membership().voters()));
+            if (leader == null || !quorums.stream().allMatch(voters -> Statuses.hasMajority(voters, following))) {
                 throw ProposeFailure.unknown("no majority confirms a leader of " + tablet);
             }
             indexes.add(leader.getCommitIndex());

@@ -109,7 +109,7 @@ public final class MemberAdministration {
                 .toList();
     }
 
-    private CatalogReply.Cluster describe(long deadlineNanos) {
+    public CatalogReply.Cluster describe(long deadlineNanos) {
         return (CatalogReply.Cluster) router.query(TabletId.CATALOG, new CatalogQuery.DescribeCluster(), deadlineNanos)
                 .join();
     }

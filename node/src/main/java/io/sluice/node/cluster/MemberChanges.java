@@ -4,10 +4,12 @@ import io.sluice.node.cluster.Administration.Refusal;
 import io.sluice.node.cluster.Administration.Refusal.Reason;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
+import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.ClusterMember;
 import io.sluice.node.model.catalog.MemberState;
 import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.model.catalog.NodeAddress;
+import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.raft.api.Tablets;
 import io.sluice.peer.v1.ReplicaReport;
 import io.sluice.peer.v1.StatusResponse;
@@ -67,14 +69,16 @@ public record MemberChanges(Membership current, Map<NodeId, StatusResponse> stat
     /**
      * Completes a change that every tablet has made, or else admits one expected node.
      *
-     * @param tablets number of tablets
+     * @param allTablets number of tablets
      * @param format the format in force, which a new node must understand
      */
-    public Membership advance(int tablets, int format) {
+    public Membership advance(int allTablets, Placement placement, int format) {
+        int tablets = allTablets - placement.sets().size();
         Map<NodeId, StatusResponse> informed = new HashMap<>(statuses);
         informed.values().removeIf(status -> status.getMembership().getEpoch() != current.epoch());
         List<ReplicaReport> leaders = Statuses.leaders(informed).values().stream()
-                .filter(leader -> leader.getVotersCount() > 0)
+                .filter(leader -> leader.getVotersCount() > 0
+                        && placement.find(new TabletId(leader.getTablet())).isEmpty())
                 .toList();
         if (leaders.size() < tablets) {
             return current;
@@ -87,13 +91,17 @@ public record MemberChanges(Membership current, Map<NodeId, StatusResponse> stat
             if (member.state() == MemberState.JOINING && votes == tablets && startedReplicas(member) == tablets) {
                 return current.with(member.withState(MemberState.ACTIVE));
             }
-            if (member.state().isOutgoing() && votes == 0) {
+            if (member.state().isOutgoing() && votes == 0 && !placement.includes(member.peer())) {
                 return member.state() == MemberState.LEAVING
                         ? current.without(member.node())
                         : current.with(ClusterMember.expected(member.address()));
             }
         }
-        return current.isStable() ? admit(format) : current;
+        // A node that is being emptied may be waiting for the room that a new one brings.
+        return current.in(MemberState.JOINING, MemberState.LEAVING, MemberState.REPLACING).stream()
+                        .allMatch(placement::includes)
+                ? admit(format)
+                : current;
     }
 
     /** Replicas that know that they vote. One that does not yet would be of no use if another node died. */

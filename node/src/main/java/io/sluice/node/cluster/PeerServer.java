@@ -186,6 +186,7 @@ public final class PeerServer implements AutoCloseable {
                                 .setAppliedIndex(replica.appliedIndex())
                                 .setSnapshotIndex(replica.snapshotIndex())
                                 .setFormat(replica.format())
+                                .setBytes(disk.bytesOf(tablet))
                                 .addAllVoters(replica.voters().stream()
                                         .map(PeerId::toString)
                                         .toList()));

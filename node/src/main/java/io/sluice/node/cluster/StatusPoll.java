@@ -2,6 +2,7 @@ package io.sluice.node.cluster;
 
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.peer.PeerLinks;
+import io.sluice.node.cluster.peer.Reachability;
 import io.sluice.node.model.NodeId;
 import io.sluice.peer.v1.StatusResponse;
 import java.util.ArrayList;
@@ -18,8 +19,10 @@ public final class StatusPoll {
     private final Members members;
     private final PeerLinks links;
     private final PeerServer own;
+    private final Reachability reachability;
 
-    public StatusPoll(Members members, PeerLinks links, PeerServer own) {
+    public StatusPoll(Members members, PeerLinks links, PeerServer own, Reachability reachability) {
+        this.reachability = reachability;
         this.members = members;
         this.links = links;
         this.own = own;
@@ -44,5 +47,12 @@ public final class StatusPoll {
             });
             return found;
         });
+    }
+
+    /** What the reachable nodes have reported last, and this one's status. Asks nobody. */
+    public Map<NodeId, StatusResponse> latest() {
+        Map<NodeId, StatusResponse> statuses = new TreeMap<>(reachability.statuses());
+        statuses.put(members.self(), own.status());
+        return statuses;
     }
 }

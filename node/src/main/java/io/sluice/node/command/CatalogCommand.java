@@ -8,6 +8,7 @@ import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.AccessKey;
 import io.sluice.node.model.catalog.Membership;
+import io.sluice.node.model.catalog.Placement;
 import java.util.List;
 
 /** Commands of the catalog, tablet 0. */
@@ -43,6 +44,10 @@ public sealed interface CatalogCommand extends Command {
         R noteKeyUses(NoteKeyUses command, T context);
 
         R setMembers(SetMembers command, T context);
+
+        R setPlacement(SetPlacement command, T context);
+
+        R reserveDedicated(ReserveDedicated command, T context);
     }
 
     /**
@@ -50,7 +55,7 @@ public sealed interface CatalogCommand extends Command {
      *
      * @param clusterId random identifier of the cluster
      * @param secret 32 random bytes in hex, the key that signs receipt handles
-     * @param nodes the members; each holds a replica of every tablet
+     * @param nodes the members; each begins with a replica of every tablet
      * @param dataTablets initial number of data tablets
      */
     record Form(String clusterId, String secret, List<NodeId> nodes, int dataTablets) implements CatalogCommand {
@@ -214,6 +219,43 @@ public sealed interface CatalogCommand extends Command {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.setMembers(this, context);
+        }
+    }
+
+    /** Replaces the placement if its epoch is the stored one. Replies with {@link CatalogReply.TabletsAdded}. */
+    record SetPlacement(Placement placement, int addedTablets) implements CatalogCommand {
+        @Override
+        public int formatMin() {
+            return Format.EIGHTH;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.setPlacement(this, context);
+        }
+    }
+
+    /** Like {@link Reserve}, but a new resource takes so many spare tablets for itself. */
+    record ReserveDedicated(@Proto(inline = true) ResourceName name, boolean early, int tablets)
+            implements CatalogCommand {
+        @Override
+        public int formatMin() {
+            return Format.EIGHTH;
+        }
+
+        @Override
+        public boolean addsData() {
+            return true;
+        }
+
+        @Override
+        public boolean takesSpareTablets() {
+            return true;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.reserveDedicated(this, context);
         }
     }
 }

@@ -8,6 +8,7 @@ import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.AccessKey;
 import io.sluice.node.model.catalog.KnownTablet;
 import io.sluice.node.model.catalog.Membership;
+import io.sluice.node.model.catalog.Placement;
 import java.util.List;
 
 /** Replies of the catalog. */
@@ -50,9 +51,9 @@ public sealed interface CatalogReply extends Reply {
             List<Member> members,
             List<KnownTablet> tablets,
             List<Retired> retired,
-            boolean unblockable)
+            boolean unblockable,
+            Placement placement)
             implements CatalogReply {
-
         public Cluster {
             members = List.copyOf(members);
             tablets = List.copyOf(tablets);

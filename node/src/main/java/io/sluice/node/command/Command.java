@@ -65,4 +65,9 @@ public sealed interface Command
     default long rowBytesMax() {
         return 0;
     }
+
+    /** True if the command may be rejected with {@link RejectionCode#SPARE_TABLETS_NEEDED}. */
+    default boolean takesSpareTablets() {
+        return false;
+    }
 }

@@ -120,7 +120,9 @@ public enum RejectionCode {
     /** The detail names the limit. */
     LIMIT_REACHED(143),
     /** The shard has been assigned anew. */
-    FENCED(144);
+    FENCED(144),
+    /** The detail is their number. The catalog's leader adds them and repeats the command. */
+    SPARE_TABLETS_NEEDED(145);
 
     private final int number;
 

@@ -46,6 +46,8 @@ public sealed interface StreamCommand extends Command {
 
         R scale(Scale command, T context);
 
+        R spread(Spread command, T context);
+
         R register(Register command, T context);
 
         R deregister(Deregister command, T context);
@@ -257,6 +259,24 @@ public sealed interface StreamCommand extends Command {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.claim(this, context);
+        }
+    }
+
+    /** Replaces the shards that belong on another tablet. The stream first takes spare ones until it owns so many. */
+    record Spread(ResourceId stream, int dedicatedTablets) implements StreamCommand {
+        @Override
+        public int formatMin() {
+            return Format.EIGHTH;
+        }
+
+        @Override
+        public boolean takesSpareTablets() {
+            return dedicatedTablets > 0;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.spread(this, context);
         }
     }
 }

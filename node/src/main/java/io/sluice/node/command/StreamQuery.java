@@ -3,6 +3,7 @@ package io.sluice.node.command;
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.stream.ShardPosition;
 import java.util.List;
 
 /** Queries of streams. Describe, Consumers and Inventory go to the catalog, all others to the tablets of shards. */
@@ -34,6 +35,8 @@ public sealed interface StreamQuery extends Query {
         R delivered(Delivered query, T context);
 
         R lag(Lag query, T context);
+
+        R watch(Watch query, T context);
     }
 
     /**
@@ -134,6 +137,23 @@ public sealed interface StreamQuery extends Query {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.lag(this, context);
+        }
+    }
+
+    /** Replies with {@link StreamReply.Readable}. While that is empty, the leader waits for up to the given time. */
+    record Watch(ResourceId stream, List<ShardPosition> positions, long waitMillis) implements StreamQuery {
+        public Watch {
+            positions = List.copyOf(positions);
+        }
+
+        @Override
+        public int formatMin() {
+            return Format.EIGHTH;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.watch(this, context);
         }
     }
 }

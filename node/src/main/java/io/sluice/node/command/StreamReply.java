@@ -116,4 +116,11 @@ public sealed interface StreamReply extends Reply {
      * @param ageMillis of the first; 0 without any
      */
     record Lag(long first, long records, long ageMillis) implements StreamReply {}
+
+    /** The shards that have records from a position on, or are closed or gone. */
+    record Readable(List<Integer> shards) implements StreamReply {
+        public Readable {
+            shards = List.copyOf(shards);
+        }
+    }
 }

@@ -151,6 +151,11 @@ public final class CatalogDuties {
         Set<NodeId> connected = connected(statuses);
         caughtUp.values().forEach(nodes -> nodes.retainAll(connected));
         failed.leaveOut(caughtUp);
+        // Ratis refuses a transfer during a move.
+        cluster.placement()
+                .sets()
+                .forEach(set -> caughtUp.getOrDefault(set.tablet(), new TreeSet<>())
+                        .retainAll(set.isMoving() ? List.of() : set.nodes()));
         Optional<LeaderBalancer.Move> move = LeaderBalancer.next(leaders, statuses.keySet(), unfit, caughtUp);
         // Move only if two consecutive rounds agree, because leadership still changes by itself right after a node
         // joins or leaves. Unfit nodes are relieved at once.

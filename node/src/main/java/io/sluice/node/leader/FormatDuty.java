@@ -2,12 +2,14 @@ package io.sluice.node.leader;
 
 import io.sluice.node.cluster.StatusPoll;
 import io.sluice.node.cluster.peer.Members;
+import io.sluice.node.cluster.routing.CatalogCache;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.ReplicaSet;
 import io.sluice.node.raft.api.Tablets;
 import io.sluice.peer.v1.StatusResponse;
 import java.util.Collection;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,11 +31,19 @@ public final class FormatDuty {
 
     private final Members members;
     private final Tablets tablets;
+    private final CatalogCache catalog;
     private final Router router;
     private final StatusPoll statusPoll;
     private final int foundingFormat;
 
-    public FormatDuty(Members members, Tablets tablets, Router router, StatusPoll statusPoll, int foundingFormat) {
+    public FormatDuty(
+            Members members,
+            Tablets tablets,
+            CatalogCache catalog,
+            Router router,
+            StatusPoll statusPoll,
+            int foundingFormat) {
+        this.catalog = catalog;
         this.foundingFormat = foundingFormat;
         this.members = members;
         this.tablets = tablets;
@@ -62,18 +73,18 @@ public final class FormatDuty {
             // A tablet that is being created has no leader yet; the next round raises it.
             if (router.leaderOf(tablet).isPresent()) {
                 LOG.info(
-                        "upgrading the data format tablet={} from={} to={}",
-                        tablet,
-                        tablets.format(tablet),
-                        understood);
+                        "upgrading the data format tablet={} from={} to={}", tablet, router.format(tablet), understood);
                 raise(tablet, understood);
             }
         }
     }
 
     private List<TabletId> below(int format) {
-        return tablets.held().stream()
-                .filter(tablet -> tablets.format(tablet) < format)
+        return Stream.concat(
+                        tablets.held().stream(),
+                        catalog.placement().sets().stream().map(ReplicaSet::tablet))
+                .distinct()
+                .filter(tablet -> router.format(tablet) < format)
                 .toList();
     }
 

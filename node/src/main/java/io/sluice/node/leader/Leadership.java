@@ -122,6 +122,16 @@ public final class Leadership implements TabletListener, LocalTablets, AutoClose
 
     @Override
     public CompletableFuture<Reply> query(TabletId tablet, Query query) {
+        for (KindDuties kind : kinds) {
+            Optional<CompletableFuture<Reply>> held = kind.hold(query, () -> answer(tablet, query));
+            if (held.isPresent()) {
+                return held.get();
+            }
+        }
+        return answer(tablet, query);
+    }
+
+    private CompletableFuture<Reply> answer(TabletId tablet, Query query) {
         return led.containsKey(tablet)
                 ? tablets.get().query(tablet, query)
                 : CompletableFuture.failedFuture(notLeader(tablet));

@@ -4,11 +4,13 @@ import io.sluice.node.cluster.MemberAdministration;
 import io.sluice.node.cluster.MemberChanges;
 import io.sluice.node.cluster.Statuses;
 import io.sluice.node.cluster.peer.Members;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.MemberState;
 import io.sluice.node.model.catalog.Membership;
+import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.raft.RaftHost;
 import io.sluice.node.raft.api.Tablets;
 import io.sluice.peer.v1.StatusResponse;
@@ -24,6 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Carries out changes of members. The leader of each tablet makes its voters follow the catalog, one voter at a time;
  * the leader of the catalog records when all have. Nothing is remembered between rounds, so any new leader goes on.
+ * Placed tablets follow their replica sets instead.
  */
 public final class MemberDuty {
     private static final Logger LOG = LoggerFactory.getLogger(MemberDuty.class);
@@ -47,25 +50,33 @@ public final class MemberDuty {
         }
         long deadlineNanos = System.nanoTime() + ROUND_NANOS;
         List<Tablets.Replica> differing = host.held().stream()
+                .filter(tablet -> host.placedVoters().find(tablet).isEmpty())
                 .flatMap(tablet -> host.replica(tablet).stream())
                 .filter(replica ->
                         !replica.voters().isEmpty() && !replica.voters().equals(known.targetVoters()))
                 .toList();
         if (!differing.isEmpty()) {
             MemberChanges now = administration.read(deadlineNanos);
-            differing.forEach(replica -> step(replica, now));
+            Placement placement = administration.describe(deadlineNanos).placement();
+            differing.stream()
+                    .filter(replica -> placement.find(replica.tablet()).isEmpty())
+                    .forEach(replica -> step(replica, now, placement));
         }
         if (host.leads(TabletId.CATALOG)
                 && known.in(MemberState.ACTIVE).size() < known.members().size()) {
             administration.change(
-                    now -> now.advance(administration.tablets(deadlineNanos).size(), host.format(TabletId.CATALOG)),
+                    now -> {
+                        CatalogReply.Cluster cluster = administration.describe(deadlineNanos);
+                        return now.advance(
+                                cluster.tablets().size(), cluster.placement(), host.format(TabletId.CATALOG));
+                    },
                     deadlineNanos);
         }
     }
 
-    private void step(Tablets.Replica replica, MemberChanges now) {
+    private void step(Tablets.Replica replica, MemberChanges now, Placement placement) {
         // A leaving leader is relieved by the balancer, and then removed by its successor.
-        nextVoters(replica.tablet(), replica.voters(), now)
+        nextVoters(replica.tablet(), replica.voters(), now, placement)
                 .filter(next -> next.contains(members.peer()))
                 .ifPresent(next -> {
                     LOG.info("changing voters tablet={} from={} to={}", replica.tablet(), replica.voters(), next);
@@ -82,10 +93,12 @@ public final class MemberDuty {
     }
 
     /** The voters with one removed, or else one added; only if a majority of them runs. */
-    static Optional<List<PeerId>> nextVoters(TabletId tablet, List<PeerId> voters, MemberChanges now) {
+    static Optional<List<PeerId>> nextVoters(
+            TabletId tablet, List<PeerId> voters, MemberChanges now, Placement placement) {
         List<PeerId> target = now.current().targetVoters();
+        // A leaving node needs the catalog until its replicas have moved.
         Stream<List<PeerId>> fewer = voters.stream()
-                .filter(peer -> !target.contains(peer))
+                .filter(peer -> !target.contains(peer) && !placement.includes(peer))
                 .map(peer ->
                         voters.stream().filter(other -> !other.equals(peer)).toList());
         Stream<List<PeerId>> more = target.stream()

@@ -32,8 +32,11 @@ public final class Format {
      */
     public static final int SEVENTH = 7;
 
+    /** Data tablets are placed on some of the nodes, and resources can own tablets. */
+    public static final int EIGHTH = 8;
+
     /** The newest version that this release supports. */
-    public static final int NEWEST = SEVENTH;
+    public static final int NEWEST = EIGHTH;
 
     private Format() {}
 

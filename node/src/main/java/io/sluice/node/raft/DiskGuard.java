@@ -9,11 +9,14 @@ import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
+import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.raft.api.ProposeFailure;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Refuses commands that add data while disks are nearly full. All others pass, because freeing space also needs the
@@ -22,6 +25,7 @@ import java.util.function.Predicate;
  */
 final class DiskGuard {
     private final FreeSpace space;
+    private final Supplier<List<NodeId>> voters;
     private final Function<Query, Optional<Reply>> rows;
     private final Predicate<RequestId> answered;
 
@@ -31,8 +35,13 @@ final class DiskGuard {
      * @param rows answers queries from this node's replica
      * @param answered whether the reply to a request is stored
      */
-    DiskGuard(FreeSpace space, Function<Query, Optional<Reply>> rows, Predicate<RequestId> answered) {
+    DiskGuard(
+            FreeSpace space,
+            Supplier<List<NodeId>> voters,
+            Function<Query, Optional<Reply>> rows,
+            Predicate<RequestId> answered) {
         this.space = space;
+        this.voters = voters;
         this.rows = rows;
         this.answered = answered;
     }
@@ -46,7 +55,7 @@ final class DiskGuard {
         if (!command.addsData()) {
             return Optional.empty();
         }
-        Optional<ProposeFailure> refusal = space.fullMajority()
+        Optional<ProposeFailure> refusal = space.fullMajority(voters)
                 .map(full -> ProposeFailure.diskFull("the disks of " + full
                         + " are nearly full; messages can be received and deleted, and queues purged and deleted"))
                 // Callers retry, and by then another node leads.

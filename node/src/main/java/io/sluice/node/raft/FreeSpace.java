@@ -3,10 +3,11 @@ package io.sluice.node.raft;
 import io.sluice.node.model.NodeId;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,16 +22,14 @@ final class FreeSpace {
     private final Path directory;
     private final long freeBytesMin;
     private final NodeId self;
-    private final IntSupplier voters;
+
     private volatile boolean low;
     private volatile Set<NodeId> lowPeers = Set.of();
 
-    /** Watches the disk of {@code directory}; {@code members} is the number of nodes in the cluster. */
-    FreeSpace(Path directory, long freeBytesMin, NodeId self, IntSupplier voters) {
+    FreeSpace(Path directory, long freeBytesMin, NodeId self) {
         this.directory = directory;
         this.freeBytesMin = freeBytesMin;
         this.self = self;
-        this.voters = voters;
     }
 
     boolean isLow() {
@@ -49,10 +48,10 @@ final class FreeSpace {
     }
 
     /**
-     * The nodes whose disks are low, if the remaining nodes are no majority. Then no leader can accept commands that
+     * The voters of a tablet whose disks are low, if the rest are no majority. Then no leader can accept commands that
      * add data. Empty while a majority has space.
      */
-    Optional<Set<NodeId>> fullMajority() {
+    Optional<Set<NodeId>> fullMajority(Supplier<List<NodeId>> voters) {
         if (!low && lowPeers.isEmpty()) {
             return Optional.empty(); // every send asks, and counting the voters is not cheap
         }
@@ -60,8 +59,9 @@ final class FreeSpace {
         if (low) {
             full.add(self);
         }
-        int members = voters.getAsInt();
-        return members - full.size() > members / 2 ? Optional.empty() : Optional.of(full);
+        List<NodeId> all = voters.get();
+        full.retainAll(all);
+        return full.isEmpty() || all.size() - full.size() > all.size() / 2 ? Optional.empty() : Optional.of(full);
     }
 
     void check() throws IOException {

@@ -74,6 +74,7 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
     private final TabletMeters meters;
     private final Proposer proposer;
     private final Voters voters;
+    private volatile boolean retired;
 
     HostedTablet(
             TabletId tablet,
@@ -91,7 +92,7 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
         this.submit = submit;
         this.channel = callbacks;
         this.scans = scans;
-        this.guard = new DiskGuard(space, this::queryStale, this::answered);
+        this.guard = new DiskGuard(space, this::votingNodes, this::queryStale, this::answered);
         this.clock = new LogClock(parts.clockMillis(), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         this.machine = parts.machines().apply(tablet);
         this.store = new ReplicaStore(tablet, parts.stores());
@@ -148,6 +149,31 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
 
     boolean leads() {
         return notifier.leading();
+    }
+
+    /** Whether it has caught up once, and has not been closed since. */
+    boolean isRunning() {
+        RaftServer.Division division = stateMachine.division();
+        return division != null && division.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING;
+    }
+
+    boolean isClosed() {
+        RaftServer.Division division = stateMachine.division();
+        return retired
+                || (division != null && division.getInfo().getLifeCycleState().isClosingOrClosed());
+    }
+
+    boolean isRetired() {
+        return retired;
+    }
+
+    List<NodeId> votingNodes() {
+        RaftServer.Division division = stateMachine.division();
+        return division == null
+                ? List.of()
+                : division.getRaftConf().getCurrentPeers().stream()
+                        .flatMap(peer -> node(peer.getId()).stream())
+                        .toList();
     }
 
     int format() {
@@ -367,6 +393,19 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
 
     void close() {
         notifier.lost(this::leadLost);
+    }
+
+    /** Announces that the replica is closed on purpose while the node goes on. */
+    void retire() {
+        retired = true;
+    }
+
+    /** Frees what Ratis does not free when it removes the group. */
+    void release() {
+        close();
+        installer.close();
+        store.close();
+        meters.remove();
     }
 
     private void measure() {

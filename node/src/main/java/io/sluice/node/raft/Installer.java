@@ -56,6 +56,8 @@ final class Installer {
     private volatile TermIndex leadersFirst = TermIndex.INITIAL_VALUE;
 
     private volatile boolean installing;
+    private boolean closed;
+    private @Nullable Thread downloading;
     private volatile long downloadedNanos = System.nanoTime();
 
     Installer(TabletId tablet, RaftParts parts, Executor fetching) {
@@ -107,6 +109,40 @@ final class Installer {
 
     /** Copies another node's rows beside the own ones. For the fetching thread. */
     Download download(NodeId from, ReplicaStore own, LogPosition applied) throws IOException {
+        beginDownload();
+        try {
+            return copy(from, own, applied);
+        } finally {
+            endDownload();
+        }
+    }
+
+    private synchronized void beginDownload() throws IOException {
+        if (closed) {
+            throw new IOException("the replica of " + tablet + " is closed");
+        }
+        downloading = Thread.currentThread();
+    }
+
+    private synchronized void endDownload() {
+        downloading = null;
+        notifyAll();
+    }
+
+    /** Ends a running download, so that the folder can be deleted. Blocks. */
+    synchronized void close() {
+        closed = true;
+        try {
+            while (downloading != null) {
+                downloading.interrupt();
+                wait(RETRY_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private Download copy(NodeId from, ReplicaStore own, LogPosition applied) throws IOException {
         Path into = opened().newIncoming();
         Path downloads = opened().downloads();
         LOG.info("fetching a snapshot tablet={} from={} applied={}", tablet, from, applied);

@@ -9,6 +9,7 @@ import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.node.raft.api.RaftConfig;
 import io.sluice.node.raft.api.RaftParts;
@@ -45,14 +46,11 @@ import java.util.stream.IntStream;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.protocol.exceptions.AlreadyExistsException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.thirdparty.io.grpc.NameResolverRegistry;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -94,8 +92,11 @@ public final class RaftHost implements Tablets, AutoCloseable {
     private final PeerResolver resolver;
     private final RaftServer server;
     private final ReplicaWatchdog watchdog;
+    private final ReplicaLifecycle lifecycle;
+    private final PlacedVoters placedVoters;
 
-    private RaftHost(RaftConfig config, RaftParts parts) throws IOException {
+    private RaftHost(RaftConfig config, RaftParts parts, PlacedVoters placedVoters) throws IOException {
+        this.placedVoters = placedVoters;
         this.config = config;
         this.parts = parts;
         this.groups = new GroupIds(config.clusterId());
@@ -105,11 +106,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
                 .mapToObj(number -> new CallbackThread("raft-lane-" + number, parts.fatal()))
                 .toList();
         this.scans = new ScanExecutor(parts.meters(), new Processors()::haveRoom);
-        this.space = new FreeSpace(
-                config.directory(),
-                config.limits().freeBytesMin(),
-                config.node(),
-                () -> config.peers().get().voters().size());
+        this.space = new FreeSpace(config.directory(), config.limits().freeBytesMin(), config.node());
         RaftProperties settings = RaftSettings.of(config);
         Parameters parameters = RaftSettings.parameters(
                 config, new RaftRequestFilter(config.peers().get().self(), this::stateMachineOf, creating::contains));
@@ -121,9 +118,11 @@ public final class RaftHost implements Tablets, AutoCloseable {
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setStateMachineRegistry(this::newStateMachine)
                 .build();
+        this.lifecycle = new ReplicaLifecycle(config, server, submit, hosted, creating);
         this.watchdog = new ReplicaWatchdog(
                 server,
-                this::watched,
+                hosted.values(),
+                this::mayLoseVote,
                 this::newDuty,
                 space,
                 config.limits().standstillMax(),
@@ -140,8 +139,9 @@ public final class RaftHost implements Tablets, AutoCloseable {
         RatisReplacements.requireLoadedBy(RaftServer.class.getClassLoader());
         Files.createDirectories(config.directory());
         checkPort(config);
-        ReplicaFolders.repairAll(config);
-        RaftHost host = new RaftHost(config, parts);
+        PlacedVoters placedVoters = new PlacedVoters(config.directory());
+        ReplicaFolders.repairAll(config, placedVoters);
+        RaftHost host = new RaftHost(config, parts, placedVoters);
         RatisMeters.inUse().attach(parts.meters());
         try {
             NameResolverRegistry.getDefaultRegistry().register(host.resolver);
@@ -176,7 +176,9 @@ public final class RaftHost implements Tablets, AutoCloseable {
 
     /** The nodes whose disks are nearly full, if they are so many that commands which add data are refused. */
     public Optional<Set<NodeId>> fullDisks() {
-        return space.fullMajority();
+        return hosted.values().stream()
+                .flatMap(each -> space.fullMajority(each::votingNodes).stream())
+                .findFirst();
     }
 
     @Override
@@ -196,6 +198,12 @@ public final class RaftHost implements Tablets, AutoCloseable {
     public boolean leads(TabletId tablet) {
         HostedTablet found = hosted.get(tablet);
         return found != null && found.leads();
+    }
+
+    @Override
+    public boolean follows(TabletId tablet) {
+        HostedTablet found = hosted.get(tablet);
+        return found != null && found.isRunning();
     }
 
     @Override
@@ -252,43 +260,20 @@ public final class RaftHost implements Tablets, AutoCloseable {
 
     @Override
     public CompletableFuture<Void> create(TabletId tablet, List<NodeId> members) {
-        RaftPeers peers = config.peers().get();
-        try {
-            // Without formatting, which fails if an interrupted attempt has left its folder.
-            GroupManagementRequest request = GroupManagementRequest.newAdd(
-                    submit.clientId(),
-                    server.getId(),
-                    submit.nextCallId(),
-                    groups.group(
-                            tablet,
-                            members.stream()
-                                    .map(node -> peers.find(node).orElseThrow())
-                                    .toList(),
-                            peers),
-                    false);
-            creating.add(groups.of(tablet));
-            return server.groupManagementAsync(request).handle((reply, thrown) -> {
-                creating.remove(groups.of(tablet));
-                Throwable cause = Failures.cause(reply, thrown);
-                if (cause != null && !(cause instanceof AlreadyExistsException)) {
-                    LOG.error("cannot create a replica tablet={}", tablet, cause);
-                    throw ProposeFailure.unknown("cannot create a replica of " + tablet + ": " + Failures.text(cause));
-                }
-                sync(tablet);
-                return done();
-            });
-        } catch (RuntimeException e) {
-            return CompletableFuture.failedFuture(
-                    ProposeFailure.unknown("cannot create a replica of " + tablet + ": " + Failures.text(e)));
-        }
+        return lifecycle.create(tablet, members);
     }
 
-    private void sync(TabletId tablet) {
-        try {
-            ReplicaFolders.sync(config, tablet);
-        } catch (IOException e) {
-            throw ProposeFailure.unknown("cannot sync the new replica of " + tablet + ": " + e.getMessage());
-        }
+    public ReplicaLifecycle lifecycle() {
+        return lifecycle;
+    }
+
+    public PlacedVoters placedVoters() {
+        return placedVoters;
+    }
+
+    /** Gives up the lead of a tablet, which cancels a change of its voters that has not reached the log. */
+    public void stepDown(TabletId tablet) {
+        hosted(tablet).ifPresent(found -> found.voters().cancelChange());
     }
 
     @Override
@@ -312,9 +297,12 @@ public final class RaftHost implements Tablets, AutoCloseable {
         return hosted(tablet).map(found -> found.voters().change(before, after)).orElseGet(() -> notHeld(tablet));
     }
 
-    /** Ratis closes the replicas of a node that loses its votes, which is no failure. */
-    private Iterable<HostedTablet> watched() {
-        return config.peers().get().leaving() ? List.of() : hosted.values();
+    /** Ratis closes a replica that loses its vote, which is no failure. This node may hear of its move only later. */
+    private boolean mayLoseVote(TabletId tablet) {
+        RaftPeers peers = config.peers().get();
+        return peers.leaving()
+                || placedVoters.find(tablet).isPresent()
+                || (!tablet.equals(TabletId.CATALOG) && peers.addresses().size() > Placement.REPLICAS_DEFAULT);
     }
 
     /** Shortest time since any tablet led by this node heard from a follower; empty if this node leads none. */
@@ -434,9 +422,5 @@ public final class RaftHost implements Tablets, AutoCloseable {
         Thread thread = new Thread(task, name);
         thread.setDaemon(true);
         return thread;
-    }
-
-    private static @Nullable Void done() {
-        return null;
     }
 }

@@ -1,5 +1,6 @@
 package io.sluice.node.raft;
 
+import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.api.RaftConfig;
 import io.sluice.node.raft.api.RaftPeers;
@@ -7,9 +8,11 @@ import io.sluice.node.raft.ratis.GroupIds;
 import io.sluice.node.raft.ratis.VoteRecord;
 import io.sluice.node.raft.ratis.VotersRecord;
 import io.sluice.node.storage.file.SmallFile;
+import io.sluice.node.storage.file.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -27,7 +30,8 @@ final class ReplicaFolders {
     private ReplicaFolders() {}
 
     /** Repairs all replicas of a node. Must be called before the RaftServer starts. */
-    static void repairAll(RaftConfig config) throws IOException {
+    static void repairAll(RaftConfig config, PlacedVoters placed) throws IOException {
+        StoreFiles.delete(trash(config));
         GroupIds groups = new GroupIds(config.clusterId());
         RaftPeers peers = config.peers().get();
         List<Path> folders;
@@ -40,20 +44,63 @@ final class ReplicaFolders {
             UUID group = UUID.fromString(folder.getFileName().toString());
             TabletId tablet = groups.tabletOf(RaftGroupId.valueOf(group));
             Path log = Files.createDirectories(folder.resolve(LOG));
+            restoreVote(config, tablet);
             VoteRecord.repair(log);
+            List<PeerId> voters = placed.find(tablet).orElse(peers.voters());
             // A joining replica learns its voters from the leader, and must not count itself among them before.
-            if (peers.voters().contains(peers.self())) {
-                VotersRecord.repair(log, groups.group(tablet, peers.voters(), peers));
+            if (voters.contains(peers.self())) {
+                VotersRecord.repair(log, groups.group(tablet, voters, peers));
             }
         }
     }
 
     /** Fsyncs the folder of a new replica, so that a replica recorded in the catalog survives a power failure. */
     static void sync(RaftConfig config, TabletId tablet) throws IOException {
-        Path folder = config.directory()
-                .resolve(new GroupIds(config.clusterId()).of(tablet).getUuid().toString());
+        Path folder = folder(config, tablet);
         SmallFile.sync(folder.resolve(LOG));
         SmallFile.sync(folder);
         SmallFile.sync(config.directory());
+    }
+
+    /** Deletes a closed replica but for its term and vote, without which the next one would follow a deposed leader. */
+    static void delete(RaftConfig config, TabletId tablet) throws IOException {
+        Path vote = folder(config, tablet).resolve(LOG).resolve(VoteRecord.FILE);
+        if (Files.exists(vote)) {
+            VoteRecord.repair(folder(config, tablet).resolve(LOG));
+            SmallFile.write(tombstone(config, tablet), Files.readAllBytes(vote));
+        }
+        StoreFiles.delete(trash(config));
+        if (Files.exists(folder(config, tablet))) {
+            Files.move(folder(config, tablet), trash(config), StandardCopyOption.ATOMIC_MOVE);
+            SmallFile.sync(config.directory());
+            StoreFiles.delete(trash(config));
+        }
+    }
+
+    /** Gives a new replica the term and vote of the one that was deleted here. */
+    static void restoreVote(RaftConfig config, TabletId tablet) throws IOException {
+        Path log = folder(config, tablet).resolve(LOG);
+        if (Files.exists(tombstone(config, tablet))) {
+            if (!Files.exists(log.resolve(VoteRecord.FILE))) {
+                SmallFile.write(
+                        Files.createDirectories(log).resolve(VoteRecord.FILE),
+                        Files.readAllBytes(tombstone(config, tablet)));
+            }
+            sync(config, tablet);
+            Files.delete(tombstone(config, tablet));
+        }
+    }
+
+    static Path folder(RaftConfig config, TabletId tablet) {
+        return config.directory()
+                .resolve(new GroupIds(config.clusterId()).of(tablet).getUuid().toString());
+    }
+
+    private static Path tombstone(RaftConfig config, TabletId tablet) {
+        return config.directory().resolve(tablet + ".tombstone");
+    }
+
+    private static Path trash(RaftConfig config) {
+        return config.directory().resolve("deleted");
     }
 }

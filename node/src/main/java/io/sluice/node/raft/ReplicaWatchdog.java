@@ -1,7 +1,9 @@
 package io.sluice.node.raft;
 
+import io.sluice.node.model.TabletId;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -10,7 +12,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
 
@@ -25,7 +27,8 @@ final class ReplicaWatchdog {
     private static final long OFFER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final RaftServer server;
-    private final Supplier<Iterable<HostedTablet>> tablets;
+    private final Collection<HostedTablet> tablets;
+    private final Predicate<TabletId> mayLoseVote;
     private final Map<HostedTablet, SnapshotScheduler> duties = new ConcurrentHashMap<>();
     private final Map<HostedTablet, Long> offeredNanos = new ConcurrentHashMap<>();
     private final Function<HostedTablet, SnapshotScheduler> newDuty;
@@ -41,7 +44,8 @@ final class ReplicaWatchdog {
 
     ReplicaWatchdog(
             RaftServer server,
-            Supplier<Iterable<HostedTablet>> tablets,
+            Collection<HostedTablet> tablets,
+            Predicate<TabletId> mayLoseVote,
             Function<HostedTablet, SnapshotScheduler> newDuty,
             FreeSpace space,
             Duration standstillMax,
@@ -49,6 +53,7 @@ final class ReplicaWatchdog {
             Consumer<Throwable> fatal) {
         this.server = server;
         this.tablets = tablets;
+        this.mayLoseVote = mayLoseVote;
         this.newDuty = newDuty;
         this.space = space;
         this.standstillMax = standstillMax;
@@ -86,9 +91,21 @@ final class ReplicaWatchdog {
             report("the RaftServer is " + server.getLifeCycleState());
             return;
         }
-        for (HostedTablet hosted : tablets.get()) {
-            check(hosted, nowNanos);
+        duties.keySet().removeIf(HostedTablet::isRetired);
+        offeredNanos.keySet().removeIf(HostedTablet::isRetired);
+        for (HostedTablet hosted : tablets) {
+            try {
+                check(hosted, nowNanos);
+            } catch (IOException | RuntimeException e) {
+                if (!isExcused(hosted)) {
+                    throw e;
+                }
+            }
         }
+    }
+
+    private boolean isExcused(HostedTablet hosted) {
+        return hosted.isRetired() || (hosted.isClosed() && mayLoseVote.test(hosted.tablet()));
     }
 
     private void check(HostedTablet hosted, long nowNanos) throws IOException {
@@ -97,6 +114,9 @@ final class ReplicaWatchdog {
             return;
         }
         LifeCycle.State state = division.getInfo().getLifeCycleState();
+        if (isExcused(hosted)) {
+            return;
+        }
         if (state.isClosingOrClosed() || state == LifeCycle.State.EXCEPTION) {
             report("the replica of " + hosted.tablet() + " is " + state);
             return;
@@ -116,7 +136,7 @@ final class ReplicaWatchdog {
         hosted.proposer().expire(nowNanos);
         duties.computeIfAbsent(hosted, newDuty).check(nowNanos);
         if (space.isLow()
-                && space.fullMajority().isEmpty()
+                && space.fullMajority(hosted::votingNodes).isEmpty()
                 && hosted.leads()
                 && nowNanos - offeredNanos.getOrDefault(hosted, nowNanos - OFFER_NANOS) >= OFFER_NANOS) {
             offeredNanos.put(hosted, nowNanos);

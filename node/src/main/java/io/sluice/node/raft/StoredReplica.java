@@ -44,6 +44,10 @@ public final class StoredReplica {
         return tablet;
     }
 
+    public Path folder() {
+        return folder;
+    }
+
     /** The directory of the rows, which is created if necessary. */
     public Path rows() throws IOException {
         return state().rows();

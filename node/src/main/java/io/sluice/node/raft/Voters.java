@@ -103,6 +103,17 @@ final class Voters {
         });
     }
 
+    void cancelChange() {
+        RaftServer.Division division = stateMachine.division();
+        try {
+            if (division != null && changingTerm.get() == division.getInfo().getCurrentTerm()) {
+                submit.stepDown(division);
+            }
+        } catch (IOException e) {
+            throw ProposeFailure.unknown(Failures.text(e));
+        }
+    }
+
     private List<RaftPeer> peers(List<PeerId> voters) {
         GroupIds groups = new GroupIds(config.clusterId());
         return voters.stream()

@@ -22,6 +22,7 @@ public enum TableId {
     RETIRED(21, false),
     MEMBERS(22, false),
     ID_MASKS(23, false),
+    PLACEMENT(24, false),
     /** Queue settings by queue. */
     QUEUE_SETTINGS(32, false),
     /** Queue counters and cursors, by queue. */

@@ -12,6 +12,7 @@ import io.sluice.node.model.catalog.ClusterMember;
 import io.sluice.node.model.catalog.MemberState;
 import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.model.catalog.NodeAddress;
+import io.sluice.node.model.catalog.Placement;
 import io.sluice.peer.v1.ReplicaReport;
 import io.sluice.peer.v1.StatusResponse;
 import java.io.IOException;
@@ -109,7 +110,7 @@ final class MemberChangesTest {
                     .addAllVoters(List.of(voters[tablet].split(" "))));
         }
         return new MemberChanges(current, Map.of(node(1), leader.build(), node(3), fresh.build()))
-                .advance(2, Format.NEWEST);
+                .advance(2, Placement.INITIAL, Format.NEWEST);
     }
 
     private static MemberChanges running(Membership current, int... numbers) {

@@ -13,6 +13,8 @@ import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.DedicatedTablet;
+import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.model.queue.IdempotencyKey;
 import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.model.queue.WaitMode;
@@ -133,6 +135,11 @@ final class Actions {
             case "activate" -> new CatalogCommand.Activate(resource(line));
             case "retire" -> new CatalogCommand.Retire(resource(line));
             case "forget" -> new CatalogCommand.Forget(resource(line));
+            case "reserve-dedicated" ->
+                new CatalogCommand.ReserveDedicated(name(line), true, line.number("tablets", 1));
+            case "add-first-spare" ->
+                new CatalogCommand.SetPlacement(
+                        Placement.INITIAL.with(DedicatedTablet.spare(new TabletId(line.number("tablet", 0)))), 1);
             case "add-tablets" -> new CatalogCommand.AddTablets(line.number("count", 1));
             case "confirm" ->
                 new CatalogCommand.ConfirmReplica(

@@ -86,6 +86,7 @@ record JournalActions(Function<String, ResourceId> ids) {
                                 Map.of(line.text("name"), line.find("value").orElse(""))));
             case "split" -> new StreamCommand.Split(id(), line.number("shard", 0), line.text("key"));
             case "merge" -> new StreamCommand.Merge(id(), line.number("lower", 0), line.number("upper", 0));
+            case "spread" -> new StreamCommand.Spread(id(), line.number("dedicated", 0));
             case "scale" -> new StreamCommand.Scale(id(), line.number("shards", 0));
             case "register" -> new StreamCommand.Register(id(), consumer, line.tags());
             case "deregister" -> new StreamCommand.Deregister(id(), consumer);

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What nearly full disks refuse, and what they must not: whatever makes space. */
 class FullDisksTest {
+    private static final List<NodeId> THREE = List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3"));
     private static final ResourceId QUEUE = new ResourceId(1);
     private static final RaftLimits FULL = new RaftLimits(
             LIMITS.waitingBytesMax(),
@@ -74,11 +75,11 @@ class FullDisksTest {
 
     @Test
     void sendsAreRefusedWhileNoMajorityHasSpace() {
-        FreeSpace space = new FreeSpace(folder, 100, new NodeId("n1"), () -> 3);
-        DiskGuard guard = new DiskGuard(space, query -> Optional.empty(), id -> false);
+        FreeSpace space = new FreeSpace(folder, 100, new NodeId("n1"));
+        DiskGuard guard = new DiskGuard(space, () -> THREE, query -> Optional.empty(), id -> false);
         Command send = TestCluster.command(10);
 
-        space.heard(Set.of(new NodeId("n2")));
+        space.heard(Set.of(new NodeId("n2"), new NodeId("holds-no-replica")));
         assertThat(guard.refusal(RequestId.NONE, send)).isEmpty();
         space.evaluate(99);
         assertThat(guard.refusal(RequestId.NONE, send))
@@ -94,10 +95,13 @@ class FullDisksTest {
 
     @Test
     void whatExistsOrWasDoneIsNoAddition() {
-        FreeSpace space = new FreeSpace(folder, 100, new NodeId("n1"), () -> 1);
+        FreeSpace space = new FreeSpace(folder, 100, new NodeId("n1"));
         RequestId done = new RequestId(1, 2);
-        DiskGuard guard =
-                new DiskGuard(space, query -> Optional.of(new QueueReply.Readiness(true, false, 0, 0)), done::equals);
+        DiskGuard guard = new DiskGuard(
+                space,
+                () -> THREE.subList(0, 1),
+                query -> Optional.of(new QueueReply.Readiness(true, false, 0, 0)),
+                done::equals);
         space.evaluate(0);
 
         assertThat(guard.refusal(RequestId.NONE, new QueueCommand.Create(QUEUE, "q", new TreeMap<>(), new TreeMap<>())))

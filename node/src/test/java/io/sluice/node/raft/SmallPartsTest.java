@@ -62,7 +62,7 @@ class SmallPartsTest {
 
     @Test
     void spaceIsLowBelowTheMarkAndFineAQuarterAboveIt() {
-        FreeSpace space = new FreeSpace(Path.of("."), 100, new NodeId("n1"), () -> 3);
+        FreeSpace space = new FreeSpace(Path.of("."), 100, new NodeId("n1"));
 
         space.evaluate(100);
         assertThat(space.isLow()).isFalse();

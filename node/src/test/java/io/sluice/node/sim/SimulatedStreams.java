@@ -41,9 +41,10 @@ final class SimulatedStreams {
         Function<TabletId, SimulatedReplica> replica =
                 tablet -> router.tablet(tablet).replicas.get(node);
         local = new LocalShards(
-                (tablet, query) -> Optional.of(replica.apply(tablet))
+                (tablet, query) -> CompletableFuture.completedFuture(Optional.of(replica.apply(tablet))
                         .filter(SimulatedReplica::up)
-                        .map(up -> up.query(query, router.tasks.nowMillis())),
+                        .map(up -> up.query(query, router.tasks.nowMillis()))),
+                tablet -> false,
                 (tablet, id) -> replica.apply(tablet).answered(id),
                 (stream, shard, millis) -> router.pause(1 + router.random.below((int) millis)),
                 Runnable::run,

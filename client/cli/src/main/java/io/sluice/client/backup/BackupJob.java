@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -23,6 +25,7 @@ public final class BackupJob {
     private final Options options;
     private final Consumer<String> out;
     private final Consumer<Taken> results;
+    private final Map<Integer, String> nodesOfTablets = new HashMap<>();
     private String failedNode = "";
 
     /** The backup that this job has taken last, and when. */
@@ -78,11 +81,14 @@ public final class BackupJob {
             current = Optional.empty();
         }
         Optional<String> previous = current.isPresent() || options.full ? current : newest(clusterId);
-        MemberClient.Member member = choose(
-                client,
-                previous.isPresent() ? repository.manifest(previous.get()).getNodeId() : "");
+        BackupManifest last =
+                previous.isPresent() ? repository.manifest(previous.get()) : BackupManifest.getDefaultInstance();
+        last.getTabletsList()
+                .forEach(tablet -> nodesOfTablets.putIfAbsent(tablet.getTabletId(), Sources.origin(last, tablet)));
+        MemberClient.Member member = choose(client, last.getNodeId());
         failedNode = member.nodeId();
-        try (SourceNode source = new SourceNode(config, member, clusterId)) {
+        try (Sources source =
+                new Sources(client, node -> new SourceNode(config, node, clusterId), member, nodesOfTablets)) {
             BackupWriter writer = new BackupWriter(repository, source, options.follow.isPresent(), out);
             BackupWriter.Open backup =
                     current.isPresent() ? writer.reopen(current.get()) : take(writer, clusterId, previous);

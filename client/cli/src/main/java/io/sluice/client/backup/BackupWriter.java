@@ -18,7 +18,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Writes backups from one node. */
+/** Writes backups. */
 final class BackupWriter {
     /** While files are copied, the log is copied this often, so that the node keeps it. */
     private static final long LOG_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -27,7 +27,7 @@ final class BackupWriter {
     private static final long NOTED_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final Repository repository;
-    private final SourceNode source;
+    private final Sources source;
     private final boolean follows;
     private final Consumer<String> out;
     private long loggedNanos;
@@ -36,7 +36,7 @@ final class BackupWriter {
     /** A backup whose log can be continued. */
     record Open(String id, LogCopy log) {}
 
-    BackupWriter(Repository repository, SourceNode source, boolean follows, Consumer<String> out) {
+    BackupWriter(Repository repository, Sources source, boolean follows, Consumer<String> out) {
         this.follows = follows;
         this.repository = repository;
         this.source = source;
@@ -51,7 +51,7 @@ final class BackupWriter {
     /** Adds a restore point; false if the node no longer has the log since the last one. */
     boolean extend(Open backup) throws IOException, InterruptedException {
         Optional<RestorePoint> point = addPoint(backup);
-        point.ifPresent(stored -> source.recordBackup(stored.getMillis(), follows));
+        point.ifPresent(stored -> source.main().recordBackup(stored.getMillis(), follows));
         return point.isPresent();
     }
 
@@ -78,8 +78,7 @@ final class BackupWriter {
         OpenSnapshotResponse snapshot = source.openSnapshot();
         LogCopy log = newLog().after(snapshot.getTabletsList());
         RestorePoint first = log.advance()
-                .orElseThrow(() ->
-                        new SluiceException.Unavailable(source.nodeId() + " has purged the log after its snapshot"));
+                .orElseThrow(() -> new SluiceException.Unavailable("a node has purged the log after its snapshot"));
         Open backup = new Open(Repository.idOf(first), log);
         repository.putPoint(backup.id, first);
         loggedNanos = System.nanoTime();
@@ -89,15 +88,15 @@ final class BackupWriter {
         }
         BackupManifest.Builder manifest = BackupManifest.newBuilder()
                 .setClusterId(snapshot.getClusterId())
-                .setNodeId(source.nodeId())
+                .setNodeId(source.main().nodeId())
                 .addAllTablets(snapshot.getTabletsList());
-        StoredFiles stored = new StoredFiles(repository, known, source.nodeId());
+        StoredFiles stored = new StoredFiles(repository, known, source::nodeId);
         verify(snapshot, stored, backup);
         copyFiles(manifest, stored, backup);
         repository.putManifest(backup.id, manifest.build());
         repository.deleteUnfinished(snapshot.getClusterId());
         source.closeSnapshot();
-        source.recordBackup(first.getMillis(), follows);
+        source.main().recordBackup(first.getMillis(), follows);
         return backup;
     }
 
@@ -112,7 +111,8 @@ final class BackupWriter {
                             file -> stored.has(tablet.getTabletId(), file) ? Long.MAX_VALUE : file.getModifiedMillis())
                     .min();
             for (boolean done = since.isEmpty(); !done; ) {
-                VerifySnapshotResponse step = source.verify(tablet.getTabletId(), since.orElseThrow());
+                VerifySnapshotResponse step = source.call(
+                        tablet.getTabletId(), node -> node.verify(tablet.getTabletId(), since.orElseThrow()));
                 progress.add(step.getVerifiedBytes());
                 extendIfDue(backup);
                 done = step.getDone();
@@ -155,13 +155,14 @@ final class BackupWriter {
         long offset = 0;
         while (offset < file.getSize()) {
             String expected = file.getChunksCount() < known.size() ? known.get(file.getChunksCount()) : "";
-            ReadSnapshotResponse read = source.read(tablet, file.getName(), offset, expected);
+            long from = offset;
+            ReadSnapshotResponse read = source.call(tablet, node -> node.read(tablet, file.getName(), from, expected));
             String stored = read.getData().isEmpty()
                     ? expected
                     : repository.putChunk(read.getData().toByteArray());
             if (!stored.equals(read.getSha256())) {
                 throw new SluiceException.Unavailable(
-                        file.getName() + " was damaged on its way from " + source.nodeId());
+                        file.getName() + " was damaged on its way from " + source.nodeId(tablet));
             }
             file.addChunks(stored);
             offset += read.getSize();

@@ -21,7 +21,7 @@ final class LogCopy {
     private static final int PAUSES_MAX = 400;
 
     private final Repository repository;
-    private final SourceNode source;
+    private final Sources source;
     private final ByteProgress progress;
 
     /** By tablet, the first entry that is not stored yet. A new tablet begins at 0. */
@@ -29,7 +29,7 @@ final class LogCopy {
 
     private long millis;
 
-    LogCopy(Repository repository, SourceNode source, ByteProgress progress) {
+    LogCopy(Repository repository, Sources source, ByteProgress progress) {
         this.repository = repository;
         this.source = source;
         this.progress = progress;
@@ -53,8 +53,8 @@ final class LogCopy {
      * ends, which covers the arrival of every message that had left a tablet by the first.
      */
     Optional<RestorePoint> advance() throws IOException, InterruptedException {
-        GetLogEndsResponse cut = source.logEnds();
-        List<Long> ends = source.logEnds().getIndexesList();
+        GetLogEndsResponse cut = source.main().logEnds();
+        List<Long> ends = source.main().logEnds().getIndexesList();
         RestorePoint.Builder point = RestorePoint.newBuilder().setMillis(Math.max(millis + 1, cut.getMillis()));
         for (int tablet = 0; tablet < ends.size(); tablet++) {
             long first = next.getOrDefault(tablet, 0L);
@@ -74,7 +74,7 @@ final class LogCopy {
     private boolean copy(int tablet, LogRange.Builder range, long end) throws IOException, InterruptedException {
         int pauses = 0;
         do {
-            ReadLogResponse read = source.readLog(tablet, range.getNextIndex());
+            ReadLogResponse read = source.call(tablet, node -> node.readLog(tablet, range.getNextIndex()));
             if (read.getPurged()) {
                 return false;
             }
@@ -88,7 +88,9 @@ final class LogCopy {
                 progress.add(chunk.size());
             } else if (range.getNextIndex() <= end) {
                 if (++pauses > PAUSES_MAX) {
-                    throw new SluiceException.Unavailable(source.nodeId() + " does not catch up with tablet " + tablet);
+                    source.avoid(tablet);
+                    throw new SluiceException.Unavailable(
+                            source.nodeId(tablet) + " does not catch up with tablet " + tablet);
                 }
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
             }

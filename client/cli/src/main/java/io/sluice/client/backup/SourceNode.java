@@ -27,7 +27,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 
-/** The node that a backup reads from. Calls fail with {@link SluiceException}. */
+/** A node that a backup reads from. Calls fail with {@link SluiceException}. */
 final class SourceNode implements AutoCloseable {
     private static final Duration CALL = Duration.ofSeconds(10);
     private static final Duration SNAPSHOT = Duration.ofSeconds(60);
@@ -47,10 +47,13 @@ final class SourceNode implements AutoCloseable {
         return nodeId;
     }
 
-    OpenSnapshotResponse openSnapshot() {
+    OpenSnapshotResponse openSnapshot(List<Integer> tablets) {
         return call(
                 BackupServiceGrpc.getOpenSnapshotMethod(),
-                OpenSnapshotRequest.newBuilder().setReaderId(reader).build(),
+                OpenSnapshotRequest.newBuilder()
+                        .addAllTabletIds(tablets)
+                        .setReaderId(reader)
+                        .build(),
                 SNAPSHOT);
     }
 

@@ -9,19 +9,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntFunction;
 
 /** The files that earlier backups have stored, as far as their chunks still exist. */
 final class StoredFiles {
     private final Map<String, SnapshotFile> files = new HashMap<>();
     private final Set<String> existing;
 
-    /** A file of a later manifest replaces its namesake. Times count only if they are those of this node. */
-    StoredFiles(Repository repository, List<BackupManifest> manifests, String nodeId) throws IOException {
+    /** A file of a later manifest replaces its namesake. Times count only if they are of the same node. */
+    StoredFiles(Repository repository, List<BackupManifest> manifests, IntFunction<String> nodeOfTablet)
+            throws IOException {
         for (BackupManifest manifest : manifests) {
             for (TabletSnapshot tablet : manifest.getTabletsList()) {
                 tablet.getFilesList().stream()
                         .filter(file -> file.getChunksCount() > 0)
-                        .map(file -> manifest.getNodeId().equals(nodeId)
+                        .map(file -> Sources.origin(manifest, tablet).equals(nodeOfTablet.apply(tablet.getTabletId()))
                                 ? file
                                 : file.toBuilder().clearModifiedMillis().build())
                         .forEach(file -> files.put(tablet.getTabletId() + "/" + file.getName(), file));

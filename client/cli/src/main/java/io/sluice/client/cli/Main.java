@@ -10,6 +10,7 @@ import io.sluice.client.cli.admin.CompareCommand;
 import io.sluice.client.cli.admin.KeyCommands;
 import io.sluice.client.cli.admin.LeaderCommands;
 import io.sluice.client.cli.admin.NodeCommands;
+import io.sluice.client.cli.admin.PlacementCommands;
 import io.sluice.client.cli.admin.StatusCommand;
 import io.sluice.client.cli.apply.ApplyCommand;
 import io.sluice.client.cli.apply.ExportCommand;
@@ -102,6 +103,7 @@ public final class Main implements Runnable {
             StatusCommand.class,
             NodeCommands.class,
             ClusterCommands.class,
+            PlacementCommands.Tablet.class,
             BackupCommands.class,
             CompareCommand.class,
             LeaderCommands.Transfer.class,

@@ -3,6 +3,7 @@ package io.sluice.node.app.config;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.catalog.Membership;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -13,8 +14,13 @@ import java.util.Set;
  *
  * @param members the founding nodes, the same on each; later this node and those that it first contacts; 1 to 9
  * @param dataTablets tablets besides the catalog when the cluster is founded; more can be added at run time
+ * @param zone where this node is; empty for none
+ * @param repairAfter how long a node may be silent before its replicas are rebuilt on others
+ * @param copyBytesPerSecond the rate at which this node copies a replica that moves to it
  */
-public record ClusterSettings(List<MemberSettings> members, int dataTablets) implements Section {
+public record ClusterSettings(
+        List<MemberSettings> members, int dataTablets, String zone, Duration repairAfter, DataSize copyBytesPerSecond)
+        implements Section {
 
     public ClusterSettings {
         members = List.copyOf(members);
@@ -30,11 +36,19 @@ public record ClusterSettings(List<MemberSettings> members, int dataTablets) imp
             }
         }
         RangeCheck.range("dataTablets", dataTablets, 1, Limits.TABLETS_MAX - 1);
+        RangeCheck.text(
+                "zone", zone, "[A-Za-z0-9._-]{0,63}", "up to 63 letters, digits, dots, hyphens and underscores");
+        RangeCheck.range("repairAfter", repairAfter, "1s", "7d");
+        RangeCheck.range("copyBytesPerSecond", copyBytesPerSecond, "1MB", "64GB");
     }
 
     static ClusterSettings defaults() {
         return new ClusterSettings(
-                List.of(MemberSettings.local(1), MemberSettings.local(2), MemberSettings.local(3)), 3);
+                List.of(MemberSettings.local(1), MemberSettings.local(2), MemberSettings.local(3)),
+                3,
+                "",
+                Duration.ofMinutes(5),
+                DataSize.ofMegabytes(100));
     }
 
     public Optional<MemberSettings> member(NodeId id) {

@@ -2,6 +2,8 @@ package io.sluice.node.app.meters;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.sluice.node.cluster.routing.NearestReplicas;
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.ConsumerQuery;
 import io.sluice.node.command.ConsumerReply;
 import io.sluice.node.command.Query;
@@ -23,7 +25,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Gauges of how far consumer groups and pipes are behind. The catalog's leader measures them in its own replicas. */
+/** Gauges of how far consumer groups and pipes are behind. The catalog's leader measures them. */
 public final class GroupLagMeters {
     /** Those that are furthest behind come first. */
     private static final int SHOWN_MAX = 2_000;
@@ -32,6 +34,7 @@ public final class GroupLagMeters {
     private static final int IDLE_LEASES_MAX = 20_000;
 
     private final Tablets tablets;
+    private final NearestReplicas replicas;
     private final GaugeFamily records;
     private final GaugeFamily seconds;
 
@@ -40,7 +43,8 @@ public final class GroupLagMeters {
 
     private record GroupLag(Tags tags, long records, long millis, int leases, boolean hasMembers) {}
 
-    public GroupLagMeters(Tablets tablets, MeterRegistry registry) {
+    public GroupLagMeters(Tablets tablets, Router router, MeterRegistry registry) {
+        this.replicas = new NearestReplicas(tablets, router);
         this.tablets = tablets;
         this.records = new GaugeFamily(
                 registry, "sluice.stream.group.lag.records", "records after the checkpoints of a group");
@@ -137,7 +141,9 @@ public final class GroupLagMeters {
 
         private Optional<StreamReply.Lag> ask(StreamQuery.Lag query) {
             return Optional.ofNullable(tabletsOfShards.get(query.shard()))
-                    .flatMap(tablet -> tablets.queryStale(tablet, query, StreamReply.Lag.class));
+                    .flatMap(tablet -> replicas.query(tablet, query).join())
+                    .filter(StreamReply.Lag.class::isInstance)
+                    .map(StreamReply.Lag.class::cast);
         }
     }
 }

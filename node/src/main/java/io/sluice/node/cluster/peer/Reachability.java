@@ -28,6 +28,7 @@ public final class Reachability implements AutoCloseable {
     private final Map<NodeId, Long> heardNanos = new ConcurrentHashMap<>();
     private final Map<NodeId, StatusResponse> statuses = new ConcurrentHashMap<>();
     private final Set<NodeId> asking = ConcurrentHashMap.newKeySet();
+    private final ReportedTablets tablets = new ReportedTablets();
     private volatile boolean closed;
 
     /** Initially considers every node reachable. */
@@ -62,6 +63,7 @@ public final class Reachability implements AutoCloseable {
                     asking.remove(node);
                     if (failure == null && listener.test(node, status)) {
                         statuses.put(node, status);
+                        tablets.heard(node, status);
                         answered(node);
                     }
                 });
@@ -89,6 +91,10 @@ public final class Reachability implements AutoCloseable {
         Map<NodeId, StatusResponse> latest = new TreeMap<>(statuses);
         latest.keySet().retainAll(reached());
         return latest;
+    }
+
+    public ReportedTablets tablets() {
+        return tablets;
     }
 
     /** True if this node cannot reach a majority. It can then serve nothing, but other nodes may. */

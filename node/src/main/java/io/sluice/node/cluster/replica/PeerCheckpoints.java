@@ -1,6 +1,8 @@
 package io.sluice.node.cluster.replica;
 
+import com.google.common.util.concurrent.RateLimiter;
 import com.google.protobuf.ByteString;
+import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -22,8 +24,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,8 +48,15 @@ public final class PeerCheckpoints implements CheckpointSource {
     private final SegmentTransfer segments;
     private final Repairs repairs;
     private final Counter fetchedBytes;
+    private final Function<TabletId, OptionalLong> bytesPerSecond;
 
-    public PeerCheckpoints(PeerLinks links, SegmentTransfer segments, Repairs repairs, MeterRegistry meters) {
+    public PeerCheckpoints(
+            PeerLinks links,
+            SegmentTransfer segments,
+            Repairs repairs,
+            Function<TabletId, OptionalLong> bytesPerSecond,
+            MeterRegistry meters) {
+        this.bytesPerSecond = bytesPerSecond;
         this.segments = segments;
         this.repairs = repairs;
         this.fetchedBytes = Counter.builder("sluice.snapshot.fetched")
@@ -57,7 +68,12 @@ public final class PeerCheckpoints implements CheckpointSource {
 
     @Override
     public LogPosition fetch(NodeId from, TabletId tablet, Path into, Path own, Path downloads) throws IOException {
-        CheckpointReceiver receiver = new CheckpointReceiver(into, downloads, fetchedBytes::increment);
+        RateLimiter limiter =
+                RateLimiter.create((double) bytesPerSecond.apply(tablet).orElse(Long.MAX_VALUE));
+        CheckpointReceiver receiver = new CheckpointReceiver(into, downloads, bytes -> {
+            fetchedBytes.increment((double) bytes);
+            limiter.acquire((int) Math.max(1, bytes));
+        });
         try {
             return fetch(from, tablet, receiver, own, segments.held(own));
         } catch (StoreFailure e) {
@@ -89,6 +105,8 @@ public final class PeerCheckpoints implements CheckpointSource {
 
     private LogPosition download(NodeId from, TabletId tablet, CheckpointReceiver receiver, List<Keys.InLine> held)
             throws IOException {
+        Context.CancellableContext call = Context.current().withCancellation();
+        Context outer = call.attach();
         try {
             return receiver.receive(links.to(from)
                     .blockingStub(ATTEMPT_MILLIS_MAX)
@@ -101,6 +119,8 @@ public final class PeerCheckpoints implements CheckpointSource {
                             .build()));
         } catch (StatusRuntimeException e) {
             throw new IOException("checkpoint of " + tablet + " from " + from + ": " + e.getStatus(), e);
+        } finally {
+            call.detachAndCancel(outer, null); // or the sender of an abandoned copy would wait
         }
     }
 

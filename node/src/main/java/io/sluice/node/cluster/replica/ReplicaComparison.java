@@ -50,19 +50,19 @@ public final class ReplicaComparison {
      * Compares all replicas of a tablet. A replica that cannot be read is reported in the result and does not fail the
      * future.
      */
-    public CompletableFuture<Comparison> compare(TabletId tablet, long deadlineNanos) {
-        return round(tablet, deadlineNanos, 1);
+    public CompletableFuture<Comparison> compare(TabletId tablet, List<NodeId> nodes, long deadlineNanos) {
+        return round(tablet, nodes, deadlineNanos, 1);
     }
 
-    private CompletableFuture<Comparison> round(TabletId tablet, long deadlineNanos, int number) {
+    private CompletableFuture<Comparison> round(TabletId tablet, List<NodeId> nodes, long deadlineNanos, int number) {
         long began = System.nanoTime();
-        return ask(tablet, deadlineNanos).thenCompose(found -> {
+        return ask(tablet, nodes, deadlineNanos).thenCompose(found -> {
             long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
             boolean timeForAnother = millisLeft(deadlineNanos) > PAUSE_MILLIS + tookMillis;
             if (found.verdict() != Verdict.INCOMPARABLE || number == ROUNDS_MAX || !timeForAnother) {
                 return CompletableFuture.completedFuture(found);
             }
-            return later().thenCompose(waited -> round(tablet, deadlineNanos, number + 1));
+            return later().thenCompose(waited -> round(tablet, nodes, deadlineNanos, number + 1));
         });
     }
 
@@ -72,10 +72,10 @@ public final class ReplicaComparison {
         return later;
     }
 
-    private CompletableFuture<Comparison> ask(TabletId tablet, long deadlineNanos) {
+    private CompletableFuture<Comparison> ask(TabletId tablet, List<NodeId> nodes, long deadlineNanos) {
         long millis = Math.max(1, millisLeft(deadlineNanos));
         List<CompletableFuture<Compared>> asked = new ArrayList<>();
-        for (NodeId node : members.all()) {
+        for (NodeId node : nodes) {
             CompletableFuture<ReplicaDigest> digest =
                     node.equals(members.self()) ? ownDigest(tablet, millis) : digestOf(node, tablet, millis);
             asked.add(digest.handle((found, failure) -> compared(node, found, failure)));

@@ -8,6 +8,7 @@ import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.AccessKey;
 import io.sluice.node.model.catalog.Membership;
+import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.node.raft.api.Tablets;
 import java.util.List;
@@ -77,6 +78,10 @@ public final class CatalogCache {
             described = new Described(index.getAsLong(), read.get());
         }
         return read;
+    }
+
+    public Placement placement() {
+        return cluster().map(CatalogReply.Cluster::placement).orElse(Placement.INITIAL);
     }
 
     /** The masks of a resource's message ids, which never change within a cluster. Throws before it is known. */

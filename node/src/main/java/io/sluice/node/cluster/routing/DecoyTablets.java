@@ -24,7 +24,7 @@ final class DecoyTablets {
         List<TabletId> data = cluster.tablets().stream()
                 .filter(KnownTablet::ready)
                 .map(KnownTablet::tablet)
-                .filter(tablet -> !tablet.equals(TabletId.CATALOG))
+                .filter(cluster.placement()::isShared)
                 .toList();
         if (data.isEmpty()) {
             return TabletId.CATALOG;

@@ -10,6 +10,7 @@ import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -72,4 +73,9 @@ public interface Router {
 
     /** The leader of a tablet as far as this node knows. */
     Optional<NodeId> leaderOf(TabletId tablet);
+
+    /** The placed tablets of which this node reaches no leader. */
+    default List<TabletId> leaderless() {
+        return List.of();
+    }
 }

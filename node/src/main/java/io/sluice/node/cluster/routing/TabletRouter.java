@@ -14,22 +14,26 @@ import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.ReplicaSet;
 import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.node.raft.api.Tablets;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Routes calls to the leader of their tablet. This node holds a replica of every tablet and so knows its leader. If
+ * Routes calls to the leader of their tablet. It is known from this node's replica, or else from other nodes. If
  * that knowledge is outdated or there is no leader, the call is retried after a short pause with the same request id
  * until its deadline. If this node cannot reach the leader, the call fails earlier, because other nodes may still reach
  * it.
@@ -73,13 +77,13 @@ public final class TabletRouter implements Router {
     @Override
     public CompletableFuture<Reply> execute(
             TabletId tablet, RequestId requestId, Command command, long deadlineNanos, OptionalLong waitMillis) {
-        if (command.formatMin() > tablets.format(tablet)) {
+        if (!isUnderstood(tablet, command.formatMin())) {
             return laterFormat(tablet, command.formatMin());
         }
         Bytes item = new Bytes(EntryCodec.encodeItem(requestId, command));
         long begunNanos = System.nanoTime();
         CompletableFuture<Void> callerGone = new CompletableFuture<>();
-        Attempt attempt = new Attempt(tablet, deadlineNanos, leader -> {
+        Attempt attempt = new Attempt(tablet, command.formatMin(), deadlineNanos, leader -> {
             long spentMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos);
             OptionalLong waitLeft = waitMillis.isPresent()
                     ? OptionalLong.of(Math.max(0, waitMillis.getAsLong() - spentMillis))
@@ -99,11 +103,12 @@ public final class TabletRouter implements Router {
 
     @Override
     public CompletableFuture<Reply> query(TabletId tablet, Query query, long deadlineNanos) {
-        if (query.formatMin() > tablets.format(tablet)) {
+        if (!isUnderstood(tablet, query.formatMin())) {
             return laterFormat(tablet, query.formatMin());
         }
         return begin(
                 tablet,
+                query.formatMin(),
                 deadlineNanos,
                 leader -> leader.equals(members.self())
                         ? local.query(tablet, query)
@@ -135,24 +140,45 @@ public final class TabletRouter implements Router {
 
     @Override
     public int format(TabletId tablet) {
-        return tablets.format(tablet);
+        int own = tablets.format(tablet);
+        return own == Format.NEWEST || tablet.equals(TabletId.CATALOG)
+                ? own
+                : Math.max(own, reachability.tablets().format(tablet));
     }
 
     @Override
     public Optional<NodeId> leaderOf(TabletId tablet) {
-        return tablets.leads(tablet)
-                ? Optional.of(members.self())
-                : tablets.leaderOf(tablet).filter(members::hasAddress);
+        if (tablets.leads(tablet)) {
+            return Optional.of(members.self());
+        }
+        Optional<NodeId> leader = tablets.follows(tablet)
+                ? tablets.leaderOf(tablet)
+                : reachability.tablets().leaderOf(tablet);
+        return leader.filter(members::hasAddress);
+    }
+
+    @Override
+    public List<TabletId> leaderless() {
+        Set<NodeId> reached = reachability.reached();
+        return catalog.placement().sets().stream()
+                .map(ReplicaSet::tablet)
+                .filter(tablet -> leaderOf(tablet).filter(reached::contains).isEmpty())
+                .toList();
+    }
+
+    /** A new tablet gets the catalog's format within a moment, and calls wait for that. */
+    private boolean isUnderstood(TabletId tablet, int formatMin) {
+        return formatMin <= format(tablet) || formatMin <= format(TabletId.CATALOG);
     }
 
     /** Fails without sending the call: a leader with an earlier release would end the stream and all calls on it. */
     private CompletableFuture<Reply> laterFormat(TabletId tablet, int formatMin) {
-        return CompletableFuture.failedFuture(ProposeFailure.laterFormat(tablet, formatMin, tablets.format(tablet)));
+        return CompletableFuture.failedFuture(ProposeFailure.laterFormat(tablet, formatMin, format(tablet)));
     }
 
     private CompletableFuture<Reply> begin(
-            TabletId tablet, long deadlineNanos, Function<NodeId, CompletableFuture<Reply>> step) {
-        Attempt attempt = new Attempt(tablet, deadlineNanos, step);
+            TabletId tablet, int formatMin, long deadlineNanos, Function<NodeId, CompletableFuture<Reply>> step) {
+        Attempt attempt = new Attempt(tablet, formatMin, deadlineNanos, step);
         attempt.start();
         return attempt.result;
     }
@@ -168,6 +194,7 @@ public final class TabletRouter implements Router {
     /** One call with its retries. */
     private final class Attempt {
         private final TabletId tablet;
+        private final int formatMin;
         private final long deadlineNanos;
         private final Function<NodeId, CompletableFuture<Reply>> step;
         private final CompletableFuture<Reply> result = new CompletableFuture<>();
@@ -179,8 +206,9 @@ public final class TabletRouter implements Router {
         /** Set before the start; empty for calls that are simply cancelled when their caller goes. */
         private Optional<AbandonedPoll> unheard = Optional.empty();
 
-        Attempt(TabletId tablet, long deadlineNanos, Function<NodeId, CompletableFuture<Reply>> step) {
+        Attempt(TabletId tablet, int formatMin, long deadlineNanos, Function<NodeId, CompletableFuture<Reply>> step) {
             this.tablet = tablet;
+            this.formatMin = formatMin;
             this.deadlineNanos = deadlineNanos;
             this.step = step;
         }
@@ -227,6 +255,10 @@ public final class TabletRouter implements Router {
                 pause("no leader is known");
                 return;
             }
+            if (formatMin > format(tablet)) {
+                pause("its format is being raised");
+                return;
+            }
             CompletableFuture<Reply> reply = step.apply(leader.get());
             current = reply;
             if (!leader.get().equals(members.self())) {
@@ -267,6 +299,7 @@ public final class TabletRouter implements Router {
         }
 
         private void failed(ProposeFailure failure) {
+            failure.leader().ifPresent(leader -> reachability.tablets().redirect(tablet, leader));
             switch (failure.kind()) {
                 case NOT_LEADER, UNKNOWN -> pause(String.valueOf(failure.getMessage()));
                 case OVERLOADED, DISK_FULL, TIMED_OUT, NOT_UNDERSTOOD, CUT_OFF -> result.completeExceptionally(failure);

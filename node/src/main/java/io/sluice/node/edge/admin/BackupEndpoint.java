@@ -72,7 +72,11 @@ public record BackupEndpoint(
         String reader = reader(request.getReaderId());
         OpenSnapshotResponse.Builder response =
                 OpenSnapshotResponse.newBuilder().setClusterId(ends.clusterId());
-        for (Map.Entry<TabletId, Long> taken : snapshots.open(reader).entrySet()) {
+        List<TabletId> wanted = request.getTabletIdsList().stream()
+                .distinct()
+                .map(id -> AdminBinder.tablet(id).orThrow())
+                .toList();
+        for (Map.Entry<TabletId, Long> taken : snapshots.open(reader, wanted).entrySet()) {
             TabletSnapshot.Builder tablet = response.addTabletsBuilder()
                     .setTabletId(taken.getKey().value())
                     .setIndex(taken.getValue());

@@ -16,6 +16,7 @@ import io.sluice.api.v1.ReplaceNodeRequest;
 import io.sluice.api.v1.ReplaceNodeResponse;
 import io.sluice.node.cluster.MemberAdministration;
 import io.sluice.node.cluster.MemberChanges;
+import io.sluice.node.cluster.placement.PlacementAdministration;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.model.NodeId;
@@ -27,7 +28,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Serves ClusterService. */
-public record ClusterEndpoint(MemberAdministration administration, AdminBinder binder, Executor executor)
+public record ClusterEndpoint(
+        MemberAdministration administration, PlacementAdministration placement, AdminBinder binder, Executor executor)
         implements BindableService {
     private static final int FIRST_PORT = 4565;
     private static final int PORT_MAX = 65_535;
@@ -59,7 +61,13 @@ public record ClusterEndpoint(MemberAdministration administration, AdminBinder b
     private RemoveNodeResponse remove(ApiCall call, RemoveNodeRequest request) {
         NodeId node = AdminBinder.node(request.getNodeId()).orThrow();
         return RemoveNodeResponse.newBuilder()
-                .setEpoch(change(call, now -> now.remove(node)))
+                .setEpoch(change(call, now -> {
+                    Membership next = now.remove(node);
+                    if (!next.equals(now.current())) {
+                        placement.checkRemoval(node, now, call.deadlineNanos());
+                    }
+                    return next;
+                }))
                 .build();
     }
 

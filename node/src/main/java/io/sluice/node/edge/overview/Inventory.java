@@ -4,9 +4,13 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import io.sluice.node.model.ResourceName;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The resources of an account. Long lists are kept for a few seconds, so that many open pages cost little. Blocks. */
 final class Inventory {
@@ -14,6 +18,7 @@ final class Inventory {
     private static final Duration KEPT = Duration.ofSeconds(5);
     private static final int BYTES_MAX = 24 << 20;
     private static final int ROW_BYTES = 300;
+    private static final int READS_AHEAD = 64;
 
     private final Replicas replicas;
     private final String region;
@@ -51,8 +56,12 @@ final class Inventory {
         RowReader reader = new RowReader(replicas, region, names.size() == 1);
         List<Row> rows = new ArrayList<>();
         int bytes = 0;
-        for (ResourceName name : names) {
-            Optional<Row> row = replicas.locate(name).flatMap(reader::read);
+        Deque<Supplier<Optional<Row>>> asked = new ArrayDeque<>();
+        for (Iterator<ResourceName> rest = names.iterator(); rest.hasNext() || !asked.isEmpty(); ) {
+            while (rest.hasNext() && asked.size() < READS_AHEAD) {
+                asked.add(replicas.locate(rest.next()).map(reader::ask).orElse(Optional::empty));
+            }
+            Optional<Row> row = asked.remove().get();
             bytes += row.map(one -> ROW_BYTES
                             + one.summary().getSerializedSize()
                             + one.policy().length())

@@ -9,6 +9,7 @@ import io.sluice.api.v1.ListResourcesResponse;
 import io.sluice.api.v1.OverviewServiceGrpc;
 import io.sluice.api.v1.ResourceLink;
 import io.sluice.api.v1.ResourceSummary;
+import io.sluice.node.cluster.routing.NearestReplicas;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
@@ -62,7 +63,7 @@ public final class OverviewEndpoint implements ServiceEndpoint, AutoCloseable {
 
     public OverviewEndpoint(ServiceParts parts, Tablets tablets) {
         this.parts = parts;
-        this.replicas = new Replicas(tablets, parts.router());
+        this.replicas = new Replicas(tablets, parts.router(), new NearestReplicas(tablets, parts.router()));
         this.inventory = new Inventory(replicas, parts.region());
     }
 

@@ -1,5 +1,6 @@
 package io.sluice.node.edge.overview;
 
+import io.sluice.node.cluster.routing.NearestReplicas;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
@@ -19,6 +20,7 @@ import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.KnownTablet;
 import io.sluice.node.model.queue.QueueCount;
 import io.sluice.node.raft.api.Tablets;
 import java.util.ArrayList;
@@ -26,19 +28,35 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Reads this node's replicas. Blocks. */
-record Replicas(Tablets tablets, Router router) {
+/** Reads the nearest replicas. Blocks. */
+record Replicas(Tablets tablets, Router router, NearestReplicas nearest) {
     static final int RESOURCES_MAX = 50_000;
 
     private static final int PAGE = 1_000;
 
     /** Empty if the resource is gone. A replica that cannot answer fails the call, so that nothing is left out. */
     <R extends Reply> Optional<R> read(TabletId tablet, Query query, Class<R> type) {
-        Reply reply = tablets.queryStale(tablet, query)
-                .orElseThrow(() -> new ApiFailure(
-                        ErrorShape.SERVICE_UNAVAILABLE, "This node has no usable replica of " + tablet + " now."));
+        return ask(tablet, query, type).get();
+    }
+
+    /** Begins such a read, so that several can be on their way to other nodes. */
+    <R extends Reply> Supplier<Optional<R>> ask(TabletId tablet, Query query, Class<R> type) {
+        CompletableFuture<Optional<Reply>> answer = nearest.query(tablet, query);
+        return () -> expect(type, tablet, answer.join());
+    }
+
+    /** The log times of tablets differ only after most clocks were wrong. */
+    long logMillis(TabletId tablet) {
+        return tablets.logMillis(nearest.isRemote(tablet) ? TabletId.CATALOG : tablet);
+    }
+
+    private static <R extends Reply> Optional<R> expect(Class<R> type, TabletId tablet, Optional<Reply> answer) {
+        Reply reply = answer.orElseThrow(() -> new ApiFailure(
+                ErrorShape.SERVICE_UNAVAILABLE, "This node reaches no usable replica of " + tablet + " now."));
         return Optional.of(reply).filter(type::isInstance).map(type::cast);
     }
 
@@ -64,7 +82,10 @@ record Replicas(Tablets tablets, Router router) {
     Map<ResourceId, RateHistory.Counters> counters() {
         Map<ResourceId, RateHistory.Counters> counters = new HashMap<>();
         List<JournalSummary> journals = new ArrayList<>();
-        for (TabletId tablet : tablets.held()) {
+        for (KnownTablet known : read(TabletId.CATALOG, new CatalogQuery.DescribeCluster(), CatalogReply.Cluster.class)
+                .orElseThrow()
+                .tablets()) {
+            TabletId tablet = known.tablet();
             countQueues(tablet, counters);
             read(tablet, new TopicQuery.Statistics(10 * PAGE), TopicReply.Statistics.class)
                     .ifPresent(found -> journals.addAll(found.journals()));

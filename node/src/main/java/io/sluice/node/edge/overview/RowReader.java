@@ -72,21 +72,25 @@ final class RowReader {
         return incomplete || detailsLeft < 0;
     }
 
-    Optional<Row> read(LocatedResource resource) {
+    /** Begins to read a resource. The supplier waits for the rest. */
+    Supplier<Optional<Row>> ask(LocatedResource resource) {
         ResourceSummary.Builder summary =
                 ResourceSummary.newBuilder().setName(resource.name().name()).setArn(Arn.of(region, resource.name()));
         return switch (resource.name().kind()) {
-            case QUEUE ->
-                replicas.read(
-                                resource.tablet(),
-                                new QueueQuery.DescribeQueue(resource.id()),
-                                QueueReply.QueueDescribed.class)
-                        .map(found -> queue(resource, found, summary));
-            case TOPIC ->
-                replicas.read(resource.tablet(), new TopicQuery.Describe(resource.id()), TopicReply.Described.class)
-                        .map(found -> topic(resource, found, summary));
+            case QUEUE -> {
+                var answer = replicas.ask(
+                        resource.tablet(),
+                        new QueueQuery.DescribeQueue(resource.id()),
+                        QueueReply.QueueDescribed.class);
+                yield () -> answer.get().map(found -> queue(resource, found, summary));
+            }
+            case TOPIC -> {
+                var answer = replicas.ask(
+                        resource.tablet(), new TopicQuery.Describe(resource.id()), TopicReply.Described.class);
+                yield () -> answer.get().map(found -> topic(resource, found, summary));
+            }
             default ->
-                replicas.read(
+                () -> replicas.read(
                                 TabletId.CATALOG,
                                 new StreamQuery.Describe(resource.id(), true),
                                 StreamReply.Described.class)
@@ -100,7 +104,7 @@ final class RowReader {
                 .setDelayed(found.delayed())
                 .setWithheld(found.withheld());
         if (found.oldestMillis() > 0) {
-            summary.setAgeMillis(Math.max(0, replicas.tablets().logMillis(queue.tablet()) - found.oldestMillis()));
+            summary.setAgeMillis(Math.max(0, replicas.logMillis(queue.tablet()) - found.oldestMillis()));
         }
         Optional.ofNullable(found.attributes().get(QueueAttribute.REDRIVE_POLICY.awsName()))
                 .flatMap(policy -> Arn.parse(JsonObjects.parseValue(policy)
@@ -159,7 +163,7 @@ final class RowReader {
 
     /** Deliveries to queues and streams record only their failures, so no success would replace an old one. */
     private boolean isRecent(DeliveryAttempt attempt, LocatedResource topic) {
-        return replicas.tablets().logMillis(topic.tablet()) - attempt.millis() < TimeUnit.HOURS.toMillis(1);
+        return replicas.logMillis(topic.tablet()) - attempt.millis() < TimeUnit.HOURS.toMillis(1);
     }
 
     private Row stream(LocatedResource stream, StreamReply.Described found, ResourceSummary.Builder summary) {

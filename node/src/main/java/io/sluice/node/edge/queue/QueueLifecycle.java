@@ -15,12 +15,14 @@ import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.CallIds;
+import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.Validated;
 import io.sluice.node.edge.queue.policy.RedrivePolicy;
 import io.sluice.node.edge.queue.redrive.DeadLetterTargets;
 import io.sluice.node.edge.queue.routing.QueueAddresses;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.queue.routing.QueueRouting;
+import io.sluice.node.edge.resource.DedicatedTag;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.Names;
 import io.sluice.node.model.Format;
@@ -96,7 +98,8 @@ final class QueueLifecycle {
     private CompletableFuture<CatalogReply.Placed> reserve(ApiCall call, Plan plan) {
         boolean early = !pauses.afterDeletion() && routing.format(TabletId.CATALOG) >= Format.SECOND;
         var reserve = new CatalogCommand.Reserve(plan.name(), early);
-        return routing.execute(call, TabletId.CATALOG, plan.id().step(FIRST), reserve)
+        int dedicated = DedicatedTag.tablets(plan.tags(), 1, ErrorShape.INVALID_PARAMETER_VALUE);
+        return routing.reserve(call, reserve, dedicated, plan.id().step(FIRST))
                 .thenApply(reply -> QueueRouting.expect(CatalogReply.Placed.class, reply, plan.name()));
     }
 

@@ -68,10 +68,27 @@ public class ResourceRouting {
     }
 
     /** Reserves a name as step 0 of a call, even if it was deleted just now. */
-    public CompletableFuture<Reply> reserve(ApiCall call, ResourceName name, CallId id) {
+    public CompletableFuture<Reply> reserve(ApiCall call, ResourceName name, int dedicatedTablets, CallId id) {
         return permit(call, name)
                 .thenCompose(
-                        allowed -> execute(call, TabletId.CATALOG, id.step(0), new CatalogCommand.Reserve(name, true)));
+                        allowed -> reserve(call, new CatalogCommand.Reserve(name, true), dedicatedTablets, id.step(0)));
+    }
+
+    /** Reserves a name that the caller may create. A new tablet gets the cluster's format before its resource. */
+    public CompletableFuture<Reply> reserve(
+            ApiCall call, CatalogCommand.Reserve reserve, int dedicatedTablets, RequestId id) {
+        if (dedicatedTablets == 0) {
+            return execute(call, TabletId.CATALOG, id, reserve);
+        }
+        Command raise = new TabletCommand.RaiseFormat(format(TabletId.CATALOG));
+        return execute(
+                        call,
+                        TabletId.CATALOG,
+                        id,
+                        new CatalogCommand.ReserveDedicated(reserve.name(), reserve.early(), dedicatedTablets))
+                .thenCompose(reply -> reply instanceof CatalogReply.Placed placed
+                        ? execute(call, placed.tablet(), RequestId.NONE, raise).thenApply(raised -> reply)
+                        : CompletableFuture.completedFuture(reply));
     }
 
     /** A page of the caller's resources of a kind, if the caller may list them. */

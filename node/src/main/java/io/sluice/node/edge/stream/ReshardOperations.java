@@ -6,6 +6,8 @@ import io.sluice.api.v1.MergeShardsRequest;
 import io.sluice.api.v1.MergeShardsResponse;
 import io.sluice.api.v1.SplitShardRequest;
 import io.sluice.api.v1.SplitShardResponse;
+import io.sluice.api.v1.SpreadStreamRequest;
+import io.sluice.api.v1.SpreadStreamResponse;
 import io.sluice.api.v1.UpdateShardCountRequest;
 import io.sluice.api.v1.UpdateShardCountResponse;
 import io.sluice.node.cluster.routing.Futures;
@@ -96,6 +98,20 @@ record ReshardOperations(StreamRouting routing, LocalShards local, LongSupplier 
                         .build());
     }
 
+    CompletableFuture<SpreadStreamResponse> spread(ApiCall call, SpreadStreamRequest request) {
+        int tablets = request.getDedicatedTablets();
+        if (tablets < 0) {
+            throw StreamErrors.violation("dedicatedTablets", "have value greater than or equal to 0");
+        }
+        return reshard(
+                        call,
+                        routing.name(call, request.getStreamName(), ""),
+                        request.getRequestId(),
+                        stream -> new StreamCommand.Spread(stream, tablets),
+                        open -> "A stream with " + open + " open shards cannot use " + tablets + " tablets.")
+                .thenApply(done -> SpreadStreamResponse.getDefaultInstance());
+    }
+
     CompletableFuture<DiagnoseStreamResponse> diagnose(ApiCall call, DiagnoseStreamRequest request) {
         int seconds = request.getWindowSeconds();
         if (seconds < 1 || seconds > WINDOW_SECONDS_MAX) {
@@ -143,13 +159,16 @@ record ReshardOperations(StreamRouting routing, LocalShards local, LongSupplier 
         return routing.locate(call, name)
                 .thenCompose(stream -> routing.describe(call, stream, false)
                         .thenCompose(found -> {
-                            if (found.definition().has(StreamSetting.ON_DEMAND)) {
+                            Command change = command.apply(stream.id());
+                            if (found.definition().has(StreamSetting.ON_DEMAND)
+                                    && !(change instanceof StreamCommand.Spread)) {
                                 throw new ApiFailure(
                                         ErrorShape.VALIDATION,
                                         "Request is invalid. Stream " + StreamErrors.named(name)
                                                 + " is in On-Demand mode.");
                             }
-                            return routing.execute(call, TabletId.CATALOG, id.only(), command.apply(stream.id()));
+                            routing.requireLeaders();
+                            return routing.execute(call, TabletId.CATALOG, id.only(), change);
                         })
                         .thenCompose(reply -> {
                             if (StreamErrors.isRejected(reply, RejectionCode.RESHARD_INVALID)) {

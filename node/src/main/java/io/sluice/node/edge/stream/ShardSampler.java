@@ -111,7 +111,7 @@ record ShardSampler(LocalShards local, ResourceId stream, StreamDefinition defin
     }
 
     private <R extends Reply> R read(ShardPlacement shard, Query query, Class<R> type) {
-        return local.read(shard.tablet(), query, type)
+        return local.readAnywhere(shard.tablet(), query, type)
                 .orElseThrow(() -> new ApiFailure(
                         ErrorShape.SERVICE_UNAVAILABLE,
                         "This node cannot read " + ShardIds.of(shard.index()) + " now."));

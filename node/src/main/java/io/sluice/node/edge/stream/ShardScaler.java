@@ -47,7 +47,7 @@ public record ShardScaler(Router router, LocalShards local, LongSupplier clockMi
                 LOG.debug("cannot measure a stream now resource={}", stream, unreadable);
             }
         }
-        return Futures.inOrder(changes, this::apply);
+        return Futures.inOrder(router.leaderless().isEmpty() ? changes : List.of(), this::apply);
     }
 
     private List<StreamCommand> plan(ResourceId stream, StreamReply.Described found) {

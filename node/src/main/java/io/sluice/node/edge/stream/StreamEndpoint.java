@@ -88,6 +88,7 @@ public final class StreamEndpoint implements ServiceEndpoint {
         service.unary(StreamServiceGrpc.getMergeShardsMethod(), shards::merge);
         service.unary(StreamServiceGrpc.getUpdateShardCountMethod(), shards::scale);
         service.unary(StreamServiceGrpc.getDiagnoseStreamMethod(), shards::diagnose);
+        service.unary(StreamServiceGrpc.getSpreadStreamMethod(), shards::spread);
     }
 
     private void bindRecords(ServiceBinder service) {

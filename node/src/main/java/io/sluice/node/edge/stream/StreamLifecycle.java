@@ -18,6 +18,7 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.resource.DedicatedTag;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamRouting;
@@ -45,7 +46,7 @@ final class StreamLifecycle {
         SortedMap<String, String> settings = StreamSettings.initial(request);
         SortedMap<String, String> tags = StreamTags.check(request.getTagsMap());
         CallId id = routing.id(request.getRequestId(), ApiOperation.CREATE_STREAM, name);
-        return routing.reserve(call, name, id)
+        return routing.reserve(call, name, DedicatedTag.tablets(tags, shards, ErrorShape.INVALID_ARGUMENT), id)
                 .thenCompose(reply -> {
                     CatalogReply.Placed placed = StreamErrors.expect(CatalogReply.Placed.class, reply, name);
                     if (placed.active()) {

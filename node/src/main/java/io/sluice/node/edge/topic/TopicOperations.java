@@ -30,6 +30,7 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.resource.DedicatedTag;
 import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.Names;
@@ -71,7 +72,7 @@ final class TopicOperations {
         TopicSettings settings = new TopicSettings(name.account(), name.name(), attributes);
         SortedMap<String, String> tags = checked(request.getTagsList());
         CallId id = routing.id(request.getRequestId(), ApiOperation.CREATE_TOPIC, name);
-        return routing.reserve(call, name, id)
+        return routing.reserve(call, name, DedicatedTag.tablets(tags, 1, ErrorShape.INVALID_PARAMETER), id)
                 .thenApply(reply -> TopicErrors.expect(CatalogReply.Placed.class, reply))
                 .thenCompose(placed ->
                         createAt(call, id, placed, new TopicCommand.Create(placed.resource(), settings, tags)))

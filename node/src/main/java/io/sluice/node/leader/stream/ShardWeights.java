@@ -1,5 +1,7 @@
 package io.sluice.node.leader.stream;
 
+import io.sluice.node.cluster.routing.Futures;
+import io.sluice.node.cluster.routing.NearestReplicas;
 import io.sluice.node.command.ConsumerCommand;
 import io.sluice.node.command.ConsumerQuery;
 import io.sluice.node.command.ConsumerReply;
@@ -14,10 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 
-/** One round of measuring shards in this node's replicas. A group is told only when a weight has doubled or halved. */
+/** One round of measuring shards. A group is told only when a weight has doubled or halved. */
 final class ShardWeights {
     private static final int WINDOW_SECONDS = 30;
 
@@ -25,14 +28,18 @@ final class ShardWeights {
     private static final int RECORDS_PER_WEIGHT = 50;
 
     private final LeaderContext context;
-    private final Map<ResourceId, SortedMap<Integer, Integer>> byStream = new HashMap<>();
+    private final Map<ResourceId, CompletableFuture<SortedMap<Integer, Integer>>> byStream = new HashMap<>();
 
     ShardWeights(LeaderContext context) {
         this.context = context;
     }
 
     void update(ResourceId stream, String group) {
-        SortedMap<Integer, Integer> weights = byStream.computeIfAbsent(stream, this::measure);
+        var unused = byStream.computeIfAbsent(stream, this::measure)
+                .thenAcceptAsync(weights -> tell(stream, group, weights), context.executor());
+    }
+
+    private void tell(ResourceId stream, String group, SortedMap<Integer, Integer> weights) {
         boolean outdated =
                 context.read(new ConsumerQuery.Describe(stream, group), ConsumerReply.Described.class).stream()
                         .flatMap(found -> found.leases().stream())
@@ -47,23 +54,34 @@ final class ShardWeights {
         }
     }
 
-    private SortedMap<Integer, Integer> measure(ResourceId stream) {
+    private CompletableFuture<SortedMap<Integer, Integer>> measure(ResourceId stream) {
         long sinceMillis = context.logMillis() - TimeUnit.SECONDS.toMillis(WINDOW_SECONDS);
-        SortedMap<Integer, Integer> weights = new TreeMap<>();
-        context.read(new StreamQuery.Describe(stream, true), StreamReply.Described.class).stream()
-                .flatMap(found -> found.shards().stream())
-                .filter(shard -> shard.closedMillis() > sinceMillis)
-                .forEach(shard -> seek(stream, shard, sinceMillis)
-                        .flatMap(first -> seek(stream, shard, Long.MAX_VALUE).map(end -> Math.max(0, end - first)))
-                        .ifPresent(records ->
-                                weights.put(shard.index(), 1 + (int) (records / WINDOW_SECONDS / RECORDS_PER_WEIGHT))));
-        return weights;
+        NearestReplicas replicas =
+                new NearestReplicas(context.tablets(), context.router().get());
+        SortedMap<Integer, Integer> weights = new ConcurrentSkipListMap<>();
+        List<ShardPlacement> shards =
+                context.read(new StreamQuery.Describe(stream, true), StreamReply.Described.class).stream()
+                        .flatMap(found -> found.shards().stream())
+                        .filter(shard -> shard.closedMillis() > sinceMillis)
+                        .toList();
+        return Futures.each(
+                        shards,
+                        shard -> seek(replicas, stream, shard, sinceMillis)
+                                .thenAcceptBoth(seek(replicas, stream, shard, Long.MAX_VALUE), (first, end) -> {
+                                    if (first.isPresent() && end.isPresent()) {
+                                        long records = Math.max(0, end.get() - first.get());
+                                        weights.put(
+                                                shard.index(),
+                                                1 + (int) (records / WINDOW_SECONDS / RECORDS_PER_WEIGHT));
+                                    }
+                                }))
+                .thenApply(done -> weights);
     }
 
-    private Optional<Long> seek(ResourceId stream, ShardPlacement shard, long millis) {
-        return context.tablets()
-                .queryStale(shard.tablet(), new StreamQuery.Seek(stream, shard.index(), millis))
-                .filter(StreamReply.Position.class::isInstance)
-                .map(reply -> ((StreamReply.Position) reply).number());
+    private static CompletableFuture<Optional<Long>> seek(
+            NearestReplicas replicas, ResourceId stream, ShardPlacement shard, long millis) {
+        return replicas.query(shard.tablet(), new StreamQuery.Seek(stream, shard.index(), millis))
+                .thenApply(answer -> answer.filter(StreamReply.Position.class::isInstance)
+                        .map(reply -> ((StreamReply.Position) reply).number()));
     }
 }

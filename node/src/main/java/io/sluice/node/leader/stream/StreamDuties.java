@@ -1,5 +1,9 @@
 package io.sluice.node.leader.stream;
 
+import io.sluice.node.command.Query;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.StreamQuery;
+import io.sluice.node.command.StreamReply;
 import io.sluice.node.leader.Duty;
 import io.sluice.node.leader.KindDuties;
 import io.sluice.node.leader.LeaderContext;
@@ -8,10 +12,13 @@ import io.sluice.node.leader.TimedDuty;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.ShardPosition;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /** Has the catalog's leader complete the changes of streams that another node began and did not finish. */
 public final class StreamDuties implements KindDuties {
@@ -29,6 +36,24 @@ public final class StreamDuties implements KindDuties {
         if (effect instanceof Effect.ShardChanged changed) {
             watch.changed(changed.resource(), changed.shard());
         }
+    }
+
+    @Override
+    public Optional<CompletableFuture<Reply>> hold(Query query, Supplier<CompletableFuture<Reply>> ask) {
+        if (!(query instanceof StreamQuery.Watch waiting) || waiting.waitMillis() == 0) {
+            return Optional.empty();
+        }
+        // Before the first answer, so that no change falls in between.
+        CompletableFuture<Void> change = watch.nextChange(
+                waiting.stream(),
+                waiting.positions().stream().map(ShardPosition::shard).toList(),
+                waiting.waitMillis());
+        CompletableFuture<Reply> answer = ask.get()
+                .thenCompose(first -> first.equals(new StreamReply.Readable(List.of()))
+                        ? change.thenCompose(woken -> ask.get())
+                        : CompletableFuture.completedFuture(first));
+        var unused = answer.whenComplete((reply, thrown) -> change.cancel(false));
+        return Optional.of(answer);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.sluice.node.command.Command;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.machine.catalog.IdMaskRules;
 import io.sluice.node.machine.catalog.MemberRules;
+import io.sluice.node.machine.part.StoredPlacement;
 import io.sluice.node.model.DeliveryBatch;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
@@ -134,6 +135,7 @@ public final class TabletCuts {
                             old.nextBlock(),
                             old.blockFloor()));
             // No node of the old cluster stays, even if its name does.
+            StoredPlacement.put(tx, StoredPlacement.get(tx).withoutSets());
             MemberRules.store(tx, new Membership(0, List.of()));
             MemberRules.store(tx, membership);
         });

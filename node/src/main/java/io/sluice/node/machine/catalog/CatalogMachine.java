@@ -10,11 +10,14 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.KindRules;
 import io.sluice.node.machine.ReadContext;
+import io.sluice.node.machine.part.StoredPlacement;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.DedicatedTablet;
+import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
@@ -33,8 +36,8 @@ import java.util.Optional;
 public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, Reply>, KindRules {
     private static final Keys.Only ONLY = new Keys.Only();
     private static final ResourceId NOBODY = new ResourceId(0);
-    private static final Reply TOO_MANY_TABLETS =
-            new Reply.Rejected(RejectionCode.TOO_MANY, "tablets: " + Limits.TABLETS_MAX);
+    /** A creation that has not ended after so long was given up. */
+    private static final long ABANDONED_MILLIS = 600_000;
 
     private final CatalogQueries queries = new CatalogQueries();
 
@@ -51,8 +54,8 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
     @Override
     public Reply form(CatalogCommand.Form command, ApplyContext context) {
         Tx tx = context.tx();
-        if (!fit(1, command.dataTablets())) {
-            return TOO_MANY_TABLETS;
+        if (!PlacementRules.fit(1, command.dataTablets())) {
+            return PlacementRules.TOO_MANY_TABLETS;
         }
         if (tx.get(CatalogTables.CLUSTER, ONLY).isEmpty()) {
             for (NodeId node : command.nodes()) {
@@ -74,6 +77,31 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
 
     @Override
     public Reply reserve(CatalogCommand.Reserve command, ApplyContext context) {
+        return place(command, 0, context);
+    }
+
+    @Override
+    public Reply reserveDedicated(CatalogCommand.ReserveDedicated command, ApplyContext context) {
+        Reply reply = place(new CatalogCommand.Reserve(command.name(), command.early()), command.tablets(), context);
+        if (reply instanceof CatalogReply.Placed placed) {
+            retireAbandonedOwners(placed.resource(), context);
+        }
+        return reply;
+    }
+
+    private void retireAbandonedOwners(ResourceId except, ApplyContext context) {
+        for (DedicatedTablet tablet : StoredPlacement.get(context.tx()).dedicated()) {
+            if (!tablet.owner().equals(except)
+                    && context.nowMillis() - tablet.sinceMillis() > ABANDONED_MILLIS
+                    && resource(context.tx(), tablet.owner())
+                            .filter(row -> row.state() == State.RESERVED)
+                            .isPresent()) {
+                retire(new CatalogCommand.Retire(tablet.owner()), context);
+            }
+        }
+    }
+
+    private static Reply place(CatalogCommand.Reserve command, int dedicated, ApplyContext context) {
         Tx tx = context.tx();
         Optional<ClusterRow> cluster = tx.get(CatalogTables.CLUSTER, ONLY);
         if (cluster.isEmpty()) {
@@ -92,7 +120,11 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
         if (cluster.get().resources() >= Limits.RESOURCES_MAX) {
             return new Reply.Rejected(RejectionCode.TOO_MANY, "resources: " + Limits.RESOURCES_MAX);
         }
-        Optional<TabletId> tablet = emptiestReady(tx);
+        List<TabletId> spares = StoredPlacement.spares(tx, dedicated);
+        if (spares.size() < dedicated) {
+            return StoredPlacement.needsSpares(dedicated);
+        }
+        Optional<TabletId> tablet = spares.stream().findFirst().or(() -> emptiestReady(tx));
         if (tablet.isEmpty()) {
             return new Reply.Rejected(RejectionCode.NOT_READY, "no data tablet is ready yet");
         }
@@ -110,6 +142,7 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
                 new Keys.OfResource(resource),
                 new ResourceRow(command.name(), tablet.get(), State.RESERVED));
         count(tx, tablet.get(), 1);
+        StoredPlacement.dedicate(tx, spares, resource, context.nowMillis());
         context.catalogChanged();
         return new CatalogReply.Placed(resource, tablet.get(), false);
     }
@@ -140,6 +173,7 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
             tx.delete(CatalogTables.RESOURCES, new Keys.OfResource(command.resource()));
             tx.delete(CatalogTables.RETIRED, new Keys.OfResource(command.resource()));
             count(tx, row.get().tablet(), -1);
+            StoredPlacement.release(tx, command.resource());
             ClusterRow cluster = tx.get(CatalogTables.CLUSTER, ONLY).orElseThrow();
             tx.put(CatalogTables.CLUSTER, ONLY, cluster.withResources(cluster.nextResource(), cluster.resources() - 1));
             context.catalogChanged();
@@ -149,29 +183,12 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
 
     @Override
     public Reply addTablets(CatalogCommand.AddTablets command, ApplyContext context) {
-        Tx tx = context.tx();
-        Optional<ClusterRow> cluster = tx.get(CatalogTables.CLUSTER, ONLY);
-        if (cluster.isEmpty()) {
-            return new Reply.Rejected(RejectionCode.NOT_READY, "the cluster is not formed");
-        }
-        if (!MemberRules.get(tx).isStable()) {
-            return new Reply.Rejected(RejectionCode.RESOURCE_BUSY);
-        }
-        int next = cluster.get().nextTablet();
-        if (!fit(next, command.count())) {
-            return TOO_MANY_TABLETS;
-        }
-        List<NodeId> members = tx.get(CatalogTables.TABLETS, new Keys.OfNumber(0))
-                .orElseThrow()
-                .members();
-        List<TabletId> added = new ArrayList<>();
-        for (int i = 0; i < command.count(); i++) {
-            tx.put(CatalogTables.TABLETS, new Keys.OfNumber(next), new TabletRow(members, List.of(), 0));
-            added.add(new TabletId(next++));
-        }
-        tx.put(CatalogTables.CLUSTER, ONLY, cluster.get().withNextTablet(next));
-        context.catalogChanged();
-        return new CatalogReply.TabletsAdded(added);
+        return PlacementRules.addTablets(command.count(), context);
+    }
+
+    @Override
+    public Reply setPlacement(CatalogCommand.SetPlacement command, ApplyContext context) {
+        return PlacementRules.set(command, context);
     }
 
     @Override
@@ -246,11 +263,6 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
         return AccessKeys.noteUses(command, context);
     }
 
-    /** Whether {@code count} more tablets are within the limit; compared so that no count can overflow. */
-    private static boolean fit(int next, int count) {
-        return count >= 0 && count <= Limits.TABLETS_MAX - next;
-    }
-
     private static Reply change(ResourceId resource, State from, State to, ApplyContext context) {
         Optional<ResourceRow> row = resource(context.tx(), resource);
         if (row.isEmpty() || (row.get().state() != from && row.get().state() != to)) {
@@ -265,11 +277,12 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
         return Reply.Done.DONE;
     }
 
-    /** The ready data tablet with the fewest resources; on a tie, the one with the smallest number. */
+    /** The ready shared tablet with the fewest resources; on a tie, the one with the smallest number. */
     private static Optional<TabletId> emptiestReady(Tx tx) {
+        Placement placement = StoredPlacement.get(tx);
         long[] best = {0, Long.MAX_VALUE};
         tx.scan(CatalogTables.TABLETS, new Keys.OfNumber(1), new Keys.OfNumber(-1L), (key, row) -> {
-            if (row.ready() && row.resources() < best[1]) {
+            if (row.ready() && row.resources() < best[1] && placement.isShared(new TabletId((int) key.value()))) {
                 best[0] = key.value();
                 best[1] = row.resources();
             }

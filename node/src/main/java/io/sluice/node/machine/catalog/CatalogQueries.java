@@ -5,6 +5,7 @@ import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ReadContext;
+import io.sluice.node.machine.part.StoredPlacement;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
@@ -163,7 +164,8 @@ final class CatalogQueries implements CatalogQuery.Rules<ReadContext, Reply> {
                 members,
                 tablets,
                 retired(view),
-                BlockedNames.over(context));
+                BlockedNames.over(context),
+                StoredPlacement.get(view));
     }
 
     /** Retired resources, a bounded number; the duty that drops them asks again. */

@@ -3,6 +3,7 @@ package io.sluice.node.machine.catalog;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.machine.part.StoredPlacement;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.model.catalog.Membership;
@@ -37,7 +38,7 @@ public final class MemberRules {
         return Reply.Done.DONE;
     }
 
-    /** Writes the members. A node that becomes a voter already has all its replicas. */
+    /** Writes the members. A node that becomes a voter already has the tablets that are on every node. */
     public static void store(Tx tx, Membership next) {
         tx.put(CatalogTables.MEMBERS, ONLY, next);
         List<NodeId> voters = next.voters().stream().map(PeerId::node).toList();
@@ -50,7 +51,9 @@ public final class MemberRules {
         voters.stream()
                 .filter(node -> !before.contains(node))
                 .forEach(node -> tx.put(CatalogTables.NODES, new Keys.Text(node.value()), new NodeRow(false)));
-        int tablets = tx.get(CatalogTables.CLUSTER, ONLY).orElseThrow().nextTablet();
+        int tablets = StoredPlacement.get(tx).hasSets()
+                ? 1
+                : tx.get(CatalogTables.CLUSTER, ONLY).orElseThrow().nextTablet();
         for (int tablet = 0; tablet < tablets; tablet++) {
             Keys.OfNumber key = new Keys.OfNumber(tablet);
             TabletRow row = tx.get(CatalogTables.TABLETS, key).orElseThrow();
@@ -59,5 +62,6 @@ public final class MemberRules {
                     .toList();
             tx.put(CatalogTables.TABLETS, key, new TabletRow(voters, confirmed, row.resources()));
         }
+        PlacementRules.createSetsIfDue(tx);
     }
 }

@@ -6,8 +6,10 @@ import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.part.NamedValues;
+import io.sluice.node.machine.part.StoredPlacement;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.StreamDefinition;
 import io.sluice.node.model.stream.StreamRevision;
 import io.sluice.node.model.stream.StreamSetting;
@@ -120,6 +122,25 @@ final class DefinitionRules {
             return save(
                     command.stream(), definition.withShardCount(open).withRevision(revision.asConfirmed()), context);
         });
+    }
+
+    static Reply spread(StreamCommand.Spread command, ApplyContext context) {
+        Tx tx = context.tx();
+        int missing = Math.max(
+                0,
+                command.dedicatedTablets()
+                        - StoredPlacement.get(tx).ownedBy(command.stream()).size());
+        List<TabletId> spares = StoredPlacement.spares(tx, missing);
+        Reply reply = reshard(command.stream(), context, plan -> {
+            if (command.dedicatedTablets() > plan.openShards()) {
+                return new Reply.Rejected(RejectionCode.RESHARD_INVALID, Integer.toString(plan.openShards()));
+            }
+            return spares.size() < missing ? StoredPlacement.needsSpares(missing) : plan.spread(spares);
+        });
+        if (reply instanceof StreamReply.Resharding) {
+            StoredPlacement.dedicate(tx, spares, command.stream(), context.nowMillis());
+        }
+        return reply;
     }
 
     /** Begins the next layout, unless planning it gives a rejection. */

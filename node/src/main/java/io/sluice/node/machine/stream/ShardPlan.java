@@ -2,6 +2,7 @@ package io.sluice.node.machine.stream;
 
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
+import io.sluice.node.machine.part.StoredPlacement;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
@@ -34,11 +35,13 @@ final class ShardPlan {
     private final NavigableMap<Integer, ShardPlacement> shards = new TreeMap<>();
     private final NavigableMap<BigInteger, ShardPlacement> open = new TreeMap<>();
     private final List<Integer> forgotten = new ArrayList<>();
+    private final List<TabletId> owned;
 
     ShardPlan(Tx tx, ResourceId stream, int layout) {
         this.tx = tx;
         this.stream = stream;
         this.layout = layout;
+        this.owned = new ArrayList<>(StoredPlacement.get(tx).ownedBy(stream));
         stored(tx, stream).forEach(this::keep);
     }
 
@@ -102,6 +105,61 @@ final class ShardPlan {
         return Reply.Done.DONE;
     }
 
+    int openShards() {
+        return open.size();
+    }
+
+    /** Splits and merges again each shard that should move, so that readers see an ordinary lineage. */
+    Reply spread(List<TabletId> newlyOwned) {
+        owned.addAll(newlyOwned);
+        Collections.sort(owned);
+        List<ShardPlacement> moving = owned.isEmpty()
+                ? surplus()
+                : open.values().stream()
+                        .filter(shard -> !shard.tablet().equals(ownedTablet(shard)))
+                        .toList();
+        for (ShardPlacement shard : moving) {
+            cutAt(middle(shard));
+            joinAt(middle(shard));
+        }
+        return Reply.Done.DONE;
+    }
+
+    /** The fewest shards that must move until the shared tablets have equally many, to within one. */
+    private List<ShardPlacement> surplus() {
+        Map<TabletId, List<ShardPlacement>> byTablet = new TreeMap<>();
+        sharedTablets().forEach(tablet -> byTablet.put(tablet, new ArrayList<>()));
+        open.values()
+                .forEach(shard -> byTablet.computeIfAbsent(shard.tablet(), any -> new ArrayList<>())
+                        .add(shard));
+        List<List<ShardPlacement>> fullestFirst = new ArrayList<>(byTablet.values());
+        fullestFirst.sort(Comparator.comparingInt(held -> -held.size()));
+        List<ShardPlacement> surplus = new ArrayList<>();
+        for (int i = 0; i < fullestFirst.size(); i++) {
+            int share = open.size() / byTablet.size() + (i < open.size() % byTablet.size() ? 1 : 0);
+            fullestFirst.get(i).stream().skip(share).forEach(surplus::add);
+        }
+        return surplus;
+    }
+
+    private List<TabletId> sharedTablets() {
+        return CatalogTables.readyTablets(tx).stream()
+                .filter(StoredPlacement.get(tx)::isShared)
+                .toList();
+    }
+
+    /** Each owned tablet has an equal range of the hash keys. */
+    private TabletId ownedTablet(ShardPlacement shard) {
+        return owned.get(middle(shard)
+                .multiply(BigInteger.valueOf(owned.size()))
+                .divide(HASH_KEYS)
+                .intValue());
+    }
+
+    private static BigInteger middle(ShardPlacement shard) {
+        return shard.first().add(shard.last()).add(BigInteger.ONE).shiftRight(1);
+    }
+
     void forgetClosedBefore(long millis) {
         shards.values().stream()
                 .filter(shard -> shard.closedMillis() < millis)
@@ -113,19 +171,22 @@ final class ShardPlan {
         return open.size() > Limits.SHARDS_MAX || shards.size() > Limits.SHARDS_KEPT_MAX;
     }
 
-    /** Gives each new shard the tablet with the fewest open ones, and returns all tablets that were ever used. */
+    /**
+     * Gives each new shard an owned tablet, or else the shared one with the fewest open shards. Returns all tablets
+     * that were ever used.
+     */
     List<TabletId> store(List<TabletId> usedBefore) {
-        List<TabletId> ready = new ArrayList<>(CatalogTables.readyTablets(tx));
-        ready.remove(TabletId.CATALOG);
+        List<TabletId> ready = new ArrayList<>(sharedTablets());
         tx.get(CatalogTables.RESOURCES, new Keys.OfResource(stream))
                 .ifPresent(home -> Collections.rotate(ready, -ready.indexOf(home.tablet())));
         Map<TabletId, Integer> load = new TreeMap<>();
         open.values().forEach(shard -> load.merge(shard.tablet(), 1, Integer::sum));
         Set<TabletId> used = new TreeSet<>(usedBefore);
         for (ShardPlacement shard : changed()) {
+            List<TabletId> choices = owned.isEmpty() ? ready : List.of(ownedTablet(shard));
             TabletId tablet = shard.fromLayout() < layout
                     ? shard.tablet()
-                    : Collections.min(ready, Comparator.comparingInt(one -> load.getOrDefault(one, 0)));
+                    : Collections.min(choices, Comparator.comparingInt(one -> load.getOrDefault(one, 0)));
             if (shard.isOpenIn(layout)) {
                 load.merge(tablet, 1, Integer::sum);
                 // Among equals its sibling goes elsewhere.

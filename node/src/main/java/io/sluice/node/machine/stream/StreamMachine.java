@@ -99,6 +99,11 @@ public final class StreamMachine implements KindRules, StreamCommand.Rules<Apply
     }
 
     @Override
+    public Reply spread(StreamCommand.Spread command, ApplyContext context) {
+        return DefinitionRules.spread(command, context);
+    }
+
+    @Override
     public Reply register(StreamCommand.Register command, ApplyContext context) {
         return ConsumerRules.register(command, context);
     }

@@ -9,6 +9,7 @@ import io.sluice.node.machine.part.Journal;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.JournalSummary;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.stream.ShardPosition;
 import io.sluice.node.model.stream.StreamSetting;
 import io.sluice.node.state.DamagedRowException;
 import io.sluice.node.state.Keys;
@@ -121,6 +122,25 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
                         .map(CursorRow::next)
                         .orElse(0L))
                 .toList());
+    }
+
+    @Override
+    public Reply watch(StreamQuery.Watch query, ReadContext context) {
+        return new StreamReply.Readable(query.positions().stream()
+                .filter(position -> !isAtOpenEnd(query.stream(), position, context))
+                .map(ShardPosition::shard)
+                .toList());
+    }
+
+    private boolean isAtOpenEnd(ResourceId stream, ShardPosition position, ReadContext context) {
+        return lag(new StreamQuery.Lag(stream, position.shard(), position.next()), context)
+                        instanceof StreamReply.Lag lag
+                && lag.records() == 0
+                && !context.view()
+                        .get(StreamTables.HOSTED, new Keys.OfResource(stream))
+                        .orElseThrow()
+                        .closed()
+                        .contains(position.shard());
     }
 
     @Override

@@ -5,7 +5,7 @@ import java.util.Arrays;
 
 /** How far a member is on its way into or out of the cluster. */
 public enum MemberState {
-    /** Votes on every tablet. */
+    /** Votes on the catalog, and on every tablet that is placed on it. */
     ACTIVE(1),
     /** Added by an operator; no node with an empty data directory has answered at its address yet. */
     EXPECTED(2),

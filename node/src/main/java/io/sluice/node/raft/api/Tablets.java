@@ -33,6 +33,11 @@ public interface Tablets {
     /** Whether this node leads the tablet and is ready to serve. Cheap enough for every call. */
     boolean leads(TabletId tablet);
 
+    /** False if this node has no replica, or one that is still being filled or is closed. */
+    default boolean follows(TabletId tablet) {
+        return true;
+    }
+
     /**
      * The tablet's format as known to this node's replica, see {@link Format}; {@link Format#FIRST} if it holds none.
      * Never later than the format in force, so every node understands what is written in it.

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.search.Search;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
 import java.util.concurrent.TimeUnit;
@@ -72,5 +73,13 @@ public final class TabletMeters {
 
     public void flushed(long nanos) {
         flush.record(nanos, TimeUnit.NANOSECONDS);
+    }
+
+    public void remove() {
+        Search.in(registry)
+                .name(name -> name.startsWith("sluice.tablet."))
+                .tags(tags)
+                .meters()
+                .forEach(registry::remove);
     }
 }

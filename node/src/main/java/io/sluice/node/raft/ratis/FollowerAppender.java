@@ -18,9 +18,13 @@ import org.jspecify.annotations.Nullable;
 final class FollowerAppender extends GrpcLogAppender {
     private static final long HOLDING_POLL_MILLIS = 5;
 
+    /** Ratis would ask a follower that fetches a snapshot again and again, without a pause. */
+    private static final long SNAPSHOT_POLL_MILLIS = 100;
+
     private final NewVoterFirst order;
     private final CommitNotice notice;
     private final AppendBackoff backoff;
+    private volatile boolean awaitsSnapshot;
 
     FollowerAppender(
             RaftServer.Division server,
@@ -35,6 +39,9 @@ final class FollowerAppender extends GrpcLogAppender {
 
     @Override
     public long getWaitTimeMs() {
+        if (awaitsSnapshot) {
+            return SNAPSHOT_POLL_MILLIS;
+        }
         return order.isHolding()
                 ? HOLDING_POLL_MILLIS
                 : Math.min(super.getWaitTimeMs(), notice.waitMillis(getRaftLog().getLastCommittedIndex()));
@@ -43,7 +50,7 @@ final class FollowerAppender extends GrpcLogAppender {
     /** Ratis would wake the appender for each reply and each commit, mostly with nothing to send. */
     @Override
     public void notifyLogAppender() {
-        if (!notice.hasTimer() || shouldSendAppendEntries()) {
+        if (!awaitsSnapshot && (!notice.hasTimer() || shouldSendAppendEntries())) {
             super.notifyLogAppender();
         }
     }
@@ -68,7 +75,8 @@ final class FollowerAppender extends GrpcLogAppender {
 
     @Override
     public boolean shouldInstallSnapshot(boolean hasSnapshot) {
-        return super.shouldInstallSnapshot(hasSnapshot) && !continuesSnapshot(getFollower());
+        awaitsSnapshot = super.shouldInstallSnapshot(hasSnapshot) && !continuesSnapshot(getFollower());
+        return awaitsSnapshot;
     }
 
     private boolean continuesSnapshot(FollowerInfo follower) {

@@ -5,6 +5,7 @@ import io.sluice.node.command.codec.MessageCodec;
 import io.sluice.node.command.codec.ValueCodec;
 import io.sluice.node.model.catalog.AccessKey;
 import io.sluice.node.model.catalog.Membership;
+import io.sluice.node.model.catalog.Placement;
 import io.sluice.record.v1.AccessKeyRecord;
 import io.sluice.record.v1.ActiveMoveRecord;
 import io.sluice.record.v1.BlockRecord;
@@ -12,6 +13,7 @@ import io.sluice.record.v1.ClusterRecord;
 import io.sluice.record.v1.MembershipRecord;
 import io.sluice.record.v1.NameRecord;
 import io.sluice.record.v1.NodeRecord;
+import io.sluice.record.v1.PlacementRecord;
 import io.sluice.record.v1.SourceLinkRecord;
 import io.sluice.record.v1.TabletRecord;
 
@@ -37,4 +39,6 @@ interface CatalogRowsCodec extends ValueCodec {
     MessageCodec<AccessKey, AccessKeyRecord> accessKey();
 
     MessageCodec<Membership, MembershipRecord> membership();
+
+    MessageCodec<Placement, PlacementRecord> placement();
 }

@@ -4,6 +4,7 @@ import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.AccessKey;
 import io.sluice.node.model.catalog.Membership;
+import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.ProtobufRowCodec;
@@ -66,6 +67,10 @@ public final class CatalogTables {
     public static final Table<Keys.InResource, Long> ID_MASKS =
             new Table<>(TableId.ID_MASKS, Keys.IN_RESOURCE, RowCodec.NUMBER);
 
+    /** Absent in an upgraded cluster until its first change. */
+    public static final Table<Keys.Only, Placement> PLACEMENT =
+            new Table<>(TableId.PLACEMENT, Keys.ONLY, ProtobufRowCodec.of(CODEC.placement()));
+
     public static final List<Table<?, ?>> ALL = List.of(
             CLUSTER,
             NODES,
@@ -79,7 +84,8 @@ public final class CatalogTables {
             ACTIVE_MOVES,
             ACCESS_KEYS,
             MEMBERS,
-            ID_MASKS);
+            ID_MASKS,
+            PLACEMENT);
 
     private CatalogTables() {}
 

@@ -5,8 +5,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Copies, syncs and deletes the directories of closed stores and checkpoints. */
@@ -43,6 +47,21 @@ public final class StoreFiles {
                 Files.copy(file, target.resolve(name));
             }
         }
+    }
+
+    /** The size of the files below a directory; one with several names counts once. */
+    public static long bytes(Path directory) throws IOException {
+        Set<Object> seen = new HashSet<>();
+        long bytes = 0;
+        for (Path each : walk(directory)) {
+            try {
+                BasicFileAttributes file = Files.readAttributes(each, BasicFileAttributes.class);
+                bytes += seen.add(Objects.requireNonNullElse(file.fileKey(), each)) ? file.size() : 0;
+            } catch (NoSuchFileException vanished) {
+                // Deleted since it was listed.
+            }
+        }
+        return bytes;
     }
 
     /** Fsyncs a directory with all that it contains. */

@@ -7,6 +7,7 @@ import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.KnownTablet;
+import io.sluice.node.model.catalog.Placement;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -24,7 +25,13 @@ final class DecoyTabletsTest {
                 IntStream.rangeClosed(0, TABLETS).mapToObj(i -> new KnownTablet(new TabletId(i), true, List.of(), 0));
         KnownTablet notYet = new KnownTablet(new TabletId(TABLETS + 1), false, List.of(), 0);
         return new CatalogReply.Cluster(
-                "c", secret, List.of(), Stream.concat(ready, Stream.of(notYet)).toList(), List.of(), false);
+                "c",
+                secret,
+                List.of(),
+                Stream.concat(ready, Stream.of(notYet)).toList(),
+                List.of(),
+                false,
+                Placement.INITIAL);
     }
 
     private static ResourceName name(int i) {
@@ -66,7 +73,8 @@ final class DecoyTabletsTest {
 
     @Test
     void whereThereIsNoSuchTabletTheCatalogIsAsked() {
-        CatalogReply.Cluster young = new CatalogReply.Cluster("c", "s", List.of(), List.of(), List.of(), false);
+        CatalogReply.Cluster young =
+                new CatalogReply.Cluster("c", "s", List.of(), List.of(), List.of(), false, Placement.INITIAL);
 
         assertThat(DecoyTablets.of(young, name(1))).isEqualTo(TabletId.CATALOG);
     }

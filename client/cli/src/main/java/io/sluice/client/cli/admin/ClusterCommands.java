@@ -11,8 +11,9 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "cluster",
         mixinStandardHelpOptions = true,
-        description = "Finalizes an upgrade.",
-        subcommands = ClusterCommands.Finalize.class)
+        description = "Finalizes an upgrade, and sets replicas and balancing.",
+        subcommands = {ClusterCommands.Finalize.class, PlacementCommands.Replicas.class, PlacementCommands.Balance.class
+        })
 public final class ClusterCommands {
     private ClusterCommands() {}
 

@@ -10,6 +10,7 @@ import io.sluice.client.cli.support.Seconds;
 import java.io.PrintWriter;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -71,12 +72,22 @@ final class NodeProgress {
                     : Optional.of(all.members().stream()
                             .filter(member -> member.nodeId().equals(node))
                             .findFirst()
-                            .map(member ->
-                                    state(member, client.admin().tablets().size()))
+                            .map(member -> stateWithMoves(client, member))
                             .orElse(REMOVED));
         } catch (SluiceException.Unavailable | SluiceException.TimedOut e) {
             return Optional.of("no node of --endpoints answers");
         }
+    }
+
+    /** A new node is done when it has its share of the replicas. */
+    private static String stateWithMoves(SluiceClient client, MemberClient.Member member) {
+        PlacementView placement = PlacementView.read(client, client.admin().cluster());
+        String state = state(member, client.admin().tablets().size());
+        if (state.equals(ACTIVE) && placement.status().settled()) {
+            return ACTIVE;
+        }
+        return (state.equals(ACTIVE) ? "taking its share" : state)
+                + placement.progress().stream().map(line -> "\n  " + line).collect(Collectors.joining());
     }
 
     private static String state(MemberClient.Member member, int tablets) {

@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Progress of a cluster towards being ready. It is ready when it has data tablets, every tablet has a leader, and all
- * nodes, or the required number of them, answer and hold a replica of every tablet.
+ * nodes, or the required number of them, answer and hold their replicas.
  *
  * @param incomplete reachable nodes that lack replicas
  */
@@ -22,13 +22,25 @@ public record Readiness(int nodes, int nodesReachable, List<String> incomplete, 
                         .filter(ClusterInfo.Node::reachable)
                         .count(),
                 cluster.nodes().stream()
-                        .filter(node -> node.reachable() && replicasLacking(node, tablets) > 0)
+                        .filter(node ->
+                                node.reachable() && (replicasLacking(node, tablets) > 0 || isNeeded(node, tablets)))
                         .map(ClusterInfo.Node::nodeId)
                         .toList(),
                 tablets.size(),
                 (int) tablets.stream()
                         .filter(tablet -> !tablet.leaderNodeId().isEmpty())
                         .count());
+    }
+
+    /** After a restore or a replacement, a tablet has fewer than three replicas until other nodes have copied it. */
+    private static boolean isNeeded(ClusterInfo.Node node, List<TabletInfo> tablets) {
+        return tablets.stream()
+                .map(TabletInfo::replicas)
+                .filter(replicas -> !replicas.isEmpty()
+                        && replicas.size()
+                                < Math.min(3, tablets.get(0).replicas().size()))
+                .anyMatch(replicas ->
+                        replicas.stream().noneMatch(replica -> replica.nodeId().equals(node.nodeId())));
     }
 
     /** Number of tablets of which a reachable node has no replica. */

@@ -42,10 +42,12 @@ public final class StatusCommand implements Callable<Integer> {
             ClusterInfo nodes = client.admin().cluster();
             List<TabletInfo> tablets = client.admin().tablets();
             Readiness readiness = Readiness.of(nodes, tablets);
+            PlacementView placement = PlacementView.read(client, nodes);
             out.print(
-                    () -> object(nodes, tablets),
+                    () -> object(nodes, tablets, placement),
                     () -> "cluster " + nodes.clusterId() + aws(nodes) + "\n\n" + nodes(nodes, readiness) + "\n\n"
-                            + tablets(tablets) + advice(readiness) + upgradeAdvice(nodes, tablets) + WITHOUT_EFFECT);
+                            + tablets(tablets) + "\n\n" + placement.text() + advice(readiness)
+                            + upgradeAdvice(nodes, tablets) + WITHOUT_EFFECT);
             return check && !readiness.ready() ? ExitCode.CONDITION : ExitCode.OK;
         });
     }
@@ -144,13 +146,14 @@ public final class StatusCommand implements Callable<Integer> {
         return replica.nodeId() + ":" + (replica.reachable() ? Long.toString(replica.lagEntries()) : "unreachable");
     }
 
-    private static Map<String, Object> object(ClusterInfo cluster, List<TabletInfo> tablets) {
+    private static Map<String, Object> object(ClusterInfo cluster, List<TabletInfo> tablets, PlacementView placement) {
         Map<String, Object> object = new LinkedHashMap<>();
         object.put("cluster_id", cluster.clusterId());
         object.put("aws_access", cluster.awsAccess());
         object.put("ready", Readiness.of(cluster, tablets).ready());
         object.put("nodes", cluster.nodes().stream().map(StatusCommand::object).toList());
         object.put("tablets", tablets.stream().map(StatusCommand::object).toList());
+        object.put("placement", placement.object());
         return object;
     }
 

@@ -1,5 +1,6 @@
 package io.sluice.client.cli.queue;
 
+import io.sluice.client.PlacementClient;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.cli.support.BodyText;
 import io.sluice.client.cli.support.Cluster;
@@ -97,6 +98,9 @@ public final class QueueCommands implements TagCommands.Tagged, Runnable {
                 description = "Attribute with its AWS name, such as VisibilityTimeout=60 or Policy=@FILE; repeatable.")
         private Map<String, String> attributes = new TreeMap<>();
 
+        @Option(names = "--dedicated", description = "Gives it a tablet of its own.")
+        private boolean dedicated;
+
         @Option(names = "--tag", paramLabel = "KEY=VALUE", description = "A tag; repeatable.")
         private Map<String, String> tags = new TreeMap<>();
 
@@ -105,6 +109,9 @@ public final class QueueCommands implements TagCommands.Tagged, Runnable {
             return cluster.run((client, out) -> {
                 if (name.endsWith(".fifo")) {
                     attributes.putIfAbsent("FifoQueue", "true");
+                }
+                if (dedicated) {
+                    tags.put(PlacementClient.DEDICATED_TAG, "true");
                 }
                 String url = client.queues().createQueue(name, BodyText.attributes(attributes), tags);
                 out.print(() -> named(name, url), () -> url);

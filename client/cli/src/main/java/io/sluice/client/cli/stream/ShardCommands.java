@@ -110,4 +110,18 @@ abstract class ShardCommands implements Callable<Integer> {
             streams.reshard(stream, count);
         }
     }
+
+    @Command(
+            name = "spread",
+            mixinStandardHelpOptions = true,
+            description = "Spreads the shards evenly over the tablets. Those that move get new ids.")
+    static final class Spread extends ShardCommands {
+        @Option(names = "--dedicated", paramLabel = "TABLETS", description = "Gives it so many tablets of its own.")
+        private int dedicated;
+
+        @Override
+        void change(StreamClient streams) {
+            streams.spread(stream, dedicated);
+        }
+    }
 }

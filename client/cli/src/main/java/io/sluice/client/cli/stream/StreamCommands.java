@@ -1,5 +1,6 @@
 package io.sluice.client.cli.stream;
 
+import io.sluice.client.PlacementClient;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.StreamInfo;
 import io.sluice.client.cli.support.Cluster;
@@ -37,6 +38,7 @@ import picocli.CommandLine.Spec;
             ShardCommands.Split.class,
             ShardCommands.Merge.class,
             ShardCommands.Reshard.class,
+            ShardCommands.Spread.class,
             DoctorCommand.class,
             StreamCommands.Delete.class,
             StreamCommands.ListAll.class,
@@ -72,12 +74,18 @@ public final class StreamCommands implements TagCommands.Tagged, Runnable {
         @Option(names = "--shards", defaultValue = "1", description = "Number of shards, 1 to 1000 (default: 1).")
         private int shards;
 
+        @Option(names = "--dedicated", paramLabel = "TABLETS", description = "Gives it so many tablets of its own.")
+        private int dedicated;
+
         @Option(names = "--tag", paramLabel = "KEY=VALUE", description = "A tag; repeatable.")
         private Map<String, String> tags = new TreeMap<>();
 
         @Override
         public Integer call() {
             return cluster.run((client, out) -> {
+                if (dedicated != 0) {
+                    tags.put(PlacementClient.DEDICATED_TAG, Integer.toString(dedicated));
+                }
                 client.streams().createStream(name, shards, tags);
                 out.print(() -> Fields.of("name", name, "shards", shards), () -> "created");
             });

@@ -1,5 +1,6 @@
 package io.sluice.client.cli.topic;
 
+import io.sluice.client.PlacementClient;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.TopicInfo;
 import io.sluice.client.cli.support.BodyText;
@@ -78,12 +79,18 @@ public final class TopicCommands implements TagCommands.Tagged, Runnable {
                 description = "Attribute with its AWS name, such as ContentBasedDeduplication=true; repeatable.")
         private Map<String, String> attributes = new TreeMap<>();
 
+        @Option(names = "--dedicated", description = "Gives it a tablet of its own.")
+        private boolean dedicated;
+
         @Option(names = "--tag", paramLabel = "KEY=VALUE", description = "A tag; repeatable.")
         private Map<String, String> tags = new TreeMap<>();
 
         @Override
         public Integer call() throws IOException {
             return cluster.run((client, out) -> {
+                if (dedicated) {
+                    tags.put(PlacementClient.DEDICATED_TAG, "true");
+                }
                 String arn = client.topics().createTopic(name, BodyText.settings(attributes), tags);
                 out.print(() -> Fields.of("name", name, "arn", arn), () -> arn);
             });

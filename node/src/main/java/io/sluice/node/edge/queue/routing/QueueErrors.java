@@ -284,6 +284,7 @@ public final class QueueErrors {
                                 + " has no message that is not delayed.");
             case NO_DEAD_LETTERS -> noDeadLetters(queue);
             case TOO_MANY -> new ApiError(ErrorShape.OVER_LIMIT, "The cluster has no room for more queues.");
+            case LIMIT_REACHED -> new ApiError(ErrorShape.OVER_LIMIT, detail);
             case TOO_MANY_TAGS -> tooManyTags(queue);
             case POLICY_CHANGED ->
                 new ApiError(

@@ -3,9 +3,11 @@ package io.sluice.node.edge.stream.group;
 import io.sluice.api.v1.ConsumeStreamResponse;
 import io.sluice.api.v1.GetRecordsResponse;
 import io.sluice.api.v1.ShardRecords;
+import io.sluice.node.command.StreamQuery;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.model.stream.ShardPosition;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -90,11 +92,25 @@ final class ShardPolls {
                             } else if (!shard.takesRecords() || send(shard, read)) {
                                 change.complete(null);
                             } else {
+                                watchIfRemote(shard.position(), change);
                                 addAfter(change, shard);
                             }
                             resume();
                         },
                         serial);
+    }
+
+    /** If the watch fails, the shard is read again when it has been idle for long enough. */
+    private void watchIfRemote(ShardPosition position, CompletableFuture<Void> change) {
+        long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(2 * IDLE_MILLIS);
+        StreamQuery.Watch watch = new StreamQuery.Watch(stream.id(), List.of(position), IDLE_MILLIS);
+        var unused = services.routing()
+                .maps()
+                .get(stream, deadlineNanos)
+                .thenApply(map -> map.tabletOf(position.shard()))
+                .thenCompose(tablet -> services.local().remote().test(tablet)
+                        ? services.routing().watch(tablet, watch, deadlineNanos).thenRun(() -> change.complete(null))
+                        : change);
     }
 
     private void addAfter(CompletableFuture<Void> change, OwnedShard shard) {

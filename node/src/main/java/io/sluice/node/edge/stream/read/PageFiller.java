@@ -1,6 +1,8 @@
 package io.sluice.node.edge.stream.read;
 
+import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.Query;
+import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.edge.call.ApiCall;
@@ -10,13 +12,20 @@ import io.sluice.node.edge.stream.shard.ShardMap;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamRouting;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.ShardPosition;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Reads the records of one response, a page for each of its shards in turn. They come from this node's replicas, so a
- * backlog does not travel between nodes. The pages share the limits of the response, so the last may not be read.
+ * Reads the records of one response, a page for each of its shards in turn. They come from this node's replicas where
+ * it has any, so a backlog does not travel between nodes. The pages share the limits of the response, so the last may
+ * not be read.
  */
 final class PageFiller {
     private final StreamRouting routing;
@@ -25,6 +34,9 @@ final class PageFiller {
     private final ApiCall call;
     private final ShardMap map;
     private final List<RecordPage> pages;
+    /** The shards on other nodes whose leaders have said that they are worth reading. */
+    private final Set<Integer> readable = ConcurrentHashMap.newKeySet();
+
     private int reached;
     private int count;
     private long bytes;
@@ -60,10 +72,41 @@ final class PageFiller {
         CompletableFuture<Void> change = local.watch()
                 .nextChange(
                         map.stream().id(), pages.stream().map(RecordPage::shard).toList(), waitMillis);
-        return fill(RecordPage::isAhead)
-                .thenCompose(done -> hasNews() ? done() : change.thenCompose(woken -> fill(page -> false)))
+        return Futures.each(watchRemote(0), asked -> asked.thenAccept(this::noteReadable))
+                .thenCompose(asked -> fill(page -> page.isAhead() || readable.contains(page.shard())))
+                .thenCompose(done -> hasNews() ? done() : fillAfter(change, waitMillis))
                 .thenCompose(done -> hasNews() ? done() : fill(page -> true))
                 .whenComplete((done, thrown) -> change.complete(null));
+    }
+
+    private CompletableFuture<Void> fillAfter(CompletableFuture<Void> change, int waitMillis) {
+        List<CompletableFuture<Reply>> watches = watchRemote(waitMillis);
+        for (CompletableFuture<Reply> watch : watches) {
+            var unused = watch.thenAccept(this::noteReadable).thenRun(() -> change.complete(null));
+        }
+        return change.thenCompose(woken -> {
+            watches.forEach(watch -> watch.cancel(false));
+            return fill(page -> readable.contains(page.shard()));
+        });
+    }
+
+    /** One query for each tablet without a replica here. */
+    private List<CompletableFuture<Reply>> watchRemote(int waitMillis) {
+        Map<TabletId, List<ShardPosition>> positions = new TreeMap<>();
+        pages.forEach(page -> positions
+                .computeIfAbsent(tablet(page), any -> new ArrayList<>())
+                .add(new ShardPosition(page.shard(), page.nextRead().from())));
+        return positions.entrySet().stream()
+                .filter(tablet -> local.remote().test(tablet.getKey()))
+                .map(tablet -> routing.watch(
+                        tablet.getKey(),
+                        new StreamQuery.Watch(map.stream().id(), tablet.getValue(), waitMillis),
+                        call.deadlineNanos()))
+                .toList();
+    }
+
+    private void noteReadable(Reply reply) {
+        readable.addAll(((StreamReply.Readable) reply).shards());
     }
 
     private boolean hasNews() {
@@ -99,7 +142,13 @@ final class PageFiller {
         return routing.query(call, tablet(page), page.nextRead())
                 .thenApply(reply -> StreamErrors.expect(
                         StreamReply.Batches.class, reply, map.stream().name()))
-                .thenCompose(batches -> add(page, batches) ? readAtLeader(page) : done());
+                .thenCompose(batches -> add(page, batches) ? readOnAtLeader(page) : done());
+    }
+
+    private CompletableFuture<Void> readOnAtLeader(RecordPage page) {
+        return local.pacer().holds(page.ageMillis())
+                ? local.pacer().turn(bytes, Math.min(BacklogPacer.HELD_MILLIS_MAX, page.spanMillis() / 2))
+                : readAtLeader(page);
     }
 
     /** Returns whether the same replica has more that fits. */

@@ -11,6 +11,7 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.CallIds;
+import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.PolicyCache;
@@ -141,5 +142,22 @@ public final class StreamRouting extends ResourceRouting {
                     maps.forget(stream.id());
                     return StreamErrors.expect(Reply.class, reply, stream.name());
                 });
+    }
+
+    /**
+     * Asks the leader of a tablet which shards are worth reading, and has it wait while there is none. Cancelling the
+     * future ends the wait.
+     */
+    public CompletableFuture<Reply> watch(TabletId tablet, StreamQuery.Watch watch, long deadlineNanos) {
+        return router.query(tablet, watch, deadlineNanos);
+    }
+
+    /** A reshard stops the puts to all shards until every tablet has taken part, so none begins while one is down. */
+    public void requireLeaders() {
+        List<TabletId> down = router.leaderless();
+        if (!down.isEmpty()) {
+            throw new ApiFailure(
+                    ErrorShape.SERVICE_UNAVAILABLE, "Shards cannot change while " + down + " have no leader.");
+        }
     }
 }

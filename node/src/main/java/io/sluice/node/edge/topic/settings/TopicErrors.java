@@ -61,6 +61,7 @@ public final class TopicErrors {
             case DEDUPLICATION_REQUIRED ->
                 invalid("The topic should either have ContentBasedDeduplication enabled or"
                         + " MessageDeduplicationId provided explicitly");
+            case LIMIT_REACHED -> new ApiFailure(ErrorShape.TOPIC_LIMIT_EXCEEDED, rejected.detail());
             case TOO_MANY_TAGS -> tooManyTags();
             case TOO_MANY ->
                 new ApiFailure(ErrorShape.TOPIC_LIMIT_EXCEEDED, "The cluster has no room for more topics.");

@@ -1,0 +1,67 @@
+package io.sluice.node.cluster.placement;
+
+import io.sluice.node.model.Limits;
+import io.sluice.node.model.PeerId;
+import io.sluice.node.model.TabletId;
+import io.sluice.peer.v1.ReplicaReport;
+import io.sluice.peer.v1.StatusResponse;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * A member as the planner sees it. Of one that does not run, only the first three components are known.
+ *
+ * @param zone empty if it has none
+ * @param held the size of each replica on its disk
+ */
+record NodeView(
+        PeerId peer,
+        Health health,
+        boolean leaving,
+        String zone,
+        int replicasMax,
+        Disk disk,
+        Map<TabletId, Long> held) {
+    enum Health {
+        RUNNING,
+        SILENT,
+        /** Silent for so long that its replicas are rebuilt elsewhere. */
+        DEAD
+    }
+
+    record Disk(long bytes, long freeBytes, boolean low) {}
+
+    static NodeView absent(PeerId peer, Health health, boolean leaving) {
+        return new NodeView(peer, health, leaving, "", 0, new Disk(0, 0, false), Map.of());
+    }
+
+    static NodeView running(PeerId peer, boolean leaving, StatusResponse status) {
+        return new NodeView(
+                peer,
+                Health.RUNNING,
+                leaving,
+                status.getZone(),
+                status.getReplicasMax() == 0 ? Limits.TABLETS_MAX : status.getReplicasMax(),
+                new Disk(status.getDiskBytes(), status.getDiskFreeBytes(), status.getDiskLow()),
+                status.getReplicasList().stream()
+                        .collect(Collectors.toMap(
+                                replica -> new TabletId(replica.getTablet()), ReplicaReport::getBytes)));
+    }
+
+    boolean isRunning() {
+        return health == Health.RUNNING;
+    }
+
+    boolean mustBeEmptied() {
+        return leaving || health == Health.DEAD;
+    }
+
+    /** A node without a zone fails alone. */
+    String failureDomain() {
+        return zone.isEmpty() ? "node " + peer : zone;
+    }
+
+    NodeView asLeaving() {
+        return new NodeView(peer, health, true, zone, replicasMax, disk, held);
+    }
+}

@@ -1,0 +1,85 @@
+package io.sluice.node.edge.admin;
+
+import io.grpc.BindableService;
+import io.grpc.ServerServiceDefinition;
+import io.sluice.api.v1.CancelReplicaMoveRequest;
+import io.sluice.api.v1.CancelReplicaMoveResponse;
+import io.sluice.api.v1.DescribePlacementResponse;
+import io.sluice.api.v1.MoveReplicaRequest;
+import io.sluice.api.v1.MoveReplicaResponse;
+import io.sluice.api.v1.PlacementServiceGrpc;
+import io.sluice.api.v1.UpdatePlacementRequest;
+import io.sluice.api.v1.UpdatePlacementResponse;
+import io.sluice.node.cluster.placement.PlacementAdministration;
+import io.sluice.node.cluster.placement.PlacementReport;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.model.PeerId;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Serves PlacementService. */
+public record PlacementEndpoint(PlacementAdministration administration, AdminBinder binder) implements BindableService {
+    @Override
+    public ServerServiceDefinition bindService() {
+        var service = ServerServiceDefinition.builder(PlacementServiceGrpc.getServiceDescriptor());
+        binder.unary(
+                service,
+                PlacementServiceGrpc.getDescribePlacementMethod(),
+                (call, request) -> administration.describe(call.deadlineNanos()).thenApply(PlacementEndpoint::shown));
+        binder.unary(service, PlacementServiceGrpc.getUpdatePlacementMethod(), this::update);
+        binder.unary(service, PlacementServiceGrpc.getMoveReplicaMethod(), this::move);
+        binder.unary(service, PlacementServiceGrpc.getCancelReplicaMoveMethod(), this::cancel);
+        return service.build();
+    }
+
+    private CompletableFuture<UpdatePlacementResponse> update(ApiCall call, UpdatePlacementRequest request) {
+        return administration
+                .update(
+                        request.hasReplicas() ? Optional.of(request.getReplicas()) : Optional.empty(),
+                        request.hasBalancing() ? Optional.of(request.getBalancing()) : Optional.empty(),
+                        call.deadlineNanos())
+                .thenApply(done -> UpdatePlacementResponse.getDefaultInstance());
+    }
+
+    private CompletableFuture<MoveReplicaResponse> move(ApiCall call, MoveReplicaRequest request) {
+        return administration
+                .move(
+                        AdminBinder.tablet(request.getTabletId()).orThrow(),
+                        AdminBinder.node(request.getFromNodeId()).orThrow(),
+                        AdminBinder.node(request.getToNodeId()).orThrow(),
+                        call.deadlineNanos())
+                .thenApply(done -> MoveReplicaResponse.getDefaultInstance());
+    }
+
+    private CompletableFuture<CancelReplicaMoveResponse> cancel(ApiCall call, CancelReplicaMoveRequest request) {
+        return administration
+                .cancel(AdminBinder.tablet(request.getTabletId()).orThrow(), call.deadlineNanos())
+                .thenApply(done -> CancelReplicaMoveResponse.getDefaultInstance());
+    }
+
+    private static DescribePlacementResponse shown(PlacementReport report) {
+        DescribePlacementResponse.Builder response = DescribePlacementResponse.newBuilder()
+                .setReplicas(report.placement().replicas())
+                .setBalancing(!report.placement().balancingPaused())
+                .setSettled(report.settled())
+                .addAllWarnings(report.warnings())
+                .putAllZones(report.zones());
+        report.placement()
+                .dedicated()
+                .forEach(one -> response.putOwners(one.tablet().value(), one.label()));
+        for (PlacementReport.Move move : report.moves()) {
+            response.addMovesBuilder()
+                    .setTabletId(move.set().tablet().value())
+                    .setFromNodeId(name(move.set().outgoing()))
+                    .setToNodeId(name(move.set().incoming()))
+                    .setCopiedBytes(move.copiedBytes())
+                    .setTotalBytes(move.totalBytes())
+                    .setState(move.state());
+        }
+        return response.build();
+    }
+
+    private static String name(Optional<PeerId> peer) {
+        return peer.map(one -> one.node().value()).orElse("");
+    }
+}

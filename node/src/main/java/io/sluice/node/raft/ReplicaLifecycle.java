@@ -1,0 +1,122 @@
+package io.sluice.node.raft;
+
+import io.sluice.node.model.NodeId;
+import io.sluice.node.model.PeerId;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.api.ProposeFailure;
+import io.sluice.node.raft.api.RaftConfig;
+import io.sluice.node.raft.api.RaftPeers;
+import io.sluice.node.raft.propose.Failures;
+import io.sluice.node.raft.propose.LogSubmit;
+import io.sluice.node.raft.ratis.GroupIds;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.protocol.GroupManagementRequest;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.exceptions.AlreadyExistsException;
+import org.apache.ratis.server.RaftServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Creates, reopens and deletes the replicas of a running node. For one thread at a time. */
+public final class ReplicaLifecycle {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaLifecycle.class);
+
+    private final RaftConfig config;
+    private final GroupIds groups;
+    private final RaftServer server;
+    private final LogSubmit submit;
+    private final Map<TabletId, HostedTablet> hosted;
+    private final Set<RaftGroupId> creating;
+
+    ReplicaLifecycle(
+            RaftConfig config,
+            RaftServer server,
+            LogSubmit submit,
+            Map<TabletId, HostedTablet> hosted,
+            Set<RaftGroupId> creating) {
+        this.config = config;
+        this.groups = new GroupIds(config.clusterId());
+        this.server = server;
+        this.submit = submit;
+        this.hosted = hosted;
+        this.creating = creating;
+    }
+
+    CompletableFuture<Void> create(TabletId tablet, List<NodeId> members) {
+        RaftPeers peers = config.peers().get();
+        try {
+            ReplicaFolders.restoreVote(config, tablet);
+            List<PeerId> voters =
+                    members.stream().map(node -> peers.find(node).orElseThrow()).toList();
+            // Without formatting, which fails if an interrupted attempt has left its folder.
+            GroupManagementRequest request = GroupManagementRequest.newAdd(
+                    submit.clientId(), server.getId(), submit.nextCallId(), groups.group(tablet, voters, peers), false);
+            creating.add(groups.of(tablet));
+            return server.groupManagementAsync(request).handle(Failures::cause).thenAccept(cause -> {
+                creating.remove(groups.of(tablet));
+                if (cause != null && !(cause instanceof AlreadyExistsException)) {
+                    LOG.error("cannot create a replica tablet={}", tablet, cause);
+                    throw notCreated(tablet, cause);
+                }
+                sync(tablet);
+            });
+        } catch (IOException | RuntimeException e) {
+            return CompletableFuture.failedFuture(notCreated(tablet, e));
+        }
+    }
+
+    /** Ratis closes a replica that finds itself without a vote, also one that is about to get it. */
+    public boolean isClosed(TabletId tablet) {
+        HostedTablet replica = hosted.get(tablet);
+        return replica != null
+                && replica.isClosed()
+                && server.getLifeCycleState().isRunning();
+    }
+
+    /** Blocks. */
+    public void reopen(TabletId tablet) {
+        close(tablet);
+        create(tablet, List.of()).join();
+    }
+
+    /** Blocks. The replica counts as held until {@code freed} has run. */
+    public void delete(TabletId tablet, Runnable freed) throws IOException {
+        close(tablet);
+        ReplicaFolders.delete(config, tablet);
+        freed.run();
+        hosted.remove(tablet);
+    }
+
+    public Path folder(TabletId tablet) {
+        return ReplicaFolders.folder(config, tablet);
+    }
+
+    private void close(TabletId tablet) {
+        HostedTablet replica = Objects.requireNonNull(hosted.get(tablet));
+        replica.retire();
+        if (replica.stateMachine().division() != null) {
+            server.groupManagementAsync(GroupManagementRequest.newRemove(
+                            submit.clientId(), server.getId(), submit.nextCallId(), replica.group(), false, false))
+                    .join();
+        }
+        replica.release();
+    }
+
+    private void sync(TabletId tablet) {
+        try {
+            ReplicaFolders.sync(config, tablet);
+        } catch (IOException e) {
+            throw notCreated(tablet, e);
+        }
+    }
+
+    private static ProposeFailure notCreated(TabletId tablet, Throwable cause) {
+        return ProposeFailure.unknown("cannot create a replica of " + tablet + ": " + Failures.text(cause));
+    }
+}

@@ -1,0 +1,174 @@
+package io.sluice.node.cluster.placement;
+
+import static io.sluice.node.cluster.placement.SimulatedNodes.peer;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.sluice.node.model.PeerId;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.Membership;
+import io.sluice.node.model.catalog.Placement;
+import io.sluice.node.model.catalog.ReplicaSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+final class PlannerTest {
+    private static final TabletId FIRST = new TabletId(1);
+
+    @Test
+    void newNodesTakeTheirShareWithTheFewestMoves() {
+        SimulatedNodes nodes = new SimulatedNodes(5, "", "", "", "", "");
+        assertThat(nodes.settle()).isEqualTo(6);
+        assertThat(nodes.counts()).containsOnly(3);
+    }
+
+    @Test
+    void aSilentNodeStopsBalancingAndADeadOneIsReplaced() {
+        SimulatedNodes nodes = new SimulatedNodes(4, "", "", "", "");
+        nodes.health.put(peer(1), NodeView.Health.SILENT);
+        assertThat(nodes.settle()).isZero();
+        nodes.health.put(peer(1), NodeView.Health.DEAD);
+        assertThat(nodes.settle()).isEqualTo(4);
+        assertThat(nodes.counts()).containsExactly(0, 4, 4, 4);
+    }
+
+    @Test
+    void aTabletWithoutAMajorityIsLeftAloneAndReported() {
+        SimulatedNodes nodes = new SimulatedNodes(1, "", "", "", "", "");
+        nodes.health.put(peer(1), NodeView.Health.DEAD);
+        nodes.health.put(peer(2), NodeView.Health.DEAD);
+        assertThat(nodes.settle()).isZero();
+        assertThat(PlacementReport.of(nodes.layout(), false).warnings())
+                .containsExactly("t1 has no running majority among [n1, n2, n3]");
+        assertThatThrownBy(() -> changes(nodes).checkRemoval(peer(1))).hasMessageContaining("no running majority");
+    }
+
+    @Test
+    void aMoveToADeadNodeIsCancelled() {
+        SimulatedNodes nodes = new SimulatedNodes(1, "", "", "", "");
+        nodes.placement = changes(nodes).move(FIRST, peer(1).node(), peer(4).node());
+        nodes.health.put(peer(4), NodeView.Health.SILENT);
+        assertThat(PlacementReport.of(nodes.layout(), false).moves().get(0).state())
+                .isEqualTo("waits for n4, which does not answer");
+        nodes.health.put(peer(4), NodeView.Health.DEAD);
+        nodes.settle();
+        assertThat(nodes.counts()).containsExactly(1, 1, 1, 0);
+    }
+
+    @Test
+    void aFullDiskIsRelievedOnlyWhereThereIsRoom() {
+        SimulatedNodes nodes = new SimulatedNodes(1, "", "", "", "");
+        nodes.sizes.put(FIRST, 300L);
+        nodes.otherBytes.putAll(Map.of(peer(1), 550L, peer(4), 450L));
+        assertThat(nodes.settle()).isZero();
+        nodes.otherBytes.put(peer(4), 350L);
+        nodes.settle();
+        assertThat(nodes.counts()).containsExactly(0, 1, 1, 1);
+    }
+
+    @Test
+    void whatDoesNotFitIsRefusedWithTheReason() {
+        SimulatedNodes nodes = new SimulatedNodes(2, "", "", "", "");
+        nodes.sizes.putAll(Map.of(FIRST, 300L, new TabletId(2), 300L));
+        changes(nodes).checkRemoval(peer(1));
+        nodes.otherBytes.put(peer(4), 400L);
+        assertThatThrownBy(() -> changes(nodes).checkRemoval(peer(1)))
+                .hasMessage("no node can take a replica of t2: the disk of n4 has no room");
+        assertThatThrownBy(() -> changes(nodes).update(Optional.of(5), Optional.empty()))
+                .hasMessageContaining("has no room");
+        assertThatThrownBy(() -> changes(nodes).move(FIRST, peer(1).node(), peer(2).node()))
+                .hasMessage("n2 has a replica of t1 already");
+        nodes.replicasMax = 3;
+        assertThatThrownBy(() -> changes(nodes).addTablets(3, 1, true))
+                .hasMessageContaining("the memory of n1 allows only 3 replicas");
+    }
+
+    @Test
+    void everySeededHistoryOfFailuresEndsSettled() {
+        for (int seed = 0; seed < 150; seed++) {
+            Random random = new Random(seed);
+            int zoneCount = random.nextInt(5);
+            Supplier<String> zone = () -> zoneCount == 0 ? "" : "z" + random.nextInt(zoneCount);
+            SimulatedNodes nodes =
+                    new SimulatedNodes(1 + random.nextInt(10), zone.get(), zone.get(), zone.get(), zone.get());
+            boolean large = random.nextBoolean();
+            nodes.placement.sets().forEach(set -> nodes.sizes.put(set.tablet(), 1L + random.nextInt(large ? 80 : 4)));
+            for (int event = 0; event < 60; event++) {
+                disturb(nodes, random, zone);
+                checkPlan(nodes.layout(), Planner.plan(nodes.layout()));
+                nodes.step(move -> random.nextBoolean());
+            }
+            nodes.health.replaceAll((peer, any) -> NodeView.Health.RUNNING);
+            nodes.step(move -> true);
+            nodes.settle();
+            checkSettled(nodes, zoneCount == 0 && !large, "seed " + seed);
+        }
+    }
+
+    @Test
+    void theChecksCatchAForcedMoveAndAnUnevenCluster() {
+        SimulatedNodes nodes = new SimulatedNodes(4, "", "", "", "");
+        assertThatThrownBy(() -> checkSettled(nodes, true, "uneven")).isInstanceOf(AssertionError.class);
+        Placement forced = changes(nodes).move(FIRST, peer(1).node(), peer(4).node());
+        nodes.health.put(peer(1), NodeView.Health.DEAD);
+        nodes.health.put(peer(2), NodeView.Health.DEAD);
+        assertThatThrownBy(() -> checkPlan(nodes.layout(), forced)).isInstanceOf(AssertionError.class);
+    }
+
+    private static void disturb(SimulatedNodes nodes, Random random, Supplier<String> zone) {
+        PeerId peer = List.copyOf(nodes.health.keySet()).get(random.nextInt(nodes.health.size()));
+        int kind = random.nextInt(16);
+        if (kind < 2 && nodes.health.size() < Membership.MEMBERS_MAX) {
+            nodes.add(zone.get());
+        } else if (kind == 2 && nodes.layout().stayingNodes() > 1) {
+            nodes.leaving.add(peer);
+        } else if (kind == 3) {
+            nodes.placement = nodes.placement.withSettings(random.nextBoolean() ? 3 : 5, false);
+        } else if (kind < 7) {
+            nodes.health.put(peer, random.nextBoolean() ? NodeView.Health.SILENT : NodeView.Health.DEAD);
+        } else {
+            nodes.health.put(peer, NodeView.Health.RUNNING);
+        }
+    }
+
+    private static void checkPlan(Layout before, Placement after) {
+        assertThat(after.moves().stream().flatMap(move -> move.incoming().stream()))
+                .doesNotHaveDuplicates();
+        for (ReplicaSet move : after.moves()) {
+            if (!move.isCancelled() && !before.placement().sets().contains(move)) {
+                assertThat(List.of(move.voters(), move.target())).allMatch(before::hasMajority);
+                assertThat(move.target().stream().filter(peer -> !move.voters().contains(peer)))
+                        .hasSizeLessThan(2);
+            }
+        }
+    }
+
+    private static void checkSettled(SimulatedNodes nodes, boolean even, String name) {
+        Layout layout = nodes.layout();
+        assertThat(layout.nodes()).as(name).noneMatch(NodeView::leaving);
+        long zones =
+                layout.nodes().stream().map(NodeView::failureDomain).distinct().count();
+        for (ReplicaSet set : nodes.placement.sets()) {
+            assertThat(set.voters()).as(name).hasSize(Math.min(nodes.placement.replicas(), nodes.health.size()));
+            assertThat(set.voters().stream()
+                            .map(peer -> layout.node(peer).failureDomain())
+                            .distinct())
+                    .as(name)
+                    .hasSize((int) Math.min(zones, set.voters().size()));
+        }
+        if (even) {
+            assertThat(Collections.max(nodes.counts()) - Collections.min(nodes.counts()))
+                    .as(name)
+                    .isLessThan(2);
+        }
+    }
+
+    private static PlacementChanges changes(SimulatedNodes nodes) {
+        return new PlacementChanges(nodes.layout());
+    }
+}
