@@ -22,6 +22,7 @@
     <module>proto</module>
     <module>proto/internal</module>
     <module>proto/codegen</module>
+    <module>client/object-store</module>
     <module>node</module>
     <module>client</module>
     <module>client/cli</module>
@@ -71,6 +72,7 @@
     <archunit.version>1.5.0</archunit.version>
     <greenmail.version>2.1.13</greenmail.version>
     <awssdk.version>2.42.28</awssdk.version>
+    <tink.version>1.24.0</tink.version>
     <rabbitmq.version>5.37.1</rabbitmq.version>
     <nats.version>2.26.2</nats.version>
     <kafka.version>4.4.0</kafka.version>
@@ -167,6 +169,16 @@
       <dependency>
         <groupId>io.sluice</groupId>
         <artifactId>sluice-proto-internal</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.crypto.tink</groupId>
+        <artifactId>tink</artifactId>
+        <version>${tink.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sluice</groupId>
+        <artifactId>sluice-object-store</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

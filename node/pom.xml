@@ -113,9 +113,12 @@
       <artifactId>protobuf-java</artifactId>
     </dependency>
     <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>http-auth-aws</artifactId>
-      <scope>test</scope>
+      <groupId>io.sluice</groupId>
+      <artifactId>sluice-object-store</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.crypto.tink</groupId>
+      <artifactId>tink</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.protobuf</groupId>

@@ -329,6 +329,26 @@ tls:
   # How often the node checks these files for changes, 100ms to 1d.
   checkInterval: 10s
 
+encryption:
+  # File with the keys that encrypt messages and records on disk, the same on every node: 32 random bytes in base64 on
+  # each line. It is read again every second. Encryption begins with `sluice encryption activate`.
+  keyFile: ""
+
+tier:
+  # Where streams with a local-retention keep their older records, the same on every node: s3://BUCKET/PREFIX, or the
+  # absolute path of a directory that all nodes share. Credentials and region come from AWS's default chains.
+  location: ""
+
+  # URL of a server that is compatible with S3. Empty: AWS_ENDPOINT_URL_S3, or else AWS.
+  s3Endpoint: ""
+
+  # How long objects stay after their records have expired or were deleted, 1s to 3650d. Backups refer to the objects,
+  # so it should be at least as long as you keep backups.
+  deleteDelay: 7d
+
+  # After a restore: the ids of former clusters that are gone for good, so that this one may delete their objects.
+  adoptedClusters: []
+
 logging:
   # text: one readable line per event. json: one JSON object per line, for log collectors. Logs go to standard output.
   format: text

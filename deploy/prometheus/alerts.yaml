@@ -204,3 +204,25 @@ groups:
         annotations:
           summary: "{{ $value }} tablets lack a replica"
           runbook: deploy/runbooks/SluiceUnderReplicated.md
+      - alert: SluiceTierBehind
+        expr: sluice_tier_overdue_seconds{job="sluice"} > 300 or sluice_tier_waiting_bytes{job="sluice"} > 10e9
+          or increase(sluice_tier_requests_total{job="sluice",operation="put",outcome="failed"}[5m]) > 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} does not get its records into the tier"
+          runbook: deploy/runbooks/SluiceTierBehind.md
+      - alert: SluiceTierUnreadable
+        expr: increase(sluice_tier_requests_total{job="sluice",operation="get",outcome="failed"}[5m]) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} cannot read tiered records"
+          runbook: deploy/runbooks/SluiceTierUnreadable.md
+      - alert: SluiceKeyFileBad
+        expr: sluice_encryption_file_bad{job="sluice"} == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The key file of {{ $labels.node }} is unreadable or lacks a key"
+          runbook: deploy/runbooks/SluiceKeyFileBad.md

@@ -13,13 +13,14 @@ import { badge, buttons, card, empty, heading, link, loadBar, loaded, notice, ta
 let addresses = [];
 
 export async function readCluster() {
-  const [{ nodes }, { tablets }, placement] = await Promise.all([
+  const [{ nodes }, { tablets }, placement, { keys }] = await Promise.all([
     call('Admin/ListNodes', {}),
     call('Admin/ListTablets', {}),
     call('Placement/DescribePlacement', {}),
+    call('Encryption/ListEncryptionKeys', {}),
   ]);
   addresses = nodes.map((node) => node.httpAddress);
-  return { nodes, tablets, placement };
+  return { nodes, tablets, placement, keys };
 }
 
 /** Links to this view on the other nodes. */
@@ -56,7 +57,7 @@ export function health({ data, error }, evenIfGood) {
 export function Cluster({ cluster }) {
   return [
     heading('Cluster'),
-    loaded(cluster, ({ nodes, tablets, placement }) => [
+    loaded(cluster, ({ nodes, tablets, placement, keys }) => [
       placement.warnings.map((warning) => notice('warn', warning)),
       card('Nodes', nodeTable(nodes, placement.zones)),
       placement.moves.length > 0 && card('Moves', moveTable(placement.moves)),
@@ -90,6 +91,14 @@ export function Cluster({ cluster }) {
               }),
             ),
         }),
+      ),
+      card(
+        'Encryption at rest',
+        table(
+          keys.filter((key) => key.state !== 'unused'),
+          { Key: (key) => key.keyId, State: (key) => key.state, 'Missing on': (key) => key.missingOn.join(', ') },
+          empty('Nothing on disk is encrypted, whatever queues and streams say.', 'encryption activate'),
+        ),
       ),
       card(
         'Backups',

@@ -33,6 +33,7 @@ public final class SluiceClient implements AutoCloseable {
     private final DeadLetterClient deadLetters;
     private final AdminClient admin;
     private final MemberClient members;
+    private final EncryptionClient encryption;
     private final PlacementClient placement;
     private final AccessKeyClient keys;
 
@@ -48,6 +49,7 @@ public final class SluiceClient implements AutoCloseable {
         this.delivery = new DeliveryClient(calls);
         this.deadLetters = new DeadLetterClient(calls);
         this.members = new MemberClient(calls);
+        this.encryption = new EncryptionClient(calls);
         this.placement = new PlacementClient(calls);
         this.admin = new AdminClient(transport, config);
         this.keys = new AccessKeyClient(transport, config);
@@ -118,6 +120,11 @@ public final class SluiceClient implements AutoCloseable {
     /** Which nodes hold each tablet. */
     public PlacementClient placement() {
         return placement;
+    }
+
+    /** The keys of encryption at rest. */
+    public EncryptionClient encryption() {
+        return encryption;
     }
 
     /** Fails calls in progress with {@link SluiceException.Closed} and closes all connections. */

@@ -105,7 +105,8 @@ public final class StreamClient {
                 found.getStreamModeDetails().getStreamMode().equals("ON_DEMAND"),
                 found.getMaxRecordSizeInKiB(),
                 found.getRateLimits(),
-                found.getPermanentIterators());
+                found.getPermanentIterators(),
+                Duration.ofSeconds(found.getLocalRetentionSeconds()));
     }
 
     /** The open shards, and the closed ones whose records have not expired. */
@@ -208,6 +209,14 @@ public final class StreamClient {
     /** Whether shards have the write and read limits of Kinesis. */
     public void setRateLimits(String stream, boolean on) {
         update(stream, UpdateStreamOptionsRequest.newBuilder().setRateLimits(on));
+    }
+
+    /** Records move to the cluster's tier after this time. Zero keeps new ones on the nodes. */
+    public void setLocalRetention(String stream, Duration retention) {
+        if (retention.getNano() != 0) {
+            throw new IllegalArgumentException("the local retention is in whole seconds");
+        }
+        update(stream, UpdateStreamOptionsRequest.newBuilder().setLocalRetentionSeconds(retention.toSeconds()));
     }
 
     /** Whether iterators stay valid after five minutes. */

@@ -3,7 +3,7 @@ package io.sluice.client;
 import java.time.Duration;
 import java.time.Instant;
 
-/** The settings of a stream; its status is ACTIVE or UPDATING. */
+/** The settings of a stream; its status is ACTIVE or UPDATING. The local retention is zero unless it is tiered. */
 public record StreamInfo(
         String name,
         String arn,
@@ -14,7 +14,34 @@ public record StreamInfo(
         boolean onDemand,
         int recordKibMax,
         boolean rateLimits,
-        boolean permanentIterators) {
+        boolean permanentIterators,
+        Duration localRetention) {
     /** The retention period of a stream that keeps its records for ever. */
     public static final Duration UNLIMITED = Duration.ofHours(Integer.MAX_VALUE);
+
+    /** A stream that is not tiered. */
+    public StreamInfo(
+            String name,
+            String arn,
+            String status,
+            int shards,
+            Duration retention,
+            Instant created,
+            boolean onDemand,
+            int recordKibMax,
+            boolean rateLimits,
+            boolean permanentIterators) {
+        this(
+                name,
+                arn,
+                status,
+                shards,
+                retention,
+                created,
+                onDemand,
+                recordKibMax,
+                rateLimits,
+                permanentIterators,
+                Duration.ZERO);
+    }
 }

@@ -76,4 +76,26 @@ public final class S3Server implements AutoCloseable {
     public void close() {
         process.destroyForcibly().onExit().join();
     }
+
+    /** Lets the server stand still meanwhile, with its connections open. */
+    public void whileFrozen(Runnable during) {
+        Commands.run("kill", "-STOP", Long.toString(process.pid()));
+        try {
+            during.run();
+        } finally {
+            Commands.run("kill", "-CONT", Long.toString(process.pid()));
+        }
+    }
+
+    /** The sizes of the objects in the bucket, by AWS's command line. */
+    public List<Long> objectSizes(Map<String, String> environment) {
+        ProcessBuilder list =
+                new ProcessBuilder("aws", "--endpoint-url", url, "s3", "ls", "--recursive", "s3://backups");
+        list.environment().putAll(environment);
+        return Commands.attempt(list)
+                .output()
+                .lines()
+                .map(line -> Long.valueOf(line.split(" +", 4)[2]))
+                .toList();
+    }
 }

@@ -1,11 +1,13 @@
 package io.sluice.node.app;
 
+import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sluice.node.app.config.NodeConfig;
+import io.sluice.node.app.config.TierSettings;
 import io.sluice.node.app.meters.MemoryMeters;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.routing.NearestReplicas;
@@ -19,6 +21,7 @@ import io.sluice.node.edge.admin.AdminBinder;
 import io.sluice.node.edge.admin.AdminEndpoint;
 import io.sluice.node.edge.admin.BackupEndpoint;
 import io.sluice.node.edge.admin.ClusterEndpoint;
+import io.sluice.node.edge.admin.EncryptionEndpoint;
 import io.sluice.node.edge.admin.PlacementEndpoint;
 import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.call.Authenticator;
@@ -53,6 +56,10 @@ import io.sluice.node.edge.wire.Proxies;
 import io.sluice.node.edge.wire.WireEndpoint;
 import io.sluice.node.edge.wire.shape.Models;
 import io.sluice.node.edge.wire.shape.ServiceModel;
+import io.sluice.node.leader.stream.tier.MeteredStore;
+import io.sluice.node.leader.stream.tier.TabletTier;
+import io.sluice.node.leader.stream.tier.TierDuty;
+import io.sluice.node.leader.stream.tier.TierReader;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.Processors;
 import io.sluice.node.raft.api.ProposeFailure;
@@ -62,6 +69,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -112,7 +120,8 @@ final class ApiServers {
                 parts,
                 deliveries(parts, edge, running, access, providers, http),
                 config.edge().showAddedAttributes());
-        StreamEndpoint streams = streams(parts, running, meters, tasks, shutdown);
+        StreamEndpoint streams =
+                streams(parts, running, tier(config.tier(), running, meters, tasks, shutdown), meters, tasks, shutdown);
         GroupEndpoint groups = streams.groups(running.members().self(), QueueRouting.POLICIES, meters);
         ItemEndpoint items = new ItemEndpoint(parts);
         IdentityEndpoint identity = new IdentityEndpoint(parts);
@@ -257,9 +266,40 @@ final class ApiServers {
         return delivery;
     }
 
+    private static TierReader tier(
+            TierSettings settings,
+            ReplicationServices.Running running,
+            MeterRegistry meters,
+            PeriodicTasks tasks,
+            ShutdownSequence shutdown) {
+        MeteredStore store = new MeteredStore(settings.openStore(), meters);
+        shutdown.add("tier", store::close);
+        TierDuty duty = new TierDuty(
+                running.members().self(),
+                () -> Sets.intersection(
+                        running.statusPoll().latest().keySet(),
+                        Set.copyOf(running.members().voters())),
+                running.tablets(),
+                store,
+                new TabletTier.Policy(
+                        running.logEnds().clusterId(),
+                        settings.adoptedClusters(),
+                        settings.deleteDelay().toMillis()));
+        duty.measure(meters);
+        if (store.isConfigured()) {
+            tasks.every(TierDuty.ROUND_MILLIS, "tier-survey", duty::survey);
+            tasks.every(TierDuty.ROUND_MILLIS, "tier-transfer", duty::transfer);
+        }
+        ExecutorService readers =
+                Executors.newFixedThreadPool(TierReader.THREADS, new DefaultThreadFactory("tier-reader", true));
+        shutdown.add("tier-readers", readers::shutdownNow);
+        return new TierReader(store, readers);
+    }
+
     private static StreamEndpoint streams(
             ServiceParts parts,
             ReplicationServices.Running running,
+            TierReader tier,
             MeterRegistry meters,
             PeriodicTasks tasks,
             ShutdownSequence shutdown) {
@@ -273,7 +313,8 @@ final class ApiServers {
                 tablets::answered,
                 running.shardWatch()::nextChange,
                 readers(shutdown),
-                pacer);
+                pacer,
+                tier);
         ShardScaler scaler = new ShardScaler(parts.router(), local, parts.clockMillis());
         tasks.every(ShardScaler.ROUND_MILLIS, "shard-scaler", () -> {
             if (tablets.leads(TabletId.CATALOG)) {
@@ -334,6 +375,8 @@ final class ApiServers {
                 new AccessKeyOperations(running.router(), parts.ids(), access.seal(), new SecureRandom());
         return List.of(
                 new AdminEndpoint(running.administration(), parts.ids(), binder, access.mode(), keys),
+                new EncryptionEndpoint(
+                        running.members(), running.memberAdministration(), running.statusPoll(), binder, executor),
                 new PlacementEndpoint(running.placement(), binder),
                 new ClusterEndpoint(running.memberAdministration(), running.placement(), binder, executor),
                 new BackupEndpoint(

@@ -15,9 +15,12 @@ import io.sluice.node.app.tls.TlsException;
 import io.sluice.node.cluster.Formation;
 import io.sluice.node.cluster.peer.FormerMembers;
 import io.sluice.node.cluster.peer.Members;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.EdgeServer;
 import io.sluice.node.edge.EdgeTls;
+import io.sluice.node.edge.encryption.NodeKeys;
 import io.sluice.node.model.LaterFormatException;
+import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.storage.file.StoreFailure;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -84,6 +87,7 @@ final class Node {
         NodeTls tls = certificates(bindAddress());
         DataDir dataDir = DataDir.open(config.dataDir(), config.nodeId());
         shutdown.add("data-dir", dataDir::close);
+        NodeKeys keys = loadKeys(dataDir);
         registry.config().commonTags("node", config.nodeId().value()).meterFilter(new Histograms());
         Gauge.builder("sluice.node.ready", readiness, answer -> answer.reasons().isEmpty() ? 1 : 0)
                 .description("1 while the node is ready for work; /readyz tells why it is not")
@@ -100,9 +104,19 @@ final class Node {
             Formation.foundAlone(dataDir.path(), config.nodeId());
         }
         ReplicationServices replication = new ReplicationServices(
-                config, members, formerMembers, tls.peers(), dataDir.path(), version, registry, fatal, shutdown);
+                config,
+                members,
+                formerMembers,
+                tls.peers(),
+                dataDir.path(),
+                keys::addTo,
+                version,
+                registry,
+                fatal,
+                shutdown);
         readiness.startWaitsFor(replication::waitsFor);
         ReplicationServices.Running running = replication.start();
+        watchKeys(keys, running);
         readiness.require(running.serving()::obstacle);
         readiness.note(running.disks()::notice);
         readiness.note(formerMembers::notice);
@@ -210,5 +224,36 @@ final class Node {
                 .addKeyValue("dataDir", dataDir.path().toAbsolutePath())
                 .addKeyValue("tookMillis", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began))
                 .log("node started");
+    }
+
+    private NodeKeys loadKeys(DataDir dataDir) throws StartException {
+        try {
+            return new NodeKeys(config.encryption().path(), dataDir.path());
+        } catch (IOException e) {
+            throw new StartException(ExitCode.CONFIG, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** A restored node learns only from its catalog which keys it needs. */
+    private void watchKeys(NodeKeys keys, ReplicationServices.Running running) throws StartException {
+        Supplier<EncryptionKeys> recorded = () -> running.catalog()
+                .cluster()
+                .map(CatalogReply.Cluster::encryptionKeys)
+                .orElse(EncryptionKeys.NONE);
+        try {
+            keys.follow(recorded.get());
+        } catch (IOException e) {
+            throw new StartException(ExitCode.CONFIG, String.valueOf(e.getMessage()), e);
+        }
+        keys.measure(registry);
+        readiness.note(keys::notice);
+        running.tasks().every(NodeKeys.RELOAD_MILLIS, "encryption-keys", () -> {
+            keys.reload();
+            try {
+                keys.follow(recorded.get());
+            } catch (IOException e) {
+                fatal.broken("cannot use the cluster's encryption keys", e);
+            }
+        });
     }
 }

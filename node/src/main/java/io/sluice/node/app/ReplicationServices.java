@@ -70,6 +70,7 @@ import io.sluice.node.raft.api.Tablets;
 import io.sluice.node.state.StateDigest;
 import io.sluice.node.storage.SegmentTransfer;
 import io.sluice.node.storage.StoreEngine;
+import io.sluice.peer.v1.StatusResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -81,6 +82,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -145,6 +147,7 @@ final class ReplicationServices {
             FormerMembers formerMembers,
             Optional<PeerTls> tls,
             Path dataDir,
+            Consumer<StatusResponse.Builder> keys,
             String version,
             MeterRegistry meters,
             Fatal fatal,
@@ -154,7 +157,7 @@ final class ReplicationServices {
         this.formerMembers = formerMembers;
         this.tls = tls;
         this.dataDir = dataDir;
-        this.disk = new DiskStatus(dataDir, config.cluster().zone(), new LastBackup(dataDir, meters));
+        this.disk = new DiskStatus(dataDir, config.cluster().zone(), keys, new LastBackup(dataDir, meters));
         this.copies = new CopyPolicy(
                 members,
                 () -> catalogLater.join().placement(),
@@ -174,6 +177,8 @@ final class ReplicationServices {
             Administration administration,
             MemberAdministration memberAdministration,
             PlacementAdministration placement,
+            StatusPoll statusPoll,
+            PeriodicTasks tasks,
             BackupSnapshots snapshots,
             LogEnds logEnds,
             DiskWatch disks,
@@ -356,6 +361,8 @@ final class ReplicationServices {
                         members, on.router, status, transfers, comparison, placement::addTablets, on.timer),
                 changes,
                 placement,
+                status,
+                on.tasks,
                 snapshots,
                 new LogEnds(clusterId, members, changes, status, clock),
                 disks,

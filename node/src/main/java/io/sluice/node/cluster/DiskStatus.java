@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** What a node tells the others about its room for data. Measured ahead, because a status must not wait for a disk. */
 public final class DiskStatus {
@@ -20,6 +21,7 @@ public final class DiskStatus {
     private static final long REPLICA_DIRECT_BYTES = 8L << 20;
 
     private final String zone;
+    private final Consumer<StatusResponse.Builder> keys;
     private final Path dataDir;
     private final LastBackup lastBackup;
     private volatile long freeBytes;
@@ -27,7 +29,8 @@ public final class DiskStatus {
     private volatile Map<TabletId, Long> replicaBytes = Map.of();
     private long replicasDueNanos = System.nanoTime();
 
-    public DiskStatus(Path dataDir, String zone, LastBackup lastBackup) {
+    public DiskStatus(Path dataDir, String zone, Consumer<StatusResponse.Builder> keys, LastBackup lastBackup) {
+        this.keys = keys;
         this.zone = zone;
         this.dataDir = dataDir;
         this.lastBackup = lastBackup;
@@ -67,6 +70,7 @@ public final class DiskStatus {
 
     void addTo(StatusResponse.Builder status) {
         status.setDiskFreeBytes(freeBytes).setDiskBytes(bytes).setLastBackupMillis(lastBackup.millis());
+        keys.accept(status);
         status.setZone(zone).setReplicasMax((int)
                 Math.min(Limits.TABLETS_MAX, PlatformDependent.maxDirectMemory() / REPLICA_DIRECT_BYTES));
     }

@@ -114,7 +114,7 @@ public final class MemberAdministration {
                 .join();
     }
 
-    private Reply execute(TabletId tablet, Command command, long deadlineNanos) {
+    public Reply execute(TabletId tablet, Command command, long deadlineNanos) {
         return router.execute(tablet, RequestId.NONE, command, deadlineNanos, OptionalLong.empty())
                 .join();
     }

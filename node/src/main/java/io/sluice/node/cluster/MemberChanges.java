@@ -118,7 +118,9 @@ public record MemberChanges(Membership current, Map<NodeId, StatusResponse> stat
                     && status != null
                     && !status.getFormed()
                     && !status.getIncarnation().isEmpty()
-                    && status.getFormat() >= format) {
+                    && status.getFormat() >= format
+                    && statuses.values().stream()
+                            .allMatch(other -> status.getHeldKeysList().containsAll(other.getUsedKeysList()))) {
                 return current.with(new ClusterMember(member.address(), status.getIncarnation(), MemberState.JOINING));
             }
         }

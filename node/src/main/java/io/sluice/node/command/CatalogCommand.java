@@ -7,6 +7,7 @@ import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.AccessKey;
+import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.model.catalog.Placement;
 import java.util.List;
@@ -46,6 +47,8 @@ public sealed interface CatalogCommand extends Command {
         R setMembers(SetMembers command, T context);
 
         R setPlacement(SetPlacement command, T context);
+
+        R setEncryptionKeys(SetEncryptionKeys command, T context);
 
         R reserveDedicated(ReserveDedicated command, T context);
     }
@@ -256,6 +259,19 @@ public sealed interface CatalogCommand extends Command {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.reserveDedicated(this, context);
+        }
+    }
+
+    /** Replaces the keys of encryption at rest. Rejected unless the epoch follows the stored one. */
+    record SetEncryptionKeys(EncryptionKeys keys) implements CatalogCommand {
+        @Override
+        public int formatMin() {
+            return Format.EIGHTH;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.setEncryptionKeys(this, context);
         }
     }
 }

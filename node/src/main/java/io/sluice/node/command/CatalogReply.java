@@ -6,6 +6,7 @@ import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.AccessKey;
+import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.model.catalog.KnownTablet;
 import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.model.catalog.Placement;
@@ -52,7 +53,8 @@ public sealed interface CatalogReply extends Reply {
             List<KnownTablet> tablets,
             List<Retired> retired,
             boolean unblockable,
-            Placement placement)
+            Placement placement,
+            EncryptionKeys encryptionKeys)
             implements CatalogReply {
         public Cluster {
             members = List.copyOf(members);

@@ -38,6 +38,8 @@ public sealed interface ConsumerCommand extends Command {
 
         R reset(Reset command, T context);
 
+        R restart(Restart command, T context);
+
         R weigh(Weigh command, T context);
 
         R heartbeat(Heartbeat command, T context);
@@ -182,6 +184,26 @@ public sealed interface ConsumerCommand extends Command {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.release(this, context);
+        }
+    }
+
+    /**
+     * Resets a whole group of a stream with archived shards. Of the shards without a position, it reads those after the
+     * last that has one, and skips the archived ones before.
+     */
+    record Restart(ResourceId stream, String group, List<ShardPosition> positions) implements ConsumerCommand {
+        public Restart {
+            positions = List.copyOf(positions);
+        }
+
+        @Override
+        public int formatMin() {
+            return Format.EIGHTH;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.restart(this, context);
         }
     }
 }

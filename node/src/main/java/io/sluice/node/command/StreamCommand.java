@@ -6,6 +6,8 @@ import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.RateLimit;
 import io.sluice.node.model.stream.ShardBatch;
+import io.sluice.node.model.stream.TierBlock;
+import io.sluice.node.model.stream.TierGarbage;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -47,6 +49,14 @@ public sealed interface StreamCommand extends Command {
         R scale(Scale command, T context);
 
         R spread(Spread command, T context);
+
+        R planObject(PlanObject command, T context);
+
+        R commitObject(CommitObject command, T context);
+
+        R trimTiered(TrimTiered command, T context);
+
+        R forgetObjects(ForgetObjects command, T context);
 
         R register(Register command, T context);
 
@@ -277,6 +287,75 @@ public sealed interface StreamCommand extends Command {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.spread(this, context);
+        }
+    }
+
+    /** Records an object before it is uploaded. It is garbage unless it is committed before it is due. */
+    record PlanObject(ResourceId stream, TierGarbage plan) implements StreamCommand {
+        @Override
+        public int formatMin() {
+            return Format.EIGHTH;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.planObject(this, context);
+        }
+    }
+
+    /** Makes an uploaded object part of a shard. Rejected if it is late, or does not continue the earlier ones. */
+    record CommitObject(ResourceId stream, int shard, TierGarbage plan, List<TierBlock> blocks)
+            implements StreamCommand {
+        public CommitObject {
+            blocks = List.copyOf(blocks);
+        }
+
+        @Override
+        public int formatMin() {
+            return Format.EIGHTH;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.commitObject(this, context);
+        }
+    }
+
+    /**
+     * Removes some uploaded records that are older than {@code localMillis} from the tablet, and turns some expired
+     * objects into garbage. Replies with what is left to do, as {@link StreamReply.TierShards}.
+     */
+    record TrimTiered(ResourceId stream, int shard, long localMillis, long deleteDelayMillis) implements StreamCommand {
+        @Override
+        public int formatMin() {
+            return Format.EIGHTH;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.trimTiered(this, context);
+        }
+    }
+
+    /** Forgets garbage of any stream after it was deleted. */
+    record ForgetObjects(List<TierGarbage> objects) implements StreamCommand {
+        public ForgetObjects {
+            objects = List.copyOf(objects);
+        }
+
+        @Override
+        public ResourceId stream() {
+            return new ResourceId(0);
+        }
+
+        @Override
+        public int formatMin() {
+            return Format.EIGHTH;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.forgetObjects(this, context);
         }
     }
 }

@@ -37,6 +37,12 @@ public sealed interface StreamQuery extends Query {
         R lag(Lag query, T context);
 
         R watch(Watch query, T context);
+
+        R tierShards(TierShards query, T context);
+
+        R dueGarbage(DueGarbage query, T context);
+
+        R archived(Archived query, T context);
     }
 
     /**
@@ -154,6 +160,45 @@ public sealed interface StreamQuery extends Query {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.watch(this, context);
+        }
+    }
+
+    /** A page of a tablet's shards from this one on: those with objects, or else those that have had records. */
+    record TierShards(ResourceId stream, int shard, boolean uploaded) implements StreamQuery {
+        @Override
+        public int formatMin() {
+            return Format.EIGHTH;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.tierShards(this, context);
+        }
+    }
+
+    /** The first objects that may be deleted. */
+    record DueGarbage() implements StreamQuery {
+        @Override
+        public int formatMin() {
+            return Format.EIGHTH;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.dueGarbage(this, context);
+        }
+    }
+
+    /** The archived shards from an index on; for the catalog. */
+    record Archived(ResourceId stream, int from, int countMax) implements StreamQuery {
+        @Override
+        public int formatMin() {
+            return Format.EIGHTH;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.archived(this, context);
         }
     }
 }

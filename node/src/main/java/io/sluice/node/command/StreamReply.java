@@ -4,9 +4,13 @@ import io.sluice.codegen.Proto;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.JournalSummary;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.stream.ArchivedShard;
 import io.sluice.node.model.stream.RegisteredConsumer;
 import io.sluice.node.model.stream.ShardPlacement;
 import io.sluice.node.model.stream.StreamDefinition;
+import io.sluice.node.model.stream.TierBlock;
+import io.sluice.node.model.stream.TierGarbage;
+import io.sluice.node.model.stream.TierShard;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -120,6 +124,35 @@ public sealed interface StreamReply extends Reply {
     /** The shards that have records from a position on, or are closed or gone. */
     record Readable(List<Integer> shards) implements StreamReply {
         public Readable {
+            shards = List.copyOf(shards);
+        }
+    }
+
+    /** Instead of {@link Batches}: the records are in the first of these blocks, except those before the horizon. */
+    record Tiered(List<TierBlock> blocks, long horizonMillis, long next, long nowMillis, boolean closed)
+            implements StreamReply {
+        public Tiered {
+            blocks = List.copyOf(blocks);
+        }
+    }
+
+    /** A page of shards; empty after the last. */
+    record TierShards(List<TierShard> shards) implements StreamReply {
+        public TierShards {
+            shards = List.copyOf(shards);
+        }
+    }
+
+    /** Objects that may be deleted, oldest first. */
+    record DueGarbage(List<TierGarbage> objects) implements StreamReply {
+        public DueGarbage {
+            objects = List.copyOf(objects);
+        }
+    }
+
+    /** Archived shards by index. */
+    record Archived(List<ArchivedShard> shards) implements StreamReply {
+        public Archived {
             shards = List.copyOf(shards);
         }
     }

@@ -32,7 +32,10 @@ public final class Format {
      */
     public static final int SEVENTH = 7;
 
-    /** Data tablets are placed on some of the nodes, and resources can own tablets. */
+    /**
+     * Data tablets are placed on some of the nodes, and resources can own tablets. Payloads may be encrypted, records
+     * tiered, and closed shards archived.
+     */
     public static final int EIGHTH = 8;
 
     /** The newest version that this release supports. */

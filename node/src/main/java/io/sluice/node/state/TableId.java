@@ -23,6 +23,7 @@ public enum TableId {
     MEMBERS(22, false),
     ID_MASKS(23, false),
     PLACEMENT(24, false),
+    ENCRYPTION_KEYS(25, false),
     /** Queue settings by queue. */
     QUEUE_SETTINGS(32, false),
     /** Queue counters and cursors, by queue. */
@@ -149,6 +150,12 @@ public enum TableId {
     CONSUMER_GROUPS(119, false),
     SHARD_LEASES(120, false),
     PIPES(121, false),
+    TIERED_SHARDS(160, false),
+    TIER_BLOCKS(161, false),
+    TIER_GARBAGE(162, false),
+    ARCHIVED_SHARDS(163, false),
+    ARCHIVED_JOURNALS(164, false),
+    ARCHIVED_JOURNALS_BY_AGE(165, false),
 
     ITEM_TABLES(144, false),
     ITEMS(145, false),

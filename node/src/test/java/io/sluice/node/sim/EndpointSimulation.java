@@ -195,7 +195,7 @@ final class EndpointSimulation {
                 new TopicCommand.Publish(
                         topic.resource(),
                         List.of(new Publication(
-                                Payloads.seal(body, new byte[0], List.of(), "", "", "", ""),
+                                Payloads.encode(body, new byte[0], List.of(), "", "", "", ""),
                                 body.length,
                                 "",
                                 "",

@@ -178,7 +178,7 @@ final class ReshardSimulation {
             String group = "t" + random.below(6);
             byte[] body = next(group).toByteArray();
             messages.add(new Publication(
-                    Payloads.seal(body, new byte[0], List.of(), "", "", group, ""), body.length, group, "", false));
+                    Payloads.encode(body, new byte[0], List.of(), "", "", group, ""), body.length, group, "", false));
         }
         return router.send(topic.tablet(), new TopicCommand.Publish(topic.resource(), messages));
     }

@@ -23,6 +23,8 @@ import io.sluice.node.edge.resource.ServiceParts;
 import io.sluice.node.edge.stream.StreamEndpoint;
 import io.sluice.node.edge.stream.shard.BacklogPacer;
 import io.sluice.node.edge.stream.shard.LocalShards;
+import io.sluice.node.leader.stream.tier.MeteredStore;
+import io.sluice.node.leader.stream.tier.TierReader;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
 import java.util.List;
@@ -38,6 +40,10 @@ final class SimulatedStreams {
     private final ServerServiceDefinition api;
 
     SimulatedStreams(SimulatedRouter router, int node) {
+        this(router, node, new MeteredStore(Optional.empty(), new SimpleMeterRegistry()));
+    }
+
+    SimulatedStreams(SimulatedRouter router, int node, MeteredStore tier) {
         Function<TabletId, SimulatedReplica> replica =
                 tablet -> router.tablet(tablet).replicas.get(node);
         local = new LocalShards(
@@ -48,7 +54,8 @@ final class SimulatedStreams {
                 (tablet, id) -> replica.apply(tablet).answered(id),
                 (stream, shard, millis) -> router.pause(1 + router.random.below((int) millis)),
                 Runnable::run,
-                new BacklogPacer(() -> true));
+                new BacklogPacer(() -> true),
+                new TierReader(tier, Runnable::run));
         ServiceParts parts = new ServiceParts(
                 router,
                 "us-east-1",

@@ -90,7 +90,7 @@ final class TopicSimulation {
             String group = fifo ? "g" + random.below(3) : "";
             String id = fifo ? "d" + (random.percent(15) ? random.below(published) : published) : "";
             messages.add(new Publication(
-                    Payloads.seal(body, new byte[0], List.of(), "", "", group, id), body.length, group, id, false));
+                    Payloads.encode(body, new byte[0], List.of(), "", "", group, id), body.length, group, id, false));
         }
         return router.send(topic.tablet(), new TopicCommand.Publish(topic.resource(), messages));
     }

@@ -5,6 +5,7 @@ import io.sluice.client.ClientConfig;
 import io.sluice.client.MemberClient;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
+import io.sluice.objects.ObjectStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

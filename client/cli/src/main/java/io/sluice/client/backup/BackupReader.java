@@ -6,6 +6,7 @@ import io.sluice.api.v1.RestorePlan;
 import io.sluice.api.v1.RestorePoint;
 import io.sluice.api.v1.SnapshotFile;
 import io.sluice.api.v1.TabletSnapshot;
+import io.sluice.objects.DirectoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

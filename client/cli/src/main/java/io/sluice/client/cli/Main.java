@@ -7,6 +7,7 @@ import io.sluice.client.cli.admin.BackupCommands;
 import io.sluice.client.cli.admin.CertsCommand;
 import io.sluice.client.cli.admin.ClusterCommands;
 import io.sluice.client.cli.admin.CompareCommand;
+import io.sluice.client.cli.admin.EncryptionCommands;
 import io.sluice.client.cli.admin.KeyCommands;
 import io.sluice.client.cli.admin.LeaderCommands;
 import io.sluice.client.cli.admin.NodeCommands;
@@ -103,6 +104,7 @@ public final class Main implements Runnable {
             StatusCommand.class,
             NodeCommands.class,
             ClusterCommands.class,
+            EncryptionCommands.class,
             PlacementCommands.Tablet.class,
             BackupCommands.class,
             CompareCommand.class,

@@ -25,6 +25,8 @@ public record NodeConfig(
         AccessSettings access,
         HttpSettings http,
         TlsSettings tls,
+        EncryptionSettings encryption,
+        TierSettings tier,
         LoggingSettings logging)
         implements Section {
     public NodeConfig {
@@ -53,6 +55,8 @@ public record NodeConfig(
                 AccessSettings.defaults(),
                 HttpSettings.defaults(),
                 TlsSettings.defaults(),
+                EncryptionSettings.defaults(),
+                TierSettings.defaults(),
                 LoggingSettings.defaults());
     }
 

@@ -28,8 +28,15 @@ import java.util.concurrent.Executor;
 /** Binds administrative operations, each of which needs the permission {@code sluice:NAME}. */
 public record AdminBinder(Authenticator callers, CallDeadlines times, String clusterAccount) {
     /** Later steps of a backup and of a status, which keys that list their actions one by one cannot know. */
-    private static final Map<String, String> PERMITTED_AS =
-            Map.of("VerifySnapshot", "ReadSnapshot", "RecordBackup", "ReadLog", "DescribePlacement", "ListTablets");
+    private static final Map<String, String> PERMITTED_AS = Map.of(
+            "VerifySnapshot",
+            "ReadSnapshot",
+            "RecordBackup",
+            "ReadLog",
+            "DescribePlacement",
+            "ListTablets",
+            "ListEncryptionKeys",
+            "ListNodes");
 
     /** An operation that blocks. */
     interface Blocking<Q, R> {

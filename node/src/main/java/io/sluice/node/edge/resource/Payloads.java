@@ -2,6 +2,7 @@ package io.sluice.node.edge.resource;
 
 import com.google.protobuf.UnsafeByteOperations;
 import io.sluice.node.command.codec.BytesCodec;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.model.Bytes;
 import io.sluice.record.v1.AttributeRecord;
 import io.sluice.record.v1.NotificationRecord;
@@ -16,8 +17,13 @@ import java.util.List;
 public final class Payloads {
     private Payloads() {}
 
-    /** Encodes a payload. An empty string means that the value is absent. */
-    public static Bytes seal(
+    /** What is stored of an encoded payload, or of encoded records: encrypted, if the cluster has a key. */
+    public static Bytes seal(Bytes encoded) {
+        return PayloadCipher.current().encrypt(encoded);
+    }
+
+    /** Encodes a payload, which must be sealed before it is stored. An empty string means that the value is absent. */
+    public static Bytes encode(
             byte[] body,
             byte[] bodyMd5,
             List<UserAttribute> attributes,
@@ -51,7 +57,8 @@ public final class Payloads {
     /** A payload as it is stored, without an envelope. */
     public static PayloadRecord parse(Bytes payload) {
         try {
-            return BytesCodec.parse(PayloadRecord.parser(), payload);
+            return BytesCodec.parse(
+                    PayloadRecord.parser(), PayloadCipher.current().decrypt(payload));
         } catch (IOException e) {
             throw new IllegalStateException("unreadable payload", e);
         }

@@ -6,6 +6,7 @@ import io.sluice.api.v1.ShardFilter;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.resource.PageTokens;
 import io.sluice.node.edge.stream.shard.ShardIds;
+import io.sluice.node.edge.stream.shard.ShardMaps;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamRouting;
 import io.sluice.node.model.Limits;
@@ -33,6 +34,13 @@ record ShardListing(StreamRouting routing) {
                     };
         }
 
+        ShardMaps.ArchiveRange archived(long horizonMillis, int count) {
+            long since = type.equals("AT_LATEST")
+                    ? Long.MAX_VALUE
+                    : Math.max(horizonMillis, type.endsWith("TIMESTAMP") ? millis : 0);
+            return new ShardMaps.ArchiveRange(from, since, type.startsWith("AT_") ? since : Long.MAX_VALUE, count);
+        }
+
         /** At the moment of a reshard only the parents count, so that the result covers each hash key once. */
         private static boolean wasOpen(ShardPlacement shard, long millis) {
             return (shard.parents().isEmpty() || shard.openedMillis() < millis) && millis <= shard.closedMillis();
@@ -44,6 +52,8 @@ record ShardListing(StreamRouting routing) {
         int limit = StreamErrors.limit(request.hasMaxResults(), request.getMaxResults(), Limits.SHARDS_MAX);
         return routing.locate(call, wanted.stream)
                 .thenCompose(stream -> routing.maps().load(stream, call.deadlineNanos()))
+                .thenCompose(map -> routing.maps()
+                        .withArchived(map, wanted.archived(map.horizonMillis(), limit + 1), call.deadlineNanos()))
                 .thenApply(map -> {
                     if (request.hasStreamCreationTimestamp()) {
                         StreamErrors.requireCreatedAt(

@@ -100,11 +100,12 @@ record ShardSampler(LocalShards local, ResourceId stream, StreamDefinition defin
     }
 
     private List<StoredRecord> sample(ShardPlacement shard, long from, int count) {
+        // Records that are in the tier already are left out.
         return count == 0
+                        || !(read(shard, new StreamQuery.Read(stream, shard.index(), from, count), StreamReply.class)
+                                instanceof StreamReply.Batches stored)
                 ? List.of()
-                : read(shard, new StreamQuery.Read(stream, shard.index(), from, count), StreamReply.Batches.class)
-                        .batches()
-                        .stream()
+                : stored.batches().stream()
                         .flatMap(batch -> StoredBatches.decode(batch).stream().skip(Math.max(0, from - batch.first())))
                         .limit(count)
                         .toList();

@@ -20,6 +20,7 @@ import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.resource.PageTokens;
 import io.sluice.node.edge.stream.put.RecordBatcher;
 import io.sluice.node.edge.stream.shard.ShardMap;
+import io.sluice.node.edge.stream.shard.ShardMaps;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamRouting;
 import io.sluice.node.model.ResourceKind;
@@ -49,6 +50,12 @@ final class StreamDirectory {
         return routing.locate(call, name)
                 .thenCompose(stream -> routing.maps()
                         .load(stream, call.deadlineNanos())
+                        .thenCompose(map -> routing.maps()
+                                .withArchived(
+                                        map,
+                                        new ShardMaps.ArchiveRange(
+                                                from, map.horizonMillis(), Long.MAX_VALUE, limit + 1),
+                                        call.deadlineNanos()))
                         .thenApply(map -> description(map, from, limit)))
                 .thenApply(description -> DescribeStreamResponse.newBuilder()
                         .setStreamDescription(description)
@@ -104,6 +111,7 @@ final class StreamDirectory {
                 .setOpenShardCount(definition.shardCount())
                 .setMaxRecordSizeInKiB(RecordBatcher.recordKibMax(definition))
                 .setRecordDistributionStrategy(definition.has(StreamSetting.AUTO_DISTRIBUTION) ? "AUTO" : "")
+                .setLocalRetentionSeconds(definition.number(StreamSetting.LOCAL_RETENTION))
                 .setRateLimits(definition.has(StreamSetting.RATE_LIMITS))
                 .setPermanentIterators(definition.has(StreamSetting.PERMANENT_ITERATORS));
     }

@@ -45,7 +45,7 @@ public final class StreamEndpoint implements ServiceEndpoint {
         this.routing = new StreamRouting(parts, new ShardMaps(parts.router(), local, parts.clockMillis()));
         this.targets = new Targets(routing, parts.authorizer(PolicyCache.STREAMS));
         this.puts = new PutOperations(routing, local, meters);
-        this.iterators = new IteratorOperations(routing, parts.clockMillis());
+        this.iterators = new IteratorOperations(routing, local.tier(), parts.clockMillis());
         this.reads = new ReadOperations(routing, local, parts.clockMillis(), meters);
         this.subscriptions = new ShardSubscriptions(parts, routing, local, iterators, reads, meters);
         this.shards = new ReshardOperations(routing, local, parts.clockMillis());
@@ -109,7 +109,7 @@ public final class StreamEndpoint implements ServiceEndpoint {
 
     private void bindSettings(ServiceBinder service) {
         StreamTags tags = new StreamTags(routing, targets);
-        StreamSettings settings = new StreamSettings(routing);
+        StreamSettings settings = new StreamSettings(routing, local.tier().isConfigured());
         StreamPolicies policies = new StreamPolicies(routing, targets);
         BillingOperations billing = new BillingOperations(routing);
         service.unary(StreamServiceGrpc.getAddTagsToStreamMethod(), tags::add);

@@ -25,18 +25,22 @@ import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.stream.put.RecordBatcher;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamRouting;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.StreamSetting;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Validates and changes the optional settings of streams. Other nodes follow within a second. */
-record StreamSettings(StreamRouting routing) {
+record StreamSettings(StreamRouting routing, boolean hasTier) {
     private static final int RECORD_KIB_MAX = 10_240;
     private static final int KEY_CHARS_MAX = 2_048;
     /** Each is stored as a flag of its own. */
@@ -169,11 +173,25 @@ record StreamSettings(StreamRouting routing) {
         if (request.hasPermanentIterators()) {
             settings.putAll(flag(StreamSetting.PERMANENT_ITERATORS, request.getPermanentIterators()));
         }
+        if (request.hasLocalRetentionSeconds()) {
+            settings.put(StreamSetting.LOCAL_RETENTION.name(), localRetention(request.getLocalRetentionSeconds()));
+        }
         CompletableFuture<?> retained = request.getUnlimitedRetention()
                 ? retainForever(call, name, request.getRequestId())
                 : CompletableFuture.allOf();
         return retained.thenCompose(done -> set(call, name, request.getRequestId(), settings))
                 .thenApply(before -> UpdateStreamOptionsResponse.getDefaultInstance());
+    }
+
+    private String localRetention(long seconds) {
+        StreamErrors.require(
+                seconds >= 0 && seconds <= TimeUnit.HOURS.toSeconds(Limits.RETENTION_HOURS_MAX),
+                "The local retention is at most 365 days, or 0 for no tiering.");
+        StreamErrors.require(hasTier || seconds == 0, "A local retention needs tier.location on every node.");
+        if (routing.catalogFormat() < Format.EIGHTH) {
+            throw ProposeFailure.laterFormat(TabletId.CATALOG, Format.EIGHTH, routing.catalogFormat());
+        }
+        return Long.toString(seconds);
     }
 
     private CompletableFuture<Reply> retainForever(ApiCall call, ResourceName name, String requestId) {

@@ -116,7 +116,7 @@ record DirectMessages(TopicRouting routing, Providers providers) {
                                 home,
                                 requestId,
                                 ApiOperation.PUBLISH,
-                                new TopicCommand.SendDirect(home.id(), protocol, addressed))
+                                new TopicCommand.SendDirect(home.id(), protocol, Payloads.seal(addressed)))
                         .thenApply(reply -> ((TopicReply.Published) reply).numbers())
                         .thenApply(
                                 numbers -> routing.messageIds().ofDelivery(home.id(), numbers.get(0), numbers.get(1))));

@@ -12,6 +12,7 @@ import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.Membership;
+import io.sluice.node.model.stream.ArchivedShard;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.ShardLease;
 import io.sluice.node.model.stream.StreamDefinition;
@@ -272,6 +273,7 @@ public final class TabletCuts {
     private long shardEnd(ResourceId stream, int shard) {
         Keys.InResource key = new Keys.InResource(stream, shard);
         return get(catalog(), StreamTables.SHARDS, key)
+                .or(() -> get(catalog(), StreamTables.ARCHIVED, key).map(ArchivedShard::shard))
                 .flatMap(placed -> get(tablets.get(placed.tablet().value()), JournalTables.JOURNALS, key))
                 .map(JournalRow::next)
                 .orElse(0L);

@@ -17,6 +17,7 @@ import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.DedicatedTablet;
+import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
@@ -232,6 +233,17 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
     @Override
     public Reply setMembers(CatalogCommand.SetMembers command, ApplyContext context) {
         return MemberRules.set(command.membership(), context);
+    }
+
+    @Override
+    public Reply setEncryptionKeys(CatalogCommand.SetEncryptionKeys command, ApplyContext context) {
+        EncryptionKeys stored =
+                context.tx().get(CatalogTables.ENCRYPTION_KEYS, ONLY).orElse(EncryptionKeys.NONE);
+        if (command.keys().epoch() != stored.epoch() + 1) {
+            return new Reply.Rejected(RejectionCode.RESOURCE_BUSY);
+        }
+        context.tx().put(CatalogTables.ENCRYPTION_KEYS, ONLY, command.keys());
+        return Reply.Done.DONE;
     }
 
     @Override

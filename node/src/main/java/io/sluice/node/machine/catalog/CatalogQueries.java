@@ -10,6 +10,7 @@ import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.model.catalog.KnownTablet;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
@@ -165,7 +166,8 @@ final class CatalogQueries implements CatalogQuery.Rules<ReadContext, Reply> {
                 tablets,
                 retired(view),
                 BlockedNames.over(context),
-                StoredPlacement.get(view));
+                StoredPlacement.get(view),
+                view.get(CatalogTables.ENCRYPTION_KEYS, new Keys.Only()).orElse(EncryptionKeys.NONE));
     }
 
     /** Retired resources, a bounded number; the duty that drops them asks again. */

@@ -7,6 +7,7 @@ import io.sluice.node.command.StreamReply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.part.NamedValues;
 import io.sluice.node.machine.part.StoredPlacement;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
@@ -156,6 +157,13 @@ final class DefinitionRules {
             if (change.apply(plan) instanceof Reply.Rejected rejected) {
                 return rejected;
             }
+            SortedMap<String, String> settings = new TreeMap<>(definition.settings());
+            if (plan.isTooLarge()
+                    && definition.retentionHours() == Limits.RETENTION_HOURS_UNLIMITED
+                    && context.moment().format() >= Format.EIGHTH) {
+                plan.archiveClosedBefore(context.nowMillis() - FORGET_DELAY_MILLIS)
+                        .ifPresent(millis -> settings.put(StreamSetting.ARCHIVED_UNTIL.name(), Long.toString(millis)));
+            }
             if (plan.isTooLarge()) {
                 return new Reply.Rejected(RejectionCode.TOO_MANY_SHARDS);
             }
@@ -163,8 +171,14 @@ final class DefinitionRules {
             if (!plan.changed().isEmpty()) {
                 revise(
                         stream,
-                        definition.withRevision(new StreamRevision(
-                                revision.number(), false, revision.layout(), next, plan.store(revision.tablets()))),
+                        definition
+                                .withSettings(settings)
+                                .withRevision(new StreamRevision(
+                                        revision.number(),
+                                        false,
+                                        revision.layout(),
+                                        next,
+                                        plan.store(revision.tablets()))),
                         context);
             }
             return new StreamReply.Resharding(definition.shardCount());

@@ -3,20 +3,24 @@ package io.sluice.node.machine.stream;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.stream.ArchivedShard;
 import io.sluice.node.model.stream.ConsumerGroup;
 import io.sluice.node.model.stream.GroupMember;
 import io.sluice.node.model.stream.LeaseState;
 import io.sluice.node.model.stream.ShardLease;
 import io.sluice.node.model.stream.ShardPlacement;
 import io.sluice.node.model.stream.ShardPosition;
+import io.sluice.node.model.stream.StreamDefinition;
+import io.sluice.node.model.stream.StreamSetting;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
 import io.sluice.node.state.stream.StreamTables;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,27 +31,34 @@ import java.util.function.UnaryOperator;
 /**
  * The leases of one group, matched with the shards that the stream has now. A reshard need not touch any group: its new
  * shards wait until a parent is done, and that loads the leases.
+ *
+ * <p>A group passes through archived shards in the order of their indexes, with leases for only some at a time. Those
+ * before its last lease are done unless they have one; all shards after it are unread.
  */
 final class GroupLeases {
     private final ResourceId stream;
     private final ConsumerGroup group;
-    private final List<ShardPlacement> shards;
+    private final View view;
+    private final boolean hasArchive;
+    private final SortedMap<Integer, ShardPlacement> mapped = new TreeMap<>();
     private final SortedMap<Integer, ShardLease> stored = new TreeMap<>();
     private final SortedMap<Integer, ShardLease> leases = new TreeMap<>();
 
     GroupLeases(View view, ResourceId stream, ConsumerGroup group) {
         this.stream = stream;
         this.group = group;
-        int layout = view.get(StreamTables.DEFINITIONS, new Keys.OfResource(stream))
-                .orElseThrow()
-                .revision()
-                .layout();
-        this.shards = ShardPlan.stored(view, stream).stream()
-                .filter(shard -> shard.fromLayout() <= layout)
-                .toList();
+        this.view = view;
+        StreamDefinition definition =
+                view.get(StreamTables.DEFINITIONS, new Keys.OfResource(stream)).orElseThrow();
+        this.hasArchive = definition.has(StreamSetting.ARCHIVED_UNTIL);
+        ShardPlan.stored(view, stream).stream()
+                .filter(shard -> shard.fromLayout() <= definition.revision().layout())
+                .forEach(shard -> mapped.put(shard.index(), shard));
         stored(view, stream, group).forEach(lease -> stored.put(lease.shard(), lease));
-        shards.forEach(shard ->
-                leases.put(shard.index(), stored.getOrDefault(shard.index(), ShardLease.unread(shard.index()))));
+        leases.putAll(stored);
+        if (!hasArchive) {
+            mapped.keySet().forEach(shard -> leases.computeIfAbsent(shard, ShardLease::unread));
+        }
     }
 
     static Reply withGroup(View view, ResourceId stream, String name, Function<ConsumerGroup, Reply> rule) {
@@ -71,7 +82,21 @@ final class GroupLeases {
         leases.computeIfPresent(shard, (same, lease) -> change.apply(lease));
     }
 
+    /** Forgets all positions, and begins at these. */
+    void restartAt(List<ShardPosition> positions) {
+        leases.clear();
+        moveTo(positions);
+    }
+
     void moveTo(List<ShardPosition> positions) {
+        if (hasArchive && !leases.isEmpty()) {
+            reachedShards().forEach(shard -> leases.computeIfAbsent(shard.index(), ShardLease::unread));
+        }
+        // A lease beyond the last one would skip the archived shards in between.
+        int last = leases.isEmpty() ? Integer.MAX_VALUE : leases.lastKey();
+        positions.stream()
+                .filter(to -> to.shard() < last)
+                .forEach(to -> leases.computeIfAbsent(to.shard(), ShardLease::unread));
         positions.forEach(to -> change(to.shard(), lease -> released(lease).withNext(to.next())));
     }
 
@@ -88,8 +113,8 @@ final class GroupLeases {
     List<ShardLease> ordered() {
         Set<Integer> unfinished = new TreeSet<>();
         List<ShardLease> all = new ArrayList<>();
-        for (ShardPlacement shard : shards) {
-            ShardLease lease = Objects.requireNonNull(leases.get(shard.index()));
+        for (ShardPlacement shard : hasArchive ? reachedShards() : mapped.values()) {
+            ShardLease lease = leases.getOrDefault(shard.index(), ShardLease.unread(shard.index()));
             if (shard.parents().stream().anyMatch(unfinished::contains)) {
                 lease = lease.unowned(LeaseState.WAITING);
             } else if (lease.state() == LeaseState.WAITING) {
@@ -101,6 +126,23 @@ final class GroupLeases {
             all.add(lease);
         }
         return all;
+    }
+
+    private Collection<ShardPlacement> reachedShards() {
+        SortedMap<Integer, ShardPlacement> reached = new TreeMap<>();
+        for (ShardLease lease : leases.values()) {
+            if (!mapped.containsKey(lease.shard())
+                    && (lease.state() != LeaseState.DONE || lease.shard() == leases.lastKey())) {
+                ShardArchive.find(view, stream, lease.shard()).ifPresent(shard -> reached.put(shard.index(), shard));
+            }
+        }
+        int room = Math.max(0, Limits.SHARDS_MAX - reached.size());
+        List<ArchivedShard> next =
+                ShardArchive.read(view, stream, leases.isEmpty() ? 0 : leases.lastKey() + 1, room + 1);
+        next.stream().limit(room).forEach(one -> reached.put(one.shard().index(), one.shard()));
+        reached.putAll(
+                next.size() > room ? mapped.headMap(next.get(room).shard().index()) : mapped);
+        return reached.values();
     }
 
     /** Assigns the shards to these members, and stores the next version of the group. */

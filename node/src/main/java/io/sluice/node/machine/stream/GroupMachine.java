@@ -185,6 +185,15 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
     }
 
     @Override
+    public Reply restart(ConsumerCommand.Restart command, ApplyContext context) {
+        return GroupLeases.withGroup(context.tx(), command.stream(), command.group(), group -> {
+            GroupLeases leases = new GroupLeases(context.tx(), command.stream(), group);
+            leases.restartAt(command.positions());
+            return leases.store(group.members(), context);
+        });
+    }
+
+    @Override
     public Reply weigh(ConsumerCommand.Weigh command, ApplyContext context) {
         return GroupLeases.withGroup(context.tx(), command.stream(), command.group(), group -> {
             GroupLeases leases = new GroupLeases(context.tx(), command.stream(), group);

@@ -6,6 +6,7 @@ import io.sluice.node.machine.part.StoredPlacement;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.ArchivedShard;
 import io.sluice.node.model.stream.ShardPlacement;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
@@ -19,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -35,6 +37,7 @@ final class ShardPlan {
     private final NavigableMap<Integer, ShardPlacement> shards = new TreeMap<>();
     private final NavigableMap<BigInteger, ShardPlacement> open = new TreeMap<>();
     private final List<Integer> forgotten = new ArrayList<>();
+    private final List<ArchivedShard> archived = new ArrayList<>();
     private final List<TabletId> owned;
 
     ShardPlan(Tx tx, ResourceId stream, int layout) {
@@ -167,6 +170,34 @@ final class ShardPlan {
         forgotten.forEach(shards::remove);
     }
 
+    /**
+     * Archives the shards that were closed first, until half of the limit is free. It takes all that one reshard has
+     * closed, so the remaining layouts stay whole. Returns when the last was closed.
+     */
+    OptionalLong archiveClosedBefore(long millis) {
+        Map<Integer, List<ShardPlacement>> children = new TreeMap<>();
+        Map<Integer, List<ShardPlacement>> byEnd = new TreeMap<>();
+        for (ShardPlacement shard : shards.values()) {
+            shard.parents()
+                    .forEach(parent -> children.computeIfAbsent(parent, any -> new ArrayList<>())
+                            .add(shard));
+            if (shard.closedMillis() < millis) {
+                byEnd.computeIfAbsent(shard.untilLayout(), any -> new ArrayList<>())
+                        .add(shard);
+            }
+        }
+        for (List<ShardPlacement> ended : byEnd.values()) {
+            if (2 * shards.size() > Limits.SHARDS_KEPT_MAX) {
+                for (ShardPlacement shard : ended) {
+                    archived.add(new ArchivedShard(shard, children.getOrDefault(shard.index(), List.of())));
+                    forgotten.add(shard.index());
+                    shards.remove(shard.index());
+                }
+            }
+        }
+        return archived.stream().mapToLong(one -> one.shard().closedMillis()).max();
+    }
+
     boolean isTooLarge() {
         return open.size() > Limits.SHARDS_MAX || shards.size() > Limits.SHARDS_KEPT_MAX;
     }
@@ -196,6 +227,7 @@ final class ShardPlan {
             tx.put(StreamTables.SHARDS, key(shard.index()), shard.withTablet(tablet));
         }
         forgotten.forEach(index -> tx.delete(StreamTables.SHARDS, key(index)));
+        archived.forEach(one -> tx.put(StreamTables.ARCHIVED, key(one.shard().index()), one));
         return List.copyOf(used);
     }
 

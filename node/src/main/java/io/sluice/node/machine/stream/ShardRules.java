@@ -6,6 +6,7 @@ import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.part.Journal;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.RateLimit;
 import io.sluice.node.model.stream.ShardBatch;
@@ -33,6 +34,12 @@ final class ShardRules {
         return view.get(StreamTables.HOSTED, new Keys.OfResource(stream));
     }
 
+    /** Empty unless this tablet has that shard. */
+    static Optional<HostedShardsRow> findWith(View view, ResourceId stream, int shard) {
+        return find(view, stream)
+                .filter(hosted -> hosted.shards().contains(shard) || ShardArchive.isHere(view, stream, shard));
+    }
+
     static Reply open(StreamCommand.Open command, ApplyContext context) {
         Optional<HostedShardsRow> before = find(context.tx(), command.stream());
         if (before.isEmpty() || before.get().revision() < command.revision()) {
@@ -57,13 +64,18 @@ final class ShardRules {
         return Reply.Done.DONE;
     }
 
-    /** Deletes the shards that the catalog has forgotten, and wakes the readers of those that close. */
+    /** Deletes or archives the shards that have left the map, and wakes the readers of those that close. */
     private static void retire(StreamCommand.Open command, HostedShardsRow before, ApplyContext context) {
         Set<Integer> kept = new TreeSet<>(command.shards());
         Set<Integer> closing = new TreeSet<>(command.closed());
         before.closed().forEach(closing::remove);
         closing.forEach(shard -> context.shardChanged(command.stream(), shard));
+        boolean permanent = command.retentionMillis() == Limits.RETENTION_HOURS_UNLIMITED * 3_600_000L;
         before.shards().stream().filter(shard -> !kept.contains(shard)).forEach(shard -> {
+            if (permanent && before.closed().contains(shard)) {
+                ShardArchive.keepHere(context.tx(), command.stream(), shard);
+                return;
+            }
             new Journal(context.tx(), command.stream(), shard).delete(context.tx());
             context.tx().delete(StreamTables.STATES, new Keys.InResource(command.stream(), shard));
         });
@@ -115,10 +127,11 @@ final class ShardRules {
         journals.stream()
                 .min(Comparator.comparingLong(Journal::oldestMillis))
                 .ifPresent(oldest -> oldest.trim(context.tx(), batch -> batch.millis() < horizonMillis));
+        long archivedMillis = ShardArchive.trim(context.tx(), stream, horizonMillis);
         save(
                 stream,
                 hosted.withOldestMillis(
-                        journals.stream().mapToLong(Journal::oldestMillis).min().orElse(Long.MAX_VALUE)),
+                        journals.stream().mapToLong(Journal::oldestMillis).reduce(archivedMillis, Math::min)),
                 context);
     }
 

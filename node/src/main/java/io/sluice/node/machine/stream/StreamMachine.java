@@ -104,6 +104,26 @@ public final class StreamMachine implements KindRules, StreamCommand.Rules<Apply
     }
 
     @Override
+    public Reply planObject(StreamCommand.PlanObject command, ApplyContext context) {
+        return TierRules.addGarbage(command.plan(), context.tx());
+    }
+
+    @Override
+    public Reply commitObject(StreamCommand.CommitObject command, ApplyContext context) {
+        return TierRules.commit(command, context);
+    }
+
+    @Override
+    public Reply trimTiered(StreamCommand.TrimTiered command, ApplyContext context) {
+        return TierRules.trim(command, context);
+    }
+
+    @Override
+    public Reply forgetObjects(StreamCommand.ForgetObjects command, ApplyContext context) {
+        return TierRules.forget(command, context.tx());
+    }
+
+    @Override
     public Reply register(StreamCommand.Register command, ApplyContext context) {
         return ConsumerRules.register(command, context);
     }
@@ -146,6 +166,7 @@ public final class StreamMachine implements KindRules, StreamCommand.Rules<Apply
             tx.delete(StreamTables.DEFINITIONS, key);
             ConsumerRules.drop(tx, resource);
             tx.deleteRange(StreamTables.SHARDS, new Keys.InResource(resource, 0), new Keys.InResource(resource, -1L));
+            ShardArchive.drop(tx, resource);
             context.gone(resource);
         }
         if (tx.get(StreamTables.HOSTED, key).isPresent()) {
@@ -153,6 +174,7 @@ public final class StreamMachine implements KindRules, StreamCommand.Rules<Apply
             Journal.drop(tx, resource);
             tx.deleteRange(StreamTables.STATES, new Keys.InResource(resource, 0), new Keys.InResource(resource, -1L));
             tx.deleteRange(StreamTables.PIECES, new Keys.InLine(resource, 0, 0), new Keys.InLine(resource, -1L, -1L));
+            ShardArchive.drop(tx, resource);
             context.gone(resource);
         }
     }

@@ -11,6 +11,7 @@ import io.sluice.node.model.JournalSummary;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.stream.ShardPosition;
 import io.sluice.node.model.stream.StreamSetting;
+import io.sluice.node.model.stream.TierBlock;
 import io.sluice.node.state.DamagedRowException;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
@@ -22,10 +23,13 @@ import io.sluice.node.state.stream.ShardClaim;
 import io.sluice.node.state.stream.StreamTables;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 
 /** Answers the queries of streams. */
 final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
+    private static final int BLOCKS_AHEAD = 4;
+
     @Override
     public Reply describe(StreamQuery.Describe query, ReadContext context) {
         View view = context.view();
@@ -39,7 +43,12 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
     @Override
     public Reply seek(StreamQuery.Seek query, ReadContext context) {
         return withShard(query.stream(), query.shard(), context, (hosted, journal) -> {
-            long number = query.millis() > context.nowMillis() ? journal.next() : journal.seek(query.millis());
+            long number = query.millis() > context.nowMillis()
+                    ? journal.next()
+                    : new ShardBlocks(context.view(), query.stream(), query.shard())
+                            .find(1, query.millis(), journal)
+                            .map(TierBlock::first)
+                            .orElseGet(() -> journal.seek(query.millis()));
             return new StreamReply.Position(number, context.nowMillis());
         });
     }
@@ -48,13 +57,19 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
     public Reply read(StreamQuery.Read query, ReadContext context) {
         return withShard(query.stream(), query.shard(), context, (hosted, journal) -> {
             long horizonMillis = hosted.horizonMillis(context.nowMillis());
+            ShardBlocks blocks = new ShardBlocks(context.view(), query.stream(), query.shard());
+            Optional<TierBlock> tiered = blocks.find(query.from(), horizonMillis, journal);
+            if (tiered.isPresent()) {
+                List<TierBlock> ahead = blocks.from(tiered.get().first(), BLOCKS_AHEAD).stream()
+                        .filter(block -> block.first() < journal.first())
+                        .toList();
+                return new StreamReply.Tiered(
+                        ahead, horizonMillis, journal.next(), context.nowMillis(), hosted.isClosed(query.shard()));
+            }
             try {
                 List<JournalBatch> batches = journal.readSince(horizonMillis, query.from(), query.countMax());
                 return new StreamReply.Batches(
-                        batches,
-                        journal.next(),
-                        context.nowMillis(),
-                        hosted.closed().contains(query.shard()));
+                        batches, journal.next(), context.nowMillis(), hosted.isClosed(query.shard()));
             } catch (DamagedRowException damaged) {
                 return new Reply.Rejected(RejectionCode.RECORDS_DAMAGED);
             }
@@ -139,13 +154,21 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
                 && !context.view()
                         .get(StreamTables.HOSTED, new Keys.OfResource(stream))
                         .orElseThrow()
-                        .closed()
-                        .contains(position.shard());
+                        .isClosed(position.shard());
     }
 
     @Override
     public Reply lag(StreamQuery.Lag query, ReadContext context) {
         return withShard(query.stream(), query.shard(), context, (hosted, journal) -> {
+            Optional<TierBlock> tiered = new ShardBlocks(context.view(), query.stream(), query.shard())
+                    .find(query.from(), hosted.horizonMillis(context.nowMillis()), journal);
+            if (tiered.isPresent()) {
+                long from = Math.max(query.from(), tiered.get().first());
+                return new StreamReply.Lag(
+                        from,
+                        journal.next() - from,
+                        context.nowMillis() - tiered.get().firstMillis());
+            }
             long first = Math.min(
                     journal.next(), Math.max(query.from(), journal.seek(hosted.horizonMillis(context.nowMillis()))));
             long records = journal.next() - first;
@@ -154,10 +177,25 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
         });
     }
 
+    @Override
+    public Reply tierShards(StreamQuery.TierShards query, ReadContext context) {
+        return TierRules.shards(query, context);
+    }
+
+    @Override
+    public Reply dueGarbage(StreamQuery.DueGarbage query, ReadContext context) {
+        return TierRules.dueGarbage(context);
+    }
+
+    @Override
+    public Reply archived(StreamQuery.Archived query, ReadContext context) {
+        return new StreamReply.Archived(
+                ShardArchive.read(context.view(), query.stream(), query.from(), query.countMax()));
+    }
+
     private static Reply withShard(
             ResourceId stream, int shard, ReadContext context, BiFunction<HostedShardsRow, Journal, Reply> rule) {
-        return ShardRules.find(context.view(), stream)
-                .filter(hosted -> hosted.shards().contains(shard))
+        return ShardRules.findWith(context.view(), stream, shard)
                 .map(hosted -> rule.apply(hosted, new Journal(context.view(), stream, shard)))
                 .orElse(new Reply.Rejected(RejectionCode.RESOURCE_MISSING));
     }

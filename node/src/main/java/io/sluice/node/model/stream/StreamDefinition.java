@@ -33,6 +33,11 @@ public record StreamDefinition(
         return settings.containsKey(setting.name());
     }
 
+    /** 0 if it is not set. */
+    public long number(StreamSetting setting) {
+        return has(setting) ? Long.parseLong(get(setting)) : 0;
+    }
+
     public long retentionMillis() {
         return retentionHours * 3_600_000L;
     }

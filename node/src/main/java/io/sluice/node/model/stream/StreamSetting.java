@@ -10,5 +10,9 @@ public enum StreamSetting {
     POLICY,
     /** Shards have the rate limits of Kinesis. */
     RATE_LIMITS,
-    PERMANENT_ITERATORS
+    PERMANENT_ITERATORS,
+    /** Seconds after which records move to the tier; 0 if tiering was switched off again. */
+    LOCAL_RETENTION,
+    /** Set by the rules: when the last of the archived shards was closed. */
+    ARCHIVED_UNTIL
 }

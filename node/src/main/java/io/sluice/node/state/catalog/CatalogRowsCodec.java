@@ -4,12 +4,14 @@ import io.sluice.codegen.GenerateCodec;
 import io.sluice.node.command.codec.MessageCodec;
 import io.sluice.node.command.codec.ValueCodec;
 import io.sluice.node.model.catalog.AccessKey;
+import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.model.catalog.Placement;
 import io.sluice.record.v1.AccessKeyRecord;
 import io.sluice.record.v1.ActiveMoveRecord;
 import io.sluice.record.v1.BlockRecord;
 import io.sluice.record.v1.ClusterRecord;
+import io.sluice.record.v1.EncryptionKeysRecord;
 import io.sluice.record.v1.MembershipRecord;
 import io.sluice.record.v1.NameRecord;
 import io.sluice.record.v1.NodeRecord;
@@ -41,4 +43,6 @@ interface CatalogRowsCodec extends ValueCodec {
     MessageCodec<Membership, MembershipRecord> membership();
 
     MessageCodec<Placement, PlacementRecord> placement();
+
+    MessageCodec<EncryptionKeys, EncryptionKeysRecord> encryptionKeys();
 }

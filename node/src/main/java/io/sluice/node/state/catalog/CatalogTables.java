@@ -3,6 +3,7 @@ package io.sluice.node.state.catalog;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.AccessKey;
+import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.state.EmptyRow;
@@ -71,6 +72,10 @@ public final class CatalogTables {
     public static final Table<Keys.Only, Placement> PLACEMENT =
             new Table<>(TableId.PLACEMENT, Keys.ONLY, ProtobufRowCodec.of(CODEC.placement()));
 
+    /** Absent until the first key is activated. */
+    public static final Table<Keys.Only, EncryptionKeys> ENCRYPTION_KEYS =
+            new Table<>(TableId.ENCRYPTION_KEYS, Keys.ONLY, ProtobufRowCodec.of(CODEC.encryptionKeys()));
+
     public static final List<Table<?, ?>> ALL = List.of(
             CLUSTER,
             NODES,
@@ -85,7 +90,8 @@ public final class CatalogTables {
             ACCESS_KEYS,
             MEMBERS,
             ID_MASKS,
-            PLACEMENT);
+            PLACEMENT,
+            ENCRYPTION_KEYS);
 
     private CatalogTables() {}
 

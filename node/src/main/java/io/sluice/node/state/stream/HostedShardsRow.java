@@ -35,6 +35,11 @@ public record HostedShardsRow(
         return Math.max(expiredBeforeMillis, nowMillis - retentionMillis);
     }
 
+    /** For a shard of this tablet. One that is not listed is archived. */
+    public boolean isClosed(int shard) {
+        return closed.contains(shard) || !shards.contains(shard);
+    }
+
     public HostedShardsRow withOldestMillis(long changed) {
         return new HostedShardsRow(
                 name, revision, retentionMillis, expiredBeforeMillis, changed, shards, closed, layout, uploads);

@@ -1,12 +1,16 @@
 package io.sluice.node.state.stream;
 
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.stream.ArchivedShard;
 import io.sluice.node.model.stream.ConsumerGroup;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.RegisteredConsumer;
 import io.sluice.node.model.stream.ShardLease;
 import io.sluice.node.model.stream.ShardPlacement;
 import io.sluice.node.model.stream.StreamDefinition;
+import io.sluice.node.model.stream.TierBlock;
+import io.sluice.node.model.stream.TierGarbage;
+import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.ProtobufRowCodec;
 import io.sluice.node.state.RowCodec;
@@ -73,8 +77,46 @@ public final class StreamTables {
             Keys.TEXT_IN,
             ProtobufRowCodec.of(CODEC.pipe(), row -> 512 + row.filterPolicy().length()));
 
-    public static final List<Table<?, ?>> ALL =
-            List.of(DEFINITIONS, SHARDS, HOSTED, CONSUMERS, STATES, PIECES, GROUPS, LEASES, PIPES);
+    /** By stream and index; on the shard's tablet, as long as it has blocks. */
+    public static final Table<Keys.InResource, TieredShardRow> TIERED =
+            new Table<>(TableId.TIERED_SHARDS, Keys.IN_RESOURCE, ProtobufRowCodec.of(CODEC.tieredShard()));
+
+    /** By stream, index and last number. They outlive their stream, until they are turned into garbage. */
+    public static final Table<Keys.InLine, TierBlock> BLOCKS =
+            new Table<>(TableId.TIER_BLOCKS, Keys.IN_LINE, ProtobufRowCodec.of(CODEC.tierBlock(), row -> 256));
+
+    /** By due time and key of the object. */
+    public static final Table<Keys.Text, TierGarbage> GARBAGE =
+            new Table<>(TableId.TIER_GARBAGE, Keys.TEXT, ProtobufRowCodec.of(CODEC.tierGarbage(), row -> 256));
+
+    /** By stream and index; in the catalog. */
+    public static final Table<Keys.InResource, ArchivedShard> ARCHIVED = new Table<>(
+            TableId.ARCHIVED_SHARDS, Keys.IN_RESOURCE, ProtobufRowCodec.of(CODEC.archivedShard(), row -> 768));
+
+    /** The archived shards of a tablet, by stream and index. */
+    public static final Table<Keys.InResource, EmptyRow> ARCHIVED_HERE =
+            new Table<>(TableId.ARCHIVED_JOURNALS, Keys.IN_RESOURCE, EmptyRow.CODEC);
+
+    /** Those of them with local records, by stream, time of the oldest record and index. */
+    public static final Table<Keys.InLine, EmptyRow> ARCHIVED_BY_AGE =
+            new Table<>(TableId.ARCHIVED_JOURNALS_BY_AGE, Keys.IN_LINE, EmptyRow.CODEC);
+
+    public static final List<Table<?, ?>> ALL = List.of(
+            DEFINITIONS,
+            SHARDS,
+            HOSTED,
+            CONSUMERS,
+            STATES,
+            PIECES,
+            GROUPS,
+            LEASES,
+            PIPES,
+            TIERED,
+            BLOCKS,
+            GARBAGE,
+            ARCHIVED,
+            ARCHIVED_HERE,
+            ARCHIVED_BY_AGE);
 
     private StreamTables() {}
 }

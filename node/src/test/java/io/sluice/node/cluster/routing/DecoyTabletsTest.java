@@ -6,6 +6,7 @@ import io.sluice.node.command.CatalogReply;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.model.catalog.KnownTablet;
 import io.sluice.node.model.catalog.Placement;
 import java.util.List;
@@ -31,7 +32,8 @@ final class DecoyTabletsTest {
                 Stream.concat(ready, Stream.of(notYet)).toList(),
                 List.of(),
                 false,
-                Placement.INITIAL);
+                Placement.INITIAL,
+                EncryptionKeys.NONE);
     }
 
     private static ResourceName name(int i) {
@@ -73,8 +75,8 @@ final class DecoyTabletsTest {
 
     @Test
     void whereThereIsNoSuchTabletTheCatalogIsAsked() {
-        CatalogReply.Cluster young =
-                new CatalogReply.Cluster("c", "s", List.of(), List.of(), List.of(), false, Placement.INITIAL);
+        CatalogReply.Cluster young = new CatalogReply.Cluster(
+                "c", "s", List.of(), List.of(), List.of(), false, Placement.INITIAL, EncryptionKeys.NONE);
 
         assertThat(DecoyTablets.of(young, name(1))).isEqualTo(TabletId.CATALOG);
     }

@@ -96,7 +96,7 @@ final class NodeProgress {
             case "ACTIVE" -> ACTIVE;
             case "EXPECTED" ->
                 member.reachable()
-                        ? "waiting to be admitted"
+                        ? "waiting to be admitted, which needs the cluster's release and encryption keys"
                         : "waiting for it to run with an empty data directory at " + member.grpcAddress();
             case "JOINING" -> (member.reachable() ? "copying" : "not answering") + "; it has " + votes;
             default -> "taking away its votes; it still votes on " + votes;

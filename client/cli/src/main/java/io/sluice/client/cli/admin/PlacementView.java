@@ -17,13 +17,15 @@ record PlacementView(PlacementClient.Status status) {
 
     /** Nodes of earlier releases lack the call, and hold every tablet. */
     static PlacementView read(SluiceClient client, ClusterInfo cluster) {
-        boolean understood =
-                cluster.nodes().stream().allMatch(node -> !node.reachable() || node.format() >= FORMAT_MIN);
         return new PlacementView(
-                understood
+                isUnderstood(cluster)
                         ? client.placement().status()
                         : new PlacementClient.Status(
                                 PlacementClient.EVERY_NODE, true, true, List.of(), List.of(), Map.of(), Map.of()));
+    }
+
+    static boolean isUnderstood(ClusterInfo cluster) {
+        return cluster.nodes().stream().allMatch(node -> !node.reachable() || node.format() >= FORMAT_MIN);
     }
 
     String text() {

@@ -1,6 +1,7 @@
 package io.sluice.client.cli.admin;
 
 import io.sluice.client.ClusterInfo;
+import io.sluice.client.EncryptionClient;
 import io.sluice.client.TabletInfo;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.ExitCode;
@@ -22,8 +23,7 @@ import picocli.CommandLine.Option;
         description = "Shows the nodes, and the leader of each tablet and the lag of its replicas.")
 public final class StatusCommand implements Callable<Integer> {
     private static final String WITHOUT_EFFECT =
-            "\n\nData on disk is not encrypted. Stored without effect: encryption settings, data protection"
-                    + " policies, MonthlySpendLimit.";
+            "\nStored without effect: AWS's encryption settings, data protection policies, MonthlySpendLimit.";
 
     private static final long CLOCK_MILLIS_SHOWN = 500;
 
@@ -43,11 +43,14 @@ public final class StatusCommand implements Callable<Integer> {
             List<TabletInfo> tablets = client.admin().tablets();
             Readiness readiness = Readiness.of(nodes, tablets);
             PlacementView placement = PlacementView.read(client, nodes);
+            List<EncryptionClient.Key> keys =
+                    PlacementView.isUnderstood(nodes) ? client.encryption().keys() : List.of();
             out.print(
-                    () -> object(nodes, tablets, placement),
+                    () -> object(nodes, tablets, placement, keys),
                     () -> "cluster " + nodes.clusterId() + aws(nodes) + "\n\n" + nodes(nodes, readiness) + "\n\n"
                             + tablets(tablets) + "\n\n" + placement.text() + advice(readiness)
-                            + upgradeAdvice(nodes, tablets) + WITHOUT_EFFECT);
+                            + upgradeAdvice(nodes, tablets) + "\n\n" + EncryptionCommands.summary(keys)
+                            + WITHOUT_EFFECT);
             return check && !readiness.ready() ? ExitCode.CONDITION : ExitCode.OK;
         });
     }
@@ -146,7 +149,8 @@ public final class StatusCommand implements Callable<Integer> {
         return replica.nodeId() + ":" + (replica.reachable() ? Long.toString(replica.lagEntries()) : "unreachable");
     }
 
-    private static Map<String, Object> object(ClusterInfo cluster, List<TabletInfo> tablets, PlacementView placement) {
+    private static Map<String, Object> object(
+            ClusterInfo cluster, List<TabletInfo> tablets, PlacementView placement, List<EncryptionClient.Key> keys) {
         Map<String, Object> object = new LinkedHashMap<>();
         object.put("cluster_id", cluster.clusterId());
         object.put("aws_access", cluster.awsAccess());
@@ -154,6 +158,7 @@ public final class StatusCommand implements Callable<Integer> {
         object.put("nodes", cluster.nodes().stream().map(StatusCommand::object).toList());
         object.put("tablets", tablets.stream().map(StatusCommand::object).toList());
         object.put("placement", placement.object());
+        object.put("encryption_keys", EncryptionCommands.objects(keys));
         return object;
     }
 

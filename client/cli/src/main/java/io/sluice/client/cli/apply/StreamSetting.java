@@ -26,6 +26,12 @@ record StreamSetting<T>(
                     StreamInfo::recordKibMax,
                     StreamClient::setRecordKibMax),
             new StreamSetting<>(
+                    "localRetentionSeconds",
+                    0,
+                    value -> value.number(0, 31_536_000),
+                    stream -> (int) stream.localRetention().toSeconds(),
+                    (streams, stream, seconds) -> streams.setLocalRetention(stream, Duration.ofSeconds(seconds))),
+            new StreamSetting<>(
                     "rateLimits", false, YamlValue::flag, StreamInfo::rateLimits, StreamClient::setRateLimits),
             new StreamSetting<>(
                     "permanentIterators",

@@ -113,6 +113,7 @@ public final class StreamCommands implements TagCommands.Tagged, Runnable {
                                 : info.retention().toHours());
                 fields.put("on_demand", info.onDemand());
                 fields.put("record_kib_max", info.recordKibMax());
+                fields.put("local_retention_seconds", info.localRetention().toSeconds());
                 fields.put("rate_limits", info.rateLimits());
                 fields.put("permanent_iterators", info.permanentIterators());
                 fields.put("created", info.created().toString());

@@ -5,6 +5,7 @@ import io.sluice.client.StreamInfo;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.Spans;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,6 +25,7 @@ final class StreamSetCommand implements Callable<Integer> {
             paramLabel = "SETTING",
             description = {
                 "retention: 24h to 365d, or unlimited. Older records are gone at once.",
+                "local-retention: 1s to 365d, or off. Older records move to the tier.",
                 "record-kib-max: 1024 to 10240.",
                 "on-demand: whether shards split and merge by themselves.",
                 "rate-limits: whether shards have the limits of Kinesis.",
@@ -41,6 +43,8 @@ final class StreamSetCommand implements Callable<Integer> {
             switch (setting) {
                 case "retention" ->
                     streams.setRetention(stream, value.equals("unlimited") ? StreamInfo.UNLIMITED : Spans.parse(value));
+                case "local-retention" ->
+                    streams.setLocalRetention(stream, value.equals("off") ? Duration.ZERO : Spans.parse(value));
                 case "record-kib-max" ->
                     streams.setRecordKibMax(stream, Integer.parseInt(value("[0-9]{1,9}", "a number")));
                 case "on-demand" -> streams.setOnDemand(stream, flag());

@@ -1,5 +1,6 @@
 package io.sluice.node.edge.queue.browse;
 
+import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.Validated;
 import io.sluice.node.edge.resource.Payloads;
 import io.sluice.node.machine.PayloadFilter;
@@ -14,6 +15,16 @@ public final class PayloadFilters implements PayloadFilter.Maker {
 
     @Override
     public Optional<PayloadFilter> make(BrowseFilter filter) {
+        return compile(filter).map(compiled -> (message, nowMillis) -> {
+            try {
+                return compiled.evaluate(message, nowMillis);
+            } catch (ApiFailure undecryptable) {
+                return PayloadFilter.Verdict.FAILED; // an exception in a query would end the process
+            }
+        });
+    }
+
+    private static Optional<PayloadFilter> compile(BrowseFilter filter) {
         if (filter.expression().isEmpty()) {
             return filter.group().isEmpty()
                     ? Optional.of((message, nowMillis) -> PayloadFilter.Verdict.MATCHED)

@@ -205,15 +205,16 @@ public final class MessageValidator {
         // enabled.
         boolean byContent = given.fifo() && given.deduplicationId().isEmpty();
         String deduplicationId = byContent ? digests.deduplicationId(body) : given.deduplicationId();
-        Bytes payload =
-                Payloads.seal(body, bodyMd5, attributes, trace, given.senderId(), given.groupId(), deduplicationId);
+        Bytes payload = Payloads.seal(
+                Payloads.encode(body, bodyMd5, attributes, trace, given.senderId(), given.groupId(), deduplicationId));
         OptionalLong delayMillis = given.delaySeconds().isPresent() && !given.fifo()
                 ? OptionalLong.of(given.delaySeconds().getAsLong() * 1000)
                 : OptionalLong.empty();
         SendOptions terms = given.terms();
         Optional<IdempotencyKey> key = Optional.empty();
         if (!terms.key().isEmpty()) {
-            Bytes content = Payloads.seal(body, bodyMd5, attributes, "", "", given.groupId(), given.deduplicationId());
+            Bytes content =
+                    Payloads.encode(body, bodyMd5, attributes, "", "", given.groupId(), given.deduplicationId());
             key = terms.sealed(content, delayMillis, given.priority(), digests);
         }
         Outgoing outgoing = new Outgoing(

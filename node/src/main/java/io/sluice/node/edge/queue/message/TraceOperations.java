@@ -35,7 +35,7 @@ public final class TraceOperations {
 
     /** The error for an invalid reason; null if it is valid. */
     public static @Nullable ApiError reason(String reason) {
-        return reason.length() <= REASON_CHARS_MAX
+        return reason.codePointCount(0, reason.length()) <= REASON_CHARS_MAX
                 ? null
                 : QueueErrors.value(reason, "Reason", "Must be at most 256 characters.");
     }

@@ -21,7 +21,9 @@ import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.edge.stream.shard.ShardIds;
 import io.sluice.node.edge.stream.shard.ShardMap;
+import io.sluice.node.edge.stream.shard.ShardMaps;
 import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.stream.ConsumerGroup;
 import io.sluice.node.model.stream.GroupMember;
 import io.sluice.node.model.stream.Pipe;
@@ -32,6 +34,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Lists, shows, resets and deletes consumer groups. */
 record GroupOperations(GroupServices services) {
@@ -68,23 +71,59 @@ record GroupOperations(GroupServices services) {
     CompletableFuture<ResetConsumerGroupResponse> reset(ApiCall call, ResetConsumerGroupRequest request) {
         String group = GroupServices.checked("groupName", request.getGroupName());
         return withGroup(call, request.getStreamName(), group, (map, found) -> {
-            LocatedResource stream = map.stream();
-            List<Integer> shards = request.getShardId().isEmpty()
-                    ? map.indexes()
-                    : List.of(StreamErrors.shardIndex(stream.name(), request.getShardId()));
-            return services.positions(call, map, shards, request.getPosition())
-                    .thenCompose(positions -> preview(call, map, found.leases(), positions)
-                            .thenCompose(response -> request.getDryRun()
-                                    ? CompletableFuture.completedFuture(response)
-                                    : services.routing()
-                                            .change(
-                                                    call,
-                                                    stream,
-                                                    request.getRequestId(),
-                                                    ApiOperation.RESET_CONSUMER_GROUP,
-                                                    new ConsumerCommand.Reset(stream.id(), group, positions))
-                                            .thenApply(done -> response)));
+            if (request.getShardId().isEmpty()) {
+                return services.withShardsAt(call, map, request.getPosition())
+                        .thenCompose(whole -> resetShards(
+                                call, request, whole, found, GroupServices.shardsUpTo(whole, request.getPosition())));
+            }
+            int shard = StreamErrors.shardIndex(map.stream().name(), request.getShardId());
+            StreamErrors.require(
+                    !map.hasArchive() || found.leases().stream().anyMatch(lease -> lease.shard() >= shard),
+                    "The group has not reached " + ShardIds.of(shard) + " yet.");
+            return services.routing()
+                    .maps()
+                    .having(map, shard, call.deadlineNanos())
+                    .thenCompose(known -> resetShards(call, request, known, found, List.of(shard)));
         });
+    }
+
+    private CompletableFuture<ResetConsumerGroupResponse> resetShards(
+            ApiCall call,
+            ResetConsumerGroupRequest request,
+            ShardMap map,
+            ConsumerReply.Described found,
+            List<Integer> shards) {
+        LocatedResource stream = map.stream();
+        return services.positions(call, map, shards, request.getPosition()).thenCompose(positions -> {
+            ConsumerCommand reset = map.hasArchive() && request.getShardId().isEmpty()
+                    ? new ConsumerCommand.Restart(stream.id(), request.getGroupName(), positions)
+                    : new ConsumerCommand.Reset(stream.id(), request.getGroupName(), positions);
+            return preview(call, map, found.leases(), positions)
+                    .thenCompose(response -> request.getDryRun()
+                            ? CompletableFuture.completedFuture(response)
+                            : services.routing()
+                                    .change(
+                                            call,
+                                            stream,
+                                            request.getRequestId(),
+                                            ApiOperation.RESET_CONSUMER_GROUP,
+                                            reset)
+                                    .thenApply(done -> response));
+        });
+    }
+
+    /** Adds the archived shards that a group is reading. */
+    private CompletableFuture<ShardMap> withLeased(ApiCall call, ShardMap map, List<ShardLease> leases) {
+        int[] missing = leases.stream()
+                .mapToInt(ShardLease::shard)
+                .filter(shard -> !map.has(shard))
+                .toArray();
+        var range = new ShardMaps.ArchiveRange(
+                IntStream.of(missing).min().orElse(0),
+                0,
+                Long.MAX_VALUE,
+                missing.length == 0 ? 0 : Limits.SHARDS_KEPT_MAX);
+        return services.routing().maps().withArchived(map, range, call.deadlineNanos());
     }
 
     CompletableFuture<DeleteConsumerGroupResponse> delete(ApiCall call, DeleteConsumerGroupRequest request) {
@@ -132,6 +171,7 @@ record GroupOperations(GroupServices services) {
                         .thenCompose(found -> services.routing()
                                 .maps()
                                 .load(stream, call.deadlineNanos())
+                                .thenCompose(map -> withLeased(call, map, found.leases()))
                                 .thenCompose(map -> work.apply(map, found))));
     }
 

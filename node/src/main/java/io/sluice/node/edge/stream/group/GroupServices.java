@@ -22,11 +22,13 @@ import io.sluice.node.edge.stream.read.RecordPage;
 import io.sluice.node.edge.stream.read.ShardIterator;
 import io.sluice.node.edge.stream.shard.LocalShards;
 import io.sluice.node.edge.stream.shard.ShardMap;
+import io.sluice.node.edge.stream.shard.ShardMaps;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamRouting;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.ShardPlacement;
 import io.sluice.node.model.stream.ShardPosition;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,7 +127,32 @@ public record GroupServices(
                 ? CompletableFuture.completedFuture(List.of())
                 : routing.maps()
                         .load(stream, call.deadlineNanos())
-                        .thenCompose(map -> positions(call, map, map.indexes(), start));
+                        .thenCompose(map -> withShardsAt(call, map, start))
+                        .thenCompose(map -> positions(call, map, shardsUpTo(map, start), start));
+    }
+
+    /** Adds the archived shards that were open at a position. */
+    CompletableFuture<ShardMap> withShardsAt(ApiCall call, ShardMap map, StartingPosition start) {
+        long millis = millisOf(map, start);
+        return routing.maps()
+                .withArchived(
+                        map, new ShardMaps.ArchiveRange(0, millis, millis, Integer.MAX_VALUE), call.deadlineNanos());
+    }
+
+    /** The shards that need a position. Where there is an archive, later ones get their leases in their turn. */
+    static List<Integer> shardsUpTo(ShardMap map, StartingPosition start) {
+        return map.all()
+                .filter(shard -> !map.hasArchive() || shard.openedMillis() <= millisOf(map, start))
+                .map(ShardPlacement::index)
+                .toList();
+    }
+
+    private static long millisOf(ShardMap map, StartingPosition start) {
+        return switch (start.getType()) {
+            case "TRIM_HORIZON" -> map.horizonMillis();
+            case "AT_TIMESTAMP" -> Math.max(map.horizonMillis(), start.getTimestamp());
+            default -> Long.MAX_VALUE;
+        };
     }
 
     CompletableFuture<List<ShardPosition>> positions(

@@ -65,7 +65,7 @@ record RecordMessages(ResourceName stream, String queue) {
         String group = Names.isFifo(queue) ? groupId(record) : "";
         return new DeliveryItem(
                 sequence.number(),
-                Payloads.seal(
+                Payloads.seal(Payloads.encode(
                         body,
                         DIGESTS.ofBody(body),
                         attributes,
@@ -74,7 +74,7 @@ record RecordMessages(ResourceName stream, String queue) {
                         group,
                         group.isEmpty()
                                 ? ""
-                                : record.getSequenceNumber() + (subSequence.isEmpty() ? "" : "." + subSequence)),
+                                : record.getSequenceNumber() + (subSequence.isEmpty() ? "" : "." + subSequence))),
                 group);
     }
 

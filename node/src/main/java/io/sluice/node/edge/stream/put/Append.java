@@ -10,6 +10,7 @@ import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.CallId;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.shard.LocalShards;
 import io.sluice.node.edge.stream.shard.ShardMap;
@@ -33,12 +34,16 @@ final class Append {
     /** Leaves room for the key of a record of 1 MiB. */
     private static final int PIECE_BYTES = (1 << 20) + 2048;
 
+    /** A retry joins the pieces of its attempts, so encrypted pieces have other numbers than plain ones. */
+    private static final long ENCRYPTED_PIECES = 1 << 10;
+
     private final StreamRouting routing;
     private final LocalShards local;
     private final ApiCall call;
     private final CallId id;
     private final RecordBatcher records;
     private final RateLimit limit;
+    private final PayloadCipher cipher = PayloadCipher.current();
 
     Append(StreamRouting routing, LocalShards local, ApiCall call, CallId id, RecordBatcher records, RateLimit limit) {
         this.routing = routing;
@@ -110,18 +115,27 @@ final class Append {
         Bytes bytes = batches.get(0).records();
         int ahead = (bytes.size() - 1) / PIECE_BYTES;
         if (ahead == 0) {
-            return CompletableFuture.completedFuture(
-                    new StreamCommand.Put(stream.id(), batches, part.layout, limit, 0));
+            return CompletableFuture.completedFuture(new StreamCommand.Put(
+                    stream.id(), batches.stream().map(this::sealed).toList(), part.layout, limit, 0));
         }
-        long upload = id.number(part.fingerprint);
+        long pieces = part.fingerprint + (cipher.isActive() ? ENCRYPTED_PIECES : 0);
+        long upload = id.number(pieces);
         ShardBatch last = new ShardBatch(part.shards.firstKey(), 1, bytes.slice(ahead * PIECE_BYTES, bytes.size()));
         return Futures.inOrder(IntStream.range(0, ahead).boxed().toList(), i -> {
                     Command stage = new StreamCommand.Stage(
-                            stream.id(), upload, i, bytes.slice(i * PIECE_BYTES, (i + 1) * PIECE_BYTES));
-                    return routing.execute(call, part.tablet, id.part(part.fingerprint + i + 1), stage)
+                            stream.id(),
+                            upload,
+                            i,
+                            cipher.encrypt(bytes.slice(i * PIECE_BYTES, (i + 1) * PIECE_BYTES)));
+                    return routing.execute(call, part.tablet, id.part(pieces + i + 1), stage)
                             .thenAccept(reply -> StreamErrors.expect(Reply.class, reply, stream.name()));
                 })
-                .thenApply(staged -> new StreamCommand.Put(stream.id(), List.of(last), part.layout, limit, upload));
+                .thenApply(staged ->
+                        new StreamCommand.Put(stream.id(), List.of(sealed(last)), part.layout, limit, upload));
+    }
+
+    private ShardBatch sealed(ShardBatch batch) {
+        return new ShardBatch(batch.shard(), batch.count(), cipher.encrypt(batch.records()));
     }
 
     private static void collect(RecordBatcher.Part part, List<Long> numbers, PutResults results) {

@@ -12,8 +12,11 @@ import io.sluice.node.edge.stream.shard.ShardIds;
 import io.sluice.node.edge.stream.shard.ShardMap;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamRouting;
+import io.sluice.node.leader.stream.tier.TierReader;
+import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.StreamSetting;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -27,9 +30,11 @@ public final class IteratorOperations {
     private static final List<String> TYPES = List.of(AFTER, "LATEST", AT_TIME, AT, OLDEST);
 
     private final StreamRouting routing;
+    private final TierReader tier;
     private final LongSupplier clockMillis;
 
-    public IteratorOperations(StreamRouting routing, LongSupplier clockMillis) {
+    public IteratorOperations(StreamRouting routing, TierReader tier, LongSupplier clockMillis) {
+        this.tier = tier;
         this.routing = routing;
         this.clockMillis = clockMillis;
     }
@@ -55,7 +60,27 @@ public final class IteratorOperations {
         call.concerns(tablet);
         return routing.query(call, tablet, new StreamQuery.Seek(stream.id(), shard, timeToSeek(request)))
                 .thenApply(reply -> answer(
-                        request, stream, shard, StreamErrors.expect(StreamReply.Position.class, reply, stream.name())));
+                        request, stream, shard, StreamErrors.expect(StreamReply.Position.class, reply, stream.name())))
+                .thenCompose(found -> request.getShardIteratorType().equals(AT_TIME)
+                                && map.definition().has(StreamSetting.LOCAL_RETENTION)
+                        ? seekInBlock(call, tablet, found, request.getTimestamp())
+                        : CompletableFuture.completedFuture(found));
+    }
+
+    /** Of tiered records the tablet knows only the block. */
+    private CompletableFuture<ShardIterator> seekInBlock(
+            ApiCall call, TabletId tablet, ShardIterator start, long millis) {
+        return routing.query(call, tablet, new StreamQuery.Read(start.id(), start.shard(), start.number(), 1))
+                .thenCompose(reply -> reply instanceof StreamReply.Tiered tiered
+                        ? tier.read(tiered, start.number(), call.deadlineNanos())
+                                .thenApply(block -> start.at(
+                                        block.batches().stream()
+                                                .filter(batch -> batch.millis() < millis)
+                                                .mapToLong(JournalBatch::next)
+                                                .max()
+                                                .orElse(start.number()),
+                                        clockMillis.getAsLong()))
+                        : CompletableFuture.completedFuture(start));
     }
 
     public CompletableFuture<ShardIterator> seek(ApiCall call, ShardMap map, int shard, StartingPosition start) {

@@ -124,12 +124,14 @@ final class PageFiller {
             RecordPage page = pages.get(i);
             page.leave(count - page.count());
             reached = i + 1;
-            while (local.read(tablet(page), page.nextRead(), StreamReply.Batches.class)
-                    .map(batches -> add(page, batches))
-                    .orElse(false)) {
+            Reply reply = readHere(page);
+            for (; reply instanceof StreamReply.Batches batches && add(page, batches); reply = readHere(page)) {
                 if (local.pacer().holds(page.ageMillis())) {
                     return local.pacer().turn(bytes, heldMillisMax(page));
                 }
+            }
+            if (reply instanceof StreamReply.Tiered tiered) {
+                return readTiered(page, tiered, needsLeader);
             }
             if (!page.hasEnded() && needsLeader.test(page)) {
                 return readAtLeader(page).thenCompose(done -> fillFrom(reached, needsLeader));
@@ -138,10 +140,30 @@ final class PageFiller {
         return done();
     }
 
+    private Reply readHere(RecordPage page) {
+        return local.read(tablet(page), page.nextRead(), Reply.class).orElse(Reply.Done.DONE);
+    }
+
+    private CompletableFuture<Void> readTiered(
+            RecordPage page, StreamReply.Tiered tiered, Predicate<RecordPage> needsLeader) {
+        return batchesOf(page, tiered).thenCompose(batches -> {
+            boolean more = add(page, batches);
+            return more && local.pacer().holds(page.ageMillis())
+                    ? local.pacer().turn(bytes, heldMillisMax(page))
+                    : fillFrom(more ? reached - 1 : reached, needsLeader);
+        });
+    }
+
+    private CompletableFuture<StreamReply.Batches> batchesOf(RecordPage page, Reply reply) {
+        return reply instanceof StreamReply.Tiered tiered
+                ? local.tier().read(tiered, page.nextRead().from(), call.deadlineNanos())
+                : CompletableFuture.completedFuture(StreamErrors.expect(
+                        StreamReply.Batches.class, reply, map.stream().name()));
+    }
+
     private CompletableFuture<Void> readAtLeader(RecordPage page) {
         return routing.query(call, tablet(page), page.nextRead())
-                .thenApply(reply -> StreamErrors.expect(
-                        StreamReply.Batches.class, reply, map.stream().name()))
+                .thenCompose(reply -> batchesOf(page, reply))
                 .thenCompose(batches -> add(page, batches) ? readOnAtLeader(page) : done());
     }
 

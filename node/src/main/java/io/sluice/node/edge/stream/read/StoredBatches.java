@@ -3,6 +3,7 @@ package io.sluice.node.edge.stream.read;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.sluice.node.command.codec.BytesCodec;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.record.v1.StoredRecord;
 import io.sluice.record.v1.StoredRecords;
@@ -15,17 +16,24 @@ public final class StoredBatches {
 
     public static List<StoredRecord> decode(JournalBatch batch) {
         try {
-            return BytesCodec.parse(StoredRecords.parser(), batch.records()).getRecordsList();
+            return BytesCodec.parse(
+                            StoredRecords.parser(), PayloadCipher.current().decrypt(batch.records()))
+                    .getRecordsList();
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("unreadable records", e);
         }
     }
 
     /**
-     * The part of a batch that begins with record {@code from}. It has that record, and ends with the first that
+     * The decrypted part that begins with record {@code from}. It has that record, and ends with the first that
      * reaches a limit.
      */
-    static JournalBatch slice(JournalBatch batch, long from, int countMax, long bytesMax) {
+    static JournalBatch slice(JournalBatch stored, long from, int countMax, long bytesMax) {
+        JournalBatch batch = new JournalBatch(
+                stored.first(),
+                stored.count(),
+                stored.millis(),
+                PayloadCipher.current().decrypt(stored.records()));
         if (from == batch.first() && batch.count() <= countMax && batch.size() <= bytesMax) {
             return batch;
         }

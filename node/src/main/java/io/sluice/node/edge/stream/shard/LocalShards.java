@@ -2,6 +2,7 @@ package io.sluice.node.edge.stream.shard;
 
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
+import io.sluice.node.leader.stream.tier.TierReader;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
@@ -27,7 +28,8 @@ public record LocalShards(
         BiPredicate<TabletId, RequestId> answered,
         Watch watch,
         Executor readers,
-        BacklogPacer pacer) {
+        BacklogPacer pacer,
+        TierReader tier) {
     /** Waits for one of some shards to grow or close, at most for a time. */
     public interface Watch {
         CompletableFuture<Void> nextChange(ResourceId stream, List<Integer> shards, long millisMax);

@@ -9,10 +9,14 @@ import io.sluice.node.command.StreamReply;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.ArchivedShard;
 import io.sluice.node.model.stream.ShardPlacement;
 import io.sluice.node.model.stream.StreamDefinition;
 import io.sluice.node.model.stream.StreamSetting;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
@@ -27,18 +31,36 @@ public final class ShardMap {
     private final StreamReply.Described described;
     private final long millis;
     private final int layout;
-    private final SortedMap<Integer, ShardPlacement> shards = new TreeMap<>();
+    private final SortedMap<Integer, ShardPlacement> shards;
+
+    /** The archived shards that one call has asked for. */
+    private final Map<Integer, ArchivedShard> archived = new HashMap<>();
+
     private final List<ShardLayout> recent;
 
     ShardMap(LocatedResource stream, StreamReply.Described described, long millis) {
         this.stream = stream;
         this.described = described;
         this.millis = millis;
+        this.shards = new TreeMap<>();
         this.layout = described.definition().revision().layout();
         this.recent = ShardLayout.since(millis - RECENT_MILLIS, described);
         described.shards().stream()
                 .filter(shard -> shard.fromLayout() <= layout)
                 .forEach(shard -> shards.put(shard.index(), shard));
+    }
+
+    ShardMap(ShardMap map, List<ArchivedShard> more) {
+        this.stream = map.stream;
+        this.described = map.described;
+        this.millis = map.millis;
+        this.layout = map.layout;
+        this.recent = map.recent;
+        this.shards = map.shards;
+        archived.putAll(map.archived);
+        more.stream()
+                .filter(one -> !shards.containsKey(one.shard().index()))
+                .forEach(one -> archived.put(one.shard().index(), one));
     }
 
     ShardMap at(long nowMillis) {
@@ -57,6 +79,10 @@ public final class ShardMap {
         return millis;
     }
 
+    List<ArchivedShard> archived() {
+        return List.copyOf(archived.values());
+    }
+
     int size() {
         return described.shards().size();
     }
@@ -71,11 +97,23 @@ public final class ShardMap {
     }
 
     public boolean has(int shard) {
-        return shards.containsKey(shard);
+        return shards.containsKey(shard) || archived.containsKey(shard);
+    }
+
+    public boolean hasArchive() {
+        return definition().has(StreamSetting.ARCHIVED_UNTIL);
+    }
+
+    /** By index, also the shards that have expired and are not forgotten yet. */
+    public Stream<ShardPlacement> all() {
+        return Stream.concat(
+                        shards.values().stream(), archived.values().stream().map(ArchivedShard::shard))
+                .sorted(Comparator.comparingInt(ShardPlacement::index));
     }
 
     public TabletId tabletOf(int index) {
-        ShardPlacement shard = shards.get(index);
+        ArchivedShard old = archived.get(index);
+        ShardPlacement shard = old == null ? shards.get(index) : old.shard();
         if (shard == null) {
             throw StreamErrors.missingShard(stream.name(), index);
         }
@@ -88,7 +126,7 @@ public final class ShardMap {
 
     /** By index, without the shards whose records have all expired. */
     public Stream<ShardPlacement> retained() {
-        return shards.values().stream().filter(shard -> shard.closedMillis() >= horizonMillis());
+        return all().filter(shard -> shard.closedMillis() >= horizonMillis());
     }
 
     /** For responses with records, which leave it out unless a key is set. */
@@ -97,15 +135,18 @@ public final class ShardMap {
     }
 
     public List<ChildShard> children(int parent) {
-        return shards.values().stream()
-                .filter(shard -> shard.parents().contains(parent))
-                .map(shard -> ChildShard.newBuilder()
-                        .setShardId(ShardIds.of(shard.index()))
-                        .addAllParentShards(
-                                shard.parents().stream().map(ShardIds::of).toList())
-                        .setHashKeyRange(range(shard))
-                        .build())
-                .toList();
+        ArchivedShard old = archived.get(parent);
+        return (old == null ? shards.values() : old.children())
+                .stream()
+                        .filter(shard -> shard.parents().contains(parent))
+                        .map(shard -> ChildShard.newBuilder()
+                                .setShardId(ShardIds.of(shard.index()))
+                                .addAllParentShards(shard.parents().stream()
+                                        .map(ShardIds::of)
+                                        .toList())
+                                .setHashKeyRange(range(shard))
+                                .build())
+                        .toList();
     }
 
     public Shard describe(ShardPlacement shard) {
@@ -127,10 +168,5 @@ public final class ShardMap {
                 .setStartingHashKey(shard.firstHashKey())
                 .setEndingHashKey(shard.lastHashKey())
                 .build();
-    }
-
-    /** Of all shards, also those that have expired and are not forgotten yet. */
-    public List<Integer> indexes() {
-        return List.copyOf(shards.keySet());
     }
 }

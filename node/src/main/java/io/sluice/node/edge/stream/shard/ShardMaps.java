@@ -5,8 +5,12 @@ import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.leader.stream.ShardSetup;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.ArchivedShard;
+import io.sluice.node.model.stream.StreamSetting;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -61,9 +65,60 @@ public final class ShardMaps {
                 });
     }
 
-    /** A caller may know a new shard before this node does. */
+    /** A caller may know a new shard before this node does, or ask for an archived one. */
     public CompletableFuture<ShardMap> having(ShardMap map, int shard, long deadlineNanos) {
-        return map.has(shard) ? CompletableFuture.completedFuture(map) : load(map.stream(), deadlineNanos);
+        return withArchived(map, shard, deadlineNanos)
+                .thenCompose(known -> known.has(shard)
+                        ? CompletableFuture.completedFuture(known)
+                        : load(map.stream(), deadlineNanos)
+                                .thenCompose(loaded ->
+                                        withArchived(new ShardMap(loaded, map.archived()), shard, deadlineNanos)));
+    }
+
+    private CompletableFuture<ShardMap> withArchived(ShardMap map, int shard, long deadlineNanos) {
+        return withArchived(map, new ArchiveRange(shard, 0, Long.MAX_VALUE, map.has(shard) ? 0 : 1), deadlineNanos);
+    }
+
+    /** Up to {@code count} shards from an index on that were open at some time between the two. */
+    public record ArchiveRange(int from, long sinceMillis, long untilMillis, int count) {}
+
+    /** Adds archived shards to a map, for one call. */
+    public CompletableFuture<ShardMap> withArchived(ShardMap map, ArchiveRange range, long deadlineNanos) {
+        if (!map.hasArchive()
+                || range.count <= 0
+                || range.sinceMillis > map.definition().number(StreamSetting.ARCHIVED_UNTIL)) {
+            return CompletableFuture.completedFuture(map);
+        }
+        int pageMax = range.sinceMillis == 0 ? Math.min(range.count, Limits.SHARDS_MAX) : Limits.SHARDS_MAX;
+        return router.query(
+                        TabletId.CATALOG,
+                        new StreamQuery.Archived(map.stream().id(), range.from, pageMax),
+                        deadlineNanos)
+                .thenComposeAsync(
+                        reply -> {
+                            List<ArchivedShard> page = ((StreamReply.Archived) reply)
+                                    .shards().stream()
+                                            .filter(one -> one.shard().openedMillis() <= range.untilMillis)
+                                            .toList();
+                            List<ArchivedShard> found = page.stream()
+                                    .filter(one -> one.shard().closedMillis() >= range.sinceMillis)
+                                    .toList();
+                            ShardMap larger = new ShardMap(map, found);
+                            return page.size() < pageMax
+                                    ? CompletableFuture.completedFuture(larger)
+                                    : withArchived(
+                                            larger,
+                                            new ArchiveRange(
+                                                    page.get(pageMax - 1)
+                                                                    .shard()
+                                                                    .index()
+                                                            + 1,
+                                                    range.sinceMillis,
+                                                    range.untilMillis,
+                                                    range.count - found.size()),
+                                            deadlineNanos);
+                        },
+                        local.readers());
     }
 
     /** Completes a reshard that is under way instead of waiting for the node that began it. Callers share the work. */

@@ -115,12 +115,12 @@ final class OpenedMessage implements Fanout.Message {
 
     @Override
     public Bytes record(Fanout.Route route) {
-        return new Bytes(StoredRecords.newBuilder()
+        return Payloads.seal(new Bytes(StoredRecords.newBuilder()
                 .addRecords(StoredRecord.newBuilder()
                         .setPartitionKey(partitionKey())
                         .setData(data(route)))
                 .build()
-                .toByteArray());
+                .toByteArray()));
     }
 
     private ByteString partitionKey() {
@@ -168,7 +168,7 @@ final class OpenedMessage implements Fanout.Message {
                     .setCertificateUrl(topic.certificateUrl())
                     .setSignature(topic.parts().signer().sign(topic.signatureVersion(), signed));
         }
-        Bytes bytes = form.key.isEmpty() ? stored.records() : new Bytes(text.toByteArray());
+        Bytes bytes = form.key.isEmpty() ? stored.records() : Payloads.seal(new Bytes(text.toByteArray()));
         return new DeliveryItem(stored.first(), bytes.concat(Payloads.suffix(fields.build())), payload.getGroupId());
     }
 }

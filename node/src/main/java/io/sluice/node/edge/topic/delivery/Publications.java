@@ -56,12 +56,13 @@ public final class Publications {
         boolean byContent = fifo && entry.getMessageDeduplicationId().isEmpty();
         String id = byContent ? digests.deduplicationId(whole) : entry.getMessageDeduplicationId();
         String group = entry.getMessageGroupId();
-        Bytes payload = Payloads.seal(whole, digests.ofBody(whole), attributes, trace, sender, group, id)
+        Bytes payload = Payloads.encode(whole, digests.ofBody(whole), attributes, trace, sender, group, id)
                 .concat(Payloads.suffix(NotificationRecord.newBuilder()
                         .setSubject(entry.getSubject())
                         .setStructured(structured)
                         .build()));
-        return new Publication(payload, whole.length + UserAttribute.sizeBytes(attributes), group, id, byContent);
+        return new Publication(
+                Payloads.seal(payload), whole.length + UserAttribute.sizeBytes(attributes), group, id, byContent);
     }
 
     private static void checkIds(PublishBatchRequestEntry entry, boolean fifo) {

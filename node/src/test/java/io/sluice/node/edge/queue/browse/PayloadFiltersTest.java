@@ -132,7 +132,7 @@ public final class PayloadFiltersTest {
     }
 
     public static BrowseEntry message(String body) {
-        Bytes payload = Payloads.seal(
+        Bytes payload = Payloads.encode(
                 body.getBytes(StandardCharsets.UTF_8),
                 new byte[16],
                 List.of(

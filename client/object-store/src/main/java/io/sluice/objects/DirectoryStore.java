@@ -1,7 +1,8 @@
-package io.sluice.client.backup;
+package io.sluice.objects;
 
+import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -13,7 +14,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Objects as files that only their owner can read. */
-record DirectoryStore(Path root) implements ObjectStore {
+public record DirectoryStore(Path root) implements ObjectStore {
     private static final String UNFINISHED = ".unfinished";
 
     @Override
@@ -21,7 +22,7 @@ record DirectoryStore(Path root) implements ObjectStore {
         Path file = root.resolve(key);
         Path folder = folderOf(file);
         createFolder(folder);
-        Path fresh = Files.createTempFile(folder, "", UNFINISHED);
+        Path fresh = Files.createTempFile(folder, file.getFileName() + ".", UNFINISHED);
         try {
             Files.write(fresh, content);
             sync(fresh);
@@ -34,8 +35,15 @@ record DirectoryStore(Path root) implements ObjectStore {
 
     @Override
     public byte[] get(String key) throws IOException {
-        try (InputStream in = Files.newInputStream(root.resolve(key))) {
-            return in.readNBytes(BYTES_MAX);
+        return get(key, 0, BYTES_MAX);
+    }
+
+    @Override
+    public byte[] get(String key, long offset, int length) throws IOException {
+        try (FileChannel file = FileChannel.open(root.resolve(key))) {
+            byte[] content = new byte[(int) Math.max(0, Math.min(length, file.size() - offset))];
+            new DataInputStream(Channels.newInputStream(file.position(offset))).readFully(content);
+            return content;
         } catch (NoSuchFileException e) {
             throw new IOException(key + " is missing in " + root, e);
         }
@@ -55,11 +63,19 @@ record DirectoryStore(Path root) implements ObjectStore {
 
     @Override
     public void delete(String key) throws IOException {
-        Files.deleteIfExists(root.resolve(key));
+        Path file = root.resolve(key);
+        if (!Files.deleteIfExists(file) && Files.isDirectory(folderOf(file))) {
+            // Its writer may have been killed.
+            try (var parts = Files.newDirectoryStream(folderOf(file), file.getFileName() + ".*" + UNFINISHED)) {
+                for (Path part : parts) {
+                    Files.deleteIfExists(part);
+                }
+            }
+        }
     }
 
     /** Creates a folder and its parents so that they survive a power failure. */
-    static void createFolder(Path folder) throws IOException {
+    public static void createFolder(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             createFolder(folderOf(folder));
             Files.createDirectories(folder);
@@ -67,13 +83,13 @@ record DirectoryStore(Path root) implements ObjectStore {
         }
     }
 
-    static void sync(Path path) throws IOException {
+    public static void sync(Path path) throws IOException {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }
 
-    static Path folderOf(Path file) {
+    public static Path folderOf(Path file) {
         return Objects.requireNonNull(file.toAbsolutePath().getParent());
     }
 }

@@ -1,21 +1,25 @@
-package io.sluice.client.backup;
+package io.sluice.objects;
 
-import com.google.common.base.Throwables;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.exception.ApiCallAttemptTimeoutException;
 import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.exception.SdkServiceException;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.ContentStreamProvider;
 import software.amazon.awssdk.http.HttpStatusCode;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
@@ -28,14 +32,14 @@ import software.amazon.awssdk.utils.Md5Utils;
 /**
  * Objects in a bucket of S3 or a compatible server. Credentials come from the environment or from AWS's profile files.
  */
-final class S3Store implements ObjectStore {
+public final class S3Store implements ObjectStore {
     private static final Pattern LOCATION = Pattern.compile("s3://([^/]+)/*(.*?)/*");
 
     private final String bucket;
     private final String prefix;
     private final S3Client s3;
 
-    S3Store(String location, Optional<URI> endpoint) {
+    public S3Store(String location, Optional<URI> endpoint) {
         Matcher parts = LOCATION.matcher(location);
         if (!parts.matches()) {
             throw new IllegalArgumentException("a location in S3 is s3://BUCKET or s3://BUCKET/PREFIX");
@@ -45,6 +49,8 @@ final class S3Store implements ObjectStore {
         S3ClientBuilder builder = S3Client.builder()
                 .httpClientBuilder(UrlConnectionHttpClient.builder())
                 .region(region())
+                // A server that takes no bytes would hold an upload for ever.
+                .overrideConfiguration(limits -> limits.apiCallAttemptTimeout(Duration.ofMinutes(5)))
                 // Many compatible servers lack AWS's newer checksums; every object carries its own.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED);
         endpoint.ifPresent(url -> builder.endpointOverride(url).forcePathStyle(true));
@@ -58,7 +64,10 @@ final class S3Store implements ObjectStore {
                 key,
                 () -> s3.putObject(
                         request -> request.bucket(bucket).key(prefix + key).contentMD5(Md5Utils.md5AsBase64(content)),
-                        RequestBody.fromBytes(content)));
+                        RequestBody.fromContentProvider(
+                                ContentStreamProvider.fromByteArrayUnsafe(content),
+                                content.length,
+                                "application/octet-stream")));
     }
 
     @Override
@@ -67,6 +76,16 @@ final class S3Store implements ObjectStore {
                 "read",
                 key,
                 () -> s3.getObject(request -> request.bucket(bucket).key(prefix + key), S3Store::readWhole));
+    }
+
+    @Override
+    public byte[] get(String key, long offset, int length) throws IOException {
+        String range = "bytes=" + offset + "-" + (offset + length - 1);
+        return call(
+                "read",
+                key,
+                () -> s3.getObject(
+                        request -> request.bucket(bucket).key(prefix + key).range(range), S3Store::readWhole));
     }
 
     @Override
@@ -124,7 +143,9 @@ final class S3Store implements ObjectStore {
     private static boolean mayPass(SdkException failure) {
         return failure instanceof SdkServiceException answer
                 ? answer.statusCode() >= HttpStatusCode.INTERNAL_SERVER_ERROR || answer.isThrottlingException()
-                : Throwables.getCausalChain(failure).stream().anyMatch(IOException.class::isInstance);
+                : Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                        .anyMatch(cause ->
+                                cause instanceof IOException || cause instanceof ApiCallAttemptTimeoutException);
     }
 
     /** Compatible servers need no region, so their users often have none. */

@@ -1,10 +1,10 @@
-package io.sluice.client.backup;
+package io.sluice.objects;
 
 import java.io.IOException;
 import java.util.List;
 
-/** Where backups are kept. Keys are relative paths with slashes. */
-interface ObjectStore extends AutoCloseable {
+/** Where backups and tiered records are kept. Keys are relative paths with slashes. Thread-safe. */
+public interface ObjectStore extends AutoCloseable {
     /** The largest object that is read; a manifest of this size describes several terabytes. */
     int BYTES_MAX = 128 << 20;
 
@@ -22,6 +22,9 @@ interface ObjectStore extends AutoCloseable {
 
     /** Reads at most {@link #BYTES_MAX} of an object. */
     byte[] get(String key) throws IOException;
+
+    /** Reads a range of an object; less if it ends earlier. */
+    byte[] get(String key, long offset, int length) throws IOException;
 
     /** The names of the objects in a folder, in order. */
     List<String> list(String folder) throws IOException;

@@ -1,0 +1,47 @@
+package io.sluice.node.app.config;
+
+import io.sluice.objects.DirectoryStore;
+import io.sluice.objects.ObjectStore;
+import io.sluice.objects.S3Store;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Where the older records of streams go.
+ *
+ * @param location {@code s3://BUCKET/PREFIX}, or a directory that all nodes share; empty for none
+ * @param s3Endpoint the URL of a compatible server; empty for AWS's own rules
+ * @param deleteDelay how long objects outlive their records, for backups that still refer to them
+ * @param adoptedClusters ids of former clusters whose objects this one may delete
+ */
+public record TierSettings(String location, String s3Endpoint, Duration deleteDelay, List<String> adoptedClusters)
+        implements Section {
+    public TierSettings {
+        adoptedClusters = List.copyOf(adoptedClusters);
+        RangeCheck.text("location", location, "|s3://[^/]+.*|/.*", "s3://BUCKET/PREFIX or an absolute path");
+        RangeCheck.text(
+                "s3Endpoint", s3Endpoint, "|https?://[\\w.:\\[\\]-]+[\\w./-]*", "a URL such as https://s3.example.com");
+        RangeCheck.range("deleteDelay", deleteDelay, "1s", "3650d");
+    }
+
+    static TierSettings defaults() {
+        return new TierSettings("", "", Duration.ofDays(7), List.of());
+    }
+
+    public Optional<ObjectStore> openStore() {
+        if (location.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                location.startsWith("/")
+                        ? new DirectoryStore(Path.of(location))
+                        : new S3Store(
+                                location,
+                                Optional.of(s3Endpoint)
+                                        .filter(url -> !url.isEmpty())
+                                        .map(URI::create)));
+    }
+}

@@ -1,0 +1,133 @@
+package io.sluice.node.edge.admin;
+
+import io.grpc.BindableService;
+import io.grpc.ServerServiceDefinition;
+import io.sluice.api.v1.ActivateEncryptionKeyRequest;
+import io.sluice.api.v1.ActivateEncryptionKeyResponse;
+import io.sluice.api.v1.EncryptionServiceGrpc;
+import io.sluice.api.v1.ListEncryptionKeysResponse;
+import io.sluice.api.v1.RetireEncryptionKeyRequest;
+import io.sluice.api.v1.RetireEncryptionKeyResponse;
+import io.sluice.node.cluster.Administration.Refusal;
+import io.sluice.node.cluster.MemberAdministration;
+import io.sluice.node.cluster.StatusPoll;
+import io.sluice.node.cluster.peer.Members;
+import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.encryption.NodeKeys;
+import io.sluice.node.model.NodeId;
+import io.sluice.node.model.PeerId;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.EncryptionKeys;
+import io.sluice.peer.v1.StatusResponse;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
+
+/** Serves EncryptionService. */
+public record EncryptionEndpoint(
+        Members members, MemberAdministration catalog, StatusPoll statusPoll, AdminBinder binder, Executor executor)
+        implements BindableService {
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    @Override
+    public ServerServiceDefinition bindService() {
+        var service = ServerServiceDefinition.builder(EncryptionServiceGrpc.getServiceDescriptor());
+        binder.unary(
+                service,
+                EncryptionServiceGrpc.getListEncryptionKeysMethod(),
+                (call, request) -> CompletableFuture.completedFuture(list(statusPoll.latest())));
+        binder.blocking(service, EncryptionServiceGrpc.getActivateEncryptionKeyMethod(), executor, this::activate);
+        binder.blocking(service, EncryptionServiceGrpc.getRetireEncryptionKeyMethod(), executor, this::retire);
+        return service.build();
+    }
+
+    private ListEncryptionKeysResponse list(Map<NodeId, StatusResponse> statuses) {
+        List<String> used = own(statuses).getUsedKeysList();
+        Set<String> ids = new LinkedHashSet<>(used);
+        statuses.values().forEach(status -> ids.addAll(status.getHeldKeysList()));
+        ListEncryptionKeysResponse.Builder response = ListEncryptionKeysResponse.newBuilder();
+        for (String id : ids) {
+            String inUse = used.indexOf(id) == used.size() - 1 ? "active" : "former";
+            response.addKeysBuilder()
+                    .setKeyId(id)
+                    .setState(used.contains(id) ? inUse : "unused")
+                    .addAllMissingOn(lacking(id, statuses));
+        }
+        return response.build();
+    }
+
+    private ActivateEncryptionKeyResponse activate(ApiCall call, ActivateEncryptionKeyRequest request) {
+        // The operator may have added the key just now.
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(NodeKeys.RELOAD_MILLIS) + POLL_NANOS);
+        Map<NodeId, StatusResponse> statuses = statusOfAll();
+        List<String> held = own(statuses).getHeldKeysList();
+        require(!held.isEmpty(), "encryption.keyFile is not set on " + members.self());
+        String id = request.getKeyId().isEmpty() ? held.get(held.size() - 1) : request.getKeyId();
+        require(held.contains(id), "the key file of " + members.self() + " has only the keys " + held);
+        require(lacking(id, statuses).isEmpty(), "the key " + id + " is missing on " + lacking(id, statuses));
+        change(call, keys -> keys.activating(id));
+        return ActivateEncryptionKeyResponse.newBuilder().setKeyId(id).build();
+    }
+
+    private RetireEncryptionKeyResponse retire(ApiCall call, RetireEncryptionKeyRequest request) {
+        List<String> held = own(statusOfAll()).getHeldKeysList();
+        change(call, keys -> {
+            require(
+                    keys.ids().contains(request.getKeyId()) || held.contains(request.getKeyId()),
+                    "the cluster uses only the keys " + keys.ids());
+            require(!keys.active().equals(Optional.of(request.getKeyId())), "the active key cannot be retired");
+            return keys.without(request.getKeyId());
+        });
+        return RetireEncryptionKeyResponse.getDefaultInstance();
+    }
+
+    /** Returns when every node has the change on its disk. */
+    private void change(ApiCall call, UnaryOperator<EncryptionKeys> decision) {
+        while (true) {
+            EncryptionKeys stored = catalog.describe(call.deadlineNanos()).encryptionKeys();
+            EncryptionKeys next = decision.apply(stored);
+            if (!next.ids().equals(stored.ids())) {
+                catalog.execute(TabletId.CATALOG, new CatalogCommand.SetEncryptionKeys(next), call.deadlineNanos());
+            } else if (statusOfAll().values().stream()
+                    .allMatch(status -> next.ids().equals(status.getUsedKeysList()))) {
+                return;
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+    }
+
+    private Map<NodeId, StatusResponse> statusOfAll() {
+        Map<NodeId, StatusResponse> statuses = statusPoll.take().join();
+        statuses.values().removeIf(status -> !status.getFormed());
+        for (PeerId peer : members.membership().targetVoters()) {
+            require(statuses.containsKey(peer.node()), peer.node() + " does not answer; repeat this when it does");
+        }
+        return statuses;
+    }
+
+    private StatusResponse own(Map<NodeId, StatusResponse> statuses) {
+        return Objects.requireNonNull(statuses.get(members.self()));
+    }
+
+    private static List<String> lacking(String id, Map<NodeId, StatusResponse> statuses) {
+        return statuses.values().stream()
+                .filter(status -> !status.getHeldKeysList().contains(id))
+                .map(StatusResponse::getNodeId)
+                .toList();
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new Refusal(Refusal.Reason.CONFLICT, otherwise);
+        }
+    }
+}

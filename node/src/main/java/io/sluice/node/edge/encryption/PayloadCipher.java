@@ -1,0 +1,121 @@
+package io.sluice.node.edge.encryption;
+
+import com.google.crypto.tink.Aead;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.WireFormat;
+import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.model.Bytes;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Encrypts encoded messages and records. The result is a row of frames, each a protobuf field that plain payloads never
+ * have. Decrypting replaces each frame with its content, so the rules can append fields and join pieces unopened.
+ */
+public final class PayloadCipher {
+    private static final int FRAME_FIELD = 15;
+    private static final int FRAME_TAG = FRAME_FIELD << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
+
+    /** Java uses the processor's AES only in methods that are called often, which larger frames would delay. */
+    private static final int FRAME_BYTES = 16 << 10;
+
+    /** Tink's ciphertext begins with a version byte and the key's id. */
+    private static final int KEY_ID_END = 5;
+
+    private static final byte[] NO_CONTEXT = {};
+    private static volatile PayloadCipher current = new PayloadCipher(Map.of(), Optional.empty());
+
+    private final Map<String, Aead> keys;
+    private final Optional<Aead> active;
+
+    PayloadCipher(Map<String, Aead> keys, Optional<String> activeId) {
+        this.keys = Map.copyOf(keys);
+        this.active = activeId.map(id -> Objects.requireNonNull(keys.get(id)));
+    }
+
+    /** A process is one node, and has one cipher, so that no writer can be built without it. */
+    public static PayloadCipher current() {
+        return current;
+    }
+
+    static void install(PayloadCipher cipher) {
+        current = cipher;
+    }
+
+    public boolean isActive() {
+        return active.isPresent();
+    }
+
+    /** Returns the same bytes while no key is active. */
+    public Bytes encrypt(Bytes plain) {
+        if (active.isEmpty()) {
+            return plain;
+        }
+        try {
+            List<byte[]> frames = new ArrayList<>();
+            int size = 0;
+            for (int from = 0; from < plain.size(); from += FRAME_BYTES) {
+                byte[] frame = active.get()
+                        .encrypt(
+                                plain.slice(from, Math.min(plain.size(), from + FRAME_BYTES))
+                                        .array(),
+                                NO_CONTEXT);
+                frames.add(frame);
+                size += CodedOutputStream.computeByteArraySize(FRAME_FIELD, frame);
+            }
+            byte[] stored = new byte[size];
+            CodedOutputStream out = CodedOutputStream.newInstance(stored);
+            for (byte[] frame : frames) {
+                out.writeByteArray(FRAME_FIELD, frame);
+            }
+            return new Bytes(stored);
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException("cannot encrypt", e);
+        }
+    }
+
+    /** Returns the same bytes if they were stored in the clear. Throws {@link ApiFailure} if a frame does not open. */
+    public Bytes decrypt(Bytes stored) {
+        if (stored.size() == 0 || stored.buffer().get() != FRAME_TAG) {
+            return stored;
+        }
+        try {
+            List<Bytes> pieces = new ArrayList<>();
+            CodedInputStream in = CodedInputStream.newInstance(stored.buffer());
+            int end = 0;
+            while (in.readTag() == FRAME_TAG) {
+                byte[] frame = in.readByteArray();
+                pieces.add(new Bytes(keyOf(frame).decrypt(frame, NO_CONTEXT)));
+                end = in.getTotalBytesRead();
+            }
+            if (end < stored.size()) {
+                pieces.add(stored.slice(end, stored.size()));
+            }
+            return pieces.size() == 1 ? pieces.get(0) : Bytes.join(pieces);
+        } catch (GeneralSecurityException | IOException e) {
+            throw unreadable("it is damaged");
+        }
+    }
+
+    private Aead keyOf(byte[] frame) {
+        String id = HexFormat.of().formatHex(Arrays.copyOf(frame, KEY_ID_END), 1, KEY_ID_END);
+        Aead key = keys.get(id);
+        if (key == null) {
+            throw unreadable("this node's encryption.keyFile lacks the key " + id);
+        }
+        return key;
+    }
+
+    private static ApiFailure unreadable(String why) {
+        return new ApiFailure(ErrorShape.SERVICE_UNAVAILABLE, "Stored data cannot be decrypted: " + why + ".");
+    }
+}

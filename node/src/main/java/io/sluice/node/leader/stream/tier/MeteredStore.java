@@ -1,0 +1,79 @@
+package io.sluice.node.leader.stream.tier;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.node.model.JournalBatch;
+import io.sluice.node.model.stream.TierBlock;
+import io.sluice.objects.ObjectStore;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Counts the requests to the tier. */
+public final class MeteredStore implements AutoCloseable {
+    private final Optional<ObjectStore> store;
+    private final MeterRegistry meters;
+
+    private interface Request<R> {
+        R send(ObjectStore to) throws IOException;
+    }
+
+    /** Without a store, every request fails. */
+    public MeteredStore(Optional<ObjectStore> store, MeterRegistry meters) {
+        this.store = store;
+        this.meters = meters;
+        for (String operation : List.of("put", "get", "list", "delete")) {
+            Stream.of("ok", "failed").forEach(outcome -> requests(operation, outcome));
+        }
+    }
+
+    public boolean isConfigured() {
+        return store.isPresent();
+    }
+
+    void put(String key, byte[] content) throws IOException {
+        counted("put", to -> {
+            to.put(key, content);
+            return true;
+        });
+    }
+
+    List<JournalBatch> read(TierBlock block) throws IOException {
+        return counted("get", to -> TierObject.decode(block, to.get(block.object(), block.offset(), block.size())));
+    }
+
+    List<String> list(String folder) throws IOException {
+        return counted("list", to -> to.list(folder));
+    }
+
+    void delete(String key) throws IOException {
+        counted("delete", to -> {
+            to.delete(key);
+            return true;
+        });
+    }
+
+    @Override
+    public void close() {
+        store.ifPresent(ObjectStore::close);
+    }
+
+    private <R> R counted(String operation, Request<R> request) throws IOException {
+        try {
+            R result = request.send(store.orElseThrow(() -> new IOException("tier.location is not set on this node")));
+            requests(operation, "ok").increment();
+            return result;
+        } catch (IOException e) {
+            requests(operation, "failed").increment();
+            throw e;
+        }
+    }
+
+    private Counter requests(String operation, String outcome) {
+        return Counter.builder("sluice.tier.requests")
+                .tags("operation", operation, "outcome", outcome)
+                .description("requests to the tier; a get of a damaged block counts as failed")
+                .register(meters);
+    }
+}

@@ -1,0 +1,231 @@
+package io.sluice.node.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import com.google.protobuf.ByteString;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.api.v1.CreateStreamRequest;
+import io.sluice.api.v1.GetRecordsResponse;
+import io.sluice.api.v1.GetShardIteratorRequest;
+import io.sluice.api.v1.PutRecordRequest;
+import io.sluice.api.v1.ShardRecord;
+import io.sluice.api.v1.StreamServiceGrpc;
+import io.sluice.api.v1.UpdateStreamOptionsRequest;
+import io.sluice.node.command.Command;
+import io.sluice.node.command.Query;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.StreamCommand;
+import io.sluice.node.command.TabletCommand;
+import io.sluice.node.leader.stream.tier.MeteredStore;
+import io.sluice.node.leader.stream.tier.TabletTier;
+import io.sluice.node.machine.assembly.Machines;
+import io.sluice.node.machine.part.Journal;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.TierShard;
+import io.sluice.node.raft.api.ProposeFailure;
+import io.sluice.objects.DirectoryStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tiering with a real directory, on a simulated clock. */
+final class TieringTest {
+    private static final ResourceId STREAM = new ResourceId(1);
+    private static final TabletId TABLET = new TabletId(1);
+    private static final long HOUR = 3_600_000;
+
+    private final SimulatedRouter router =
+            new SimulatedRouter(1, Machines::create, MemoryReplicaStore::new, (command, reply, rows) -> {});
+    private final Path folder;
+    private final MeteredStore store;
+    private final SimulatedStreams node;
+    private final List<ShardRecord> written = new ArrayList<>();
+    private Consumer<Command> aroundCommands = command -> {};
+
+    TieringTest(@TempDir Path folder) {
+        this.folder = folder;
+        store = new MeteredStore(Optional.of(new DirectoryStore(folder)), new SimpleMeterRegistry());
+        node = new SimulatedStreams(router, 0, store);
+        router.form();
+        router.await(node.call(
+                StreamServiceGrpc.getCreateStreamMethod(),
+                CreateStreamRequest.newBuilder()
+                        .setStreamName("s")
+                        .setShardCount(1)
+                        .build()));
+        router.await(node.call(
+                StreamServiceGrpc.getUpdateStreamOptionsMethod(),
+                UpdateStreamOptionsRequest.newBuilder()
+                        .setStreamName("s")
+                        .setLocalRetentionSeconds(1)
+                        .build()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void stepsThatAreCutOffLoseNoRecordAndLeaveNoObject(long seed) throws IOException {
+        Random random = new Random(seed);
+        aroundCommands = command -> {
+            if (random.nextInt(8) == 0) {
+                throw ProposeFailure.unknown("killed");
+            }
+        };
+        for (int round = 0; round < 40; round++) {
+            for (int puts = random.nextInt(6); puts >= 0; puts--) {
+                put(random.nextInt(5) == 0 ? 600_000 : 20);
+                pass(HOUR * random.nextInt(2));
+            }
+            catchThrowableOfType(ProposeFailure.class, () -> tier("own"));
+            long millis =
+                    written.get(random.nextInt(written.size())).getApproximateArrivalTimestamp() + random.nextInt(2);
+            long since = Math.max(millis, router.tasks.nowMillis() - 24 * HOUR);
+            assertThat(readFrom(millis)
+                            .equals(written.stream()
+                                    .filter(record -> record.getApproximateArrivalTimestamp() >= since)
+                                    .toList()))
+                    .as("round %d", round)
+                    .isTrue();
+        }
+        aroundCommands = command -> {};
+        tier("own");
+        assertThat(localRecords()).isZero();
+        deleteStream("own");
+        assertThat(objects()).isEmpty();
+    }
+
+    @Test
+    void aMissingOrDamagedObjectIsANamedError() throws IOException {
+        put(20);
+        tier("own");
+        put(20);
+        Path object = objects().get(0);
+        byte[] whole = Files.readAllBytes(object);
+        Files.write(object, new byte[whole.length]);
+        assertThatThrownBy(() -> readFrom(0)).hasMessageContaining(object.getFileName() + " is damaged");
+        Files.delete(object);
+        assertThatThrownBy(() -> readFrom(0)).hasMessageContaining(object.getFileName() + " is missing");
+        Files.write(object, whole);
+        assertThat(readFrom(0)).isEqualTo(written);
+    }
+
+    @Test
+    void aLateCommitIsRefusedAndTrimsNothing() throws IOException {
+        put(20);
+        aroundCommands = command -> pass(command instanceof StreamCommand.CommitObject ? 2 * HOUR : 0);
+        tier("own");
+        assertThat(localRecords()).isOne();
+        assertThat(objects()).isEmpty();
+    }
+
+    @Test
+    void aRestoredClusterDeletesNoObjectOfTheOriginal() throws IOException {
+        put(20);
+        tier("original");
+        List<Path> original = objects();
+        put(20);
+        tier("restored");
+        assertThat(readFrom(0)).isEqualTo(written);
+        deleteStream("restored");
+        assertThat(objects()).hasSize(1).isEqualTo(original);
+    }
+
+    private void deleteStream(String cluster) throws IOException {
+        router.await(router.send(TABLET, new TabletCommand.DropResource(STREAM)));
+        tier(cluster);
+        assertThat(objects()).as("before the delay").isNotEmpty();
+        pass(2 * HOUR);
+        tier(cluster);
+    }
+
+    private void tier(String cluster) throws IOException {
+        TabletTier tier = new TabletTier(new Log(), store, new TabletTier.Policy(cluster, List.of(), HOUR));
+        for (TierShard shard : tier.shards(false).toList()) {
+            tier.upload(shard);
+        }
+        tier.shards(true).forEach(shard -> tier.trim(shard, 0));
+        tier.deleteGarbage();
+    }
+
+    private void put(int bytes) {
+        String latest = iterator(GetShardIteratorRequest.newBuilder().setShardIteratorType("LATEST"));
+        router.await(node.call(
+                StreamServiceGrpc.getPutRecordMethod(),
+                PutRecordRequest.newBuilder()
+                        .setStreamName("s")
+                        .setPartitionKey("k" + written.size())
+                        .setData(ByteString.copyFrom(new byte[bytes]))
+                        .build()));
+        written.add(router.await(node.records(latest, 1)).getRecords(0));
+    }
+
+    private List<ShardRecord> readFrom(long millis) {
+        List<ShardRecord> all = new ArrayList<>();
+        String iterator = iterator(GetShardIteratorRequest.newBuilder()
+                .setShardIteratorType("AT_TIMESTAMP")
+                .setTimestamp(millis));
+        GetRecordsResponse page;
+        do {
+            page = router.await(node.records(iterator, 7));
+            all.addAll(page.getRecordsList());
+            iterator = page.getNextShardIterator();
+        } while (page.getRecordsBehindLatest() > 0);
+        return all;
+    }
+
+    private String iterator(GetShardIteratorRequest.Builder request) {
+        return router.await(node.call(
+                        StreamServiceGrpc.getGetShardIteratorMethod(),
+                        request.setStreamName("s").setShardId("0").build()))
+                .getShardIterator();
+    }
+
+    private long localRecords() {
+        return router.tablet(TABLET).leader().orElseThrow().store().read(view -> {
+            Journal journal = new Journal(view, STREAM, 0);
+            return journal.next() - journal.first();
+        });
+    }
+
+    private List<Path> objects() throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.filter(Files::isRegularFile).toList();
+        }
+    }
+
+    private void pass(long millis) {
+        router.await(router.pause(millis));
+    }
+
+    private final class Log implements TabletTier.Log {
+        @Override
+        public Reply query(Query query) {
+            return router.await(router.query(TABLET, query, 0));
+        }
+
+        @Override
+        public Reply execute(Command command) {
+            aroundCommands.accept(command);
+            Reply reply = router.await(router.send(TABLET, command));
+            aroundCommands.accept(command);
+            return reply;
+        }
+
+        @Override
+        public long millis() {
+            return router.tasks.nowMillis();
+        }
+    }
+}
