@@ -153,7 +153,7 @@ public final class SluiceClient implements AutoCloseable {
             return this;
         }
 
-        /** See {@link ClientConfig#callTimeout}. */
+        /** See {@link ClientConfig#callTimeout}. A receive, too, is retried for at least this long. */
         public Builder callTimeout(Duration timeout) {
             this.callTimeout = timeout;
             return this;
@@ -195,7 +195,9 @@ public final class SluiceClient implements AutoCloseable {
             return new SluiceClient(new ClientConfig(
                     addresses,
                     callTimeout == null ? defaults.callTimeout() : callTimeout,
-                    defaults.pollGrace(),
+                    callTimeout == null || callTimeout.compareTo(defaults.pollGrace()) < 0
+                            ? defaults.pollGrace()
+                            : callTimeout,
                     attemptTimeout == null ? defaults.attemptTimeout() : attemptTimeout,
                     defaults.backoffMin(),
                     defaults.backoffMax(),

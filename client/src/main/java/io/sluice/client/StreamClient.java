@@ -213,7 +213,7 @@ public final class StreamClient {
 
     /** Records move to the cluster's tier after this time. Zero keeps new ones on the nodes. */
     public void setLocalRetention(String stream, Duration retention) {
-        if (retention.getNano() != 0) {
+        if (retention.toNanosPart() != 0) {
             throw new IllegalArgumentException("the local retention is in whole seconds");
         }
         update(stream, UpdateStreamOptionsRequest.newBuilder().setLocalRetentionSeconds(retention.toSeconds()));

@@ -170,7 +170,8 @@ final class ApiServers {
                 node -> running.members().address(node).grpc(),
                 timer,
                 running.clock()::millis,
-                running.memory());
+                running.memory(),
+                running.cipher());
     }
 
     private static OverviewEndpoint overview(
@@ -237,7 +238,8 @@ final class ApiServers {
                 pauses,
                 parts.timer(),
                 parts.clockMillis(),
-                parts.memory()));
+                parts.memory(),
+                running.cipher()));
     }
 
     /** Lets the deliveries of topics begin. */
@@ -261,7 +263,8 @@ final class ApiServers {
                 policies,
                 providers,
                 access.seal(),
-                parts.clockMillis());
+                parts.clockMillis(),
+                running.cipher());
         running.fanouts().complete(new TopicFanouts(delivery));
         return delivery;
     }
@@ -314,7 +317,8 @@ final class ApiServers {
                 running.shardWatch()::nextChange,
                 readers(shutdown),
                 pacer,
-                tier);
+                tier,
+                running.cipher());
         ShardScaler scaler = new ShardScaler(parts.router(), local, parts.clockMillis());
         tasks.every(ShardScaler.ROUND_MILLIS, "shard-scaler", () -> {
             if (tablets.leads(TabletId.CATALOG)) {

@@ -104,16 +104,7 @@ final class Node {
             Formation.foundAlone(dataDir.path(), config.nodeId());
         }
         ReplicationServices replication = new ReplicationServices(
-                config,
-                members,
-                formerMembers,
-                tls.peers(),
-                dataDir.path(),
-                keys::addTo,
-                version,
-                registry,
-                fatal,
-                shutdown);
+                config, members, formerMembers, tls.peers(), dataDir.path(), keys, version, registry, fatal, shutdown);
         readiness.startWaitsFor(replication::waitsFor);
         ReplicationServices.Running running = replication.start();
         watchKeys(keys, running);

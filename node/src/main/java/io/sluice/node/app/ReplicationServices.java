@@ -46,6 +46,8 @@ import io.sluice.node.cluster.routing.CatalogCache;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.cluster.routing.TabletRouter;
 import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.edge.encryption.NodeKeys;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.queue.browse.PayloadFilters;
 import io.sluice.node.leader.CatalogDuties;
 import io.sluice.node.leader.FormatDuty;
@@ -70,7 +72,6 @@ import io.sluice.node.raft.api.Tablets;
 import io.sluice.node.state.StateDigest;
 import io.sluice.node.storage.SegmentTransfer;
 import io.sluice.node.storage.StoreEngine;
-import io.sluice.peer.v1.StatusResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -82,7 +83,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -129,6 +129,7 @@ final class ReplicationServices {
     private final DiskStatus disk;
     private final CopyPolicy copies;
     private final String version;
+    private final PayloadCipher cipher;
     private final MeterRegistry meters;
     private final Fatal fatal;
     private final ShutdownSequence shutdown;
@@ -147,7 +148,7 @@ final class ReplicationServices {
             FormerMembers formerMembers,
             Optional<PeerTls> tls,
             Path dataDir,
-            Consumer<StatusResponse.Builder> keys,
+            NodeKeys keys,
             String version,
             MeterRegistry meters,
             Fatal fatal,
@@ -157,12 +158,13 @@ final class ReplicationServices {
         this.formerMembers = formerMembers;
         this.tls = tls;
         this.dataDir = dataDir;
-        this.disk = new DiskStatus(dataDir, config.cluster().zone(), keys, new LastBackup(dataDir, meters));
+        this.disk = new DiskStatus(dataDir, config.cluster().zone(), keys::addTo, new LastBackup(dataDir, meters));
         this.copies = new CopyPolicy(
                 members,
                 () -> catalogLater.join().placement(),
                 config.cluster().copyBytesPerSecond().bytes());
         this.version = version;
+        this.cipher = keys.cipher();
         this.meters = meters;
         this.fatal = fatal;
         this.shutdown = shutdown;
@@ -186,7 +188,8 @@ final class ReplicationServices {
             ClusterClock clock,
             ShardWatch shardWatch,
             MemoryBudget memory,
-            CompletableFuture<Fanout.Factory> fanouts) {
+            CompletableFuture<Fanout.Factory> fanouts,
+            PayloadCipher cipher) {
 
         ServingState serving() {
             return new ServingState(members, tablets, catalog, router);
@@ -271,7 +274,7 @@ final class ReplicationServices {
         RaftHost host = RaftHost.start(
                 NodeSettings.raft(config, clusterId, members, dataDir.resolve("raft"), tls),
                 new RaftParts(
-                        tablet -> Machines.create(new PayloadFilters()),
+                        tablet -> Machines.create(new PayloadFilters(cipher)),
                         RocksTabletStore.opener(segments.engine(), new StoreMeters(meters, segments.engine()), repair),
                         leadership,
                         new PeerCheckpoints(links, segments, repair, copies::bytesPerSecond, meters),
@@ -370,7 +373,8 @@ final class ReplicationServices {
                 clock,
                 shardWatch,
                 memory,
-                fanoutsLater);
+                fanoutsLater,
+                cipher);
     }
 
     private Leadership leadership(Timer timer) {

@@ -146,7 +146,7 @@ public sealed interface StreamQuery extends Query {
         }
     }
 
-    /** Replies with {@link StreamReply.Readable}. While that is empty, the leader waits for up to the given time. */
+    /** Replies with {@link StreamReply.ReadableShards}. While that is empty, the leader waits up to this time. */
     record Watch(ResourceId stream, List<ShardPosition> positions, long waitMillis) implements StreamQuery {
         public Watch {
             positions = List.copyOf(positions);

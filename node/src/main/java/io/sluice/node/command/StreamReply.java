@@ -122,8 +122,8 @@ public sealed interface StreamReply extends Reply {
     record Lag(long first, long records, long ageMillis) implements StreamReply {}
 
     /** The shards that have records from a position on, or are closed or gone. */
-    record Readable(List<Integer> shards) implements StreamReply {
-        public Readable {
+    record ReadableShards(List<Integer> shards) implements StreamReply {
+        public ReadableShards {
             shards = List.copyOf(shards);
         }
     }

@@ -36,6 +36,7 @@ import io.sluice.node.edge.admin.AdminEndpoint;
 import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallIds;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.keys.AccessKeyOperations;
 import io.sluice.node.edge.keys.SecretSeal;
 import io.sluice.node.edge.queue.Pauses;
@@ -86,7 +87,8 @@ final class EdgeServerTest {
                 Pauses.KEPT,
                 timer,
                 () -> 0,
-                MemoryBudget.ofHeap()));
+                MemoryBudget.ofHeap(),
+                new PayloadCipher()));
         AccessKeyOperations keys =
                 new AccessKeyOperations(TestRouters.empty(), ids, SecretSeal.none(), new SecureRandom());
         AdminEndpoint admin = new AdminEndpoint(

@@ -13,6 +13,7 @@ import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicQuery;
 import io.sluice.node.command.TopicReply;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.edge.resource.Payloads;
@@ -180,7 +181,9 @@ final class EndpointSimulation {
                         (key, row) -> {
                             replayed.put(
                                     key.number(),
-                                    Payloads.open(row.payload()).getBody().toStringUtf8());
+                                    Payloads.open(row.payload(), new PayloadCipher())
+                                            .getBody()
+                                            .toStringUtf8());
                             return true;
                         });
                 return true;

@@ -49,19 +49,7 @@ final class ShardArchiveTest {
 
     @Test
     void everyShardStaysReadableUntilTheRetentionIsShortened() {
-        router.form();
-        call(
-                StreamServiceGrpc.getCreateStreamMethod(),
-                CreateStreamRequest.newBuilder()
-                        .setStreamName("s")
-                        .setShardCount(500)
-                        .build());
-        call(
-                StreamServiceGrpc.getUpdateStreamOptionsMethod(),
-                UpdateStreamOptionsRequest.newBuilder()
-                        .setStreamName("s")
-                        .setUnlimitedRetention(true)
-                        .build());
+        createPermanentStream();
         List<Long> times = new ArrayList<>();
         for (int round = 0; round < RESHARDS; round++) {
             times.add(router.tasks.nowMillis());
@@ -106,6 +94,10 @@ final class ShardArchiveTest {
         assertThat(finishAllShards())
                 .isEqualTo(IntStream.range(1_500, SHARDS).boxed().toList());
 
+        checkShorterRetentionTrims();
+    }
+
+    private void checkShorterRetentionTrims() {
         call(
                 StreamServiceGrpc.getDecreaseStreamRetentionPeriodMethod(),
                 DecreaseStreamRetentionPeriodRequest.newBuilder()
@@ -119,6 +111,22 @@ final class ShardArchiveTest {
                 .store()
                 .read(view -> new Journal(view, STREAM, 0).isEmpty());
         assertThat(trimmed).isTrue();
+    }
+
+    private void createPermanentStream() {
+        router.form();
+        call(
+                StreamServiceGrpc.getCreateStreamMethod(),
+                CreateStreamRequest.newBuilder()
+                        .setStreamName("s")
+                        .setShardCount(500)
+                        .build());
+        call(
+                StreamServiceGrpc.getUpdateStreamOptionsMethod(),
+                UpdateStreamOptionsRequest.newBuilder()
+                        .setStreamName("s")
+                        .setUnlimitedRetention(true)
+                        .build());
     }
 
     private List<String> listAll() {

@@ -3,6 +3,7 @@ package io.sluice.node.sim;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.keys.SecretSeal;
 import io.sluice.node.edge.out.Answer;
 import io.sluice.node.edge.out.Mailer;
@@ -52,7 +53,15 @@ final class SimulatedEndpoints implements Providers {
 
     Fanout.Factory fanouts() {
         return new TopicFanouts(new DeliveryParts(
-                router, "us-east-1", "", SIGNER, Optional.empty(), this, SecretSeal.none(), router.tasks::nowMillis));
+                router,
+                "us-east-1",
+                "",
+                SIGNER,
+                Optional.empty(),
+                this,
+                SecretSeal.none(),
+                router.tasks::nowMillis,
+                new PayloadCipher()));
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.EventCalls;
 import io.sluice.node.edge.call.EventSource;
 import io.sluice.node.edge.call.UnaryCalls;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.resource.ServiceParts;
 import io.sluice.node.edge.stream.StreamEndpoint;
 import io.sluice.node.edge.stream.shard.BacklogPacer;
@@ -55,7 +56,8 @@ final class SimulatedStreams {
                 (stream, shard, millis) -> router.pause(1 + router.random.below((int) millis)),
                 Runnable::run,
                 new BacklogPacer(() -> true),
-                new TierReader(tier, Runnable::run));
+                new TierReader(tier, Runnable::run),
+                new PayloadCipher());
         ServiceParts parts = new ServiceParts(
                 router,
                 "us-east-1",
@@ -65,7 +67,8 @@ final class SimulatedStreams {
                 NodeId::value,
                 new ScheduledThreadPoolExecutor(0),
                 router.tasks::nowMillis,
-                MemoryBudget.ofHeap());
+                MemoryBudget.ofHeap(),
+                new PayloadCipher());
         api = new StreamEndpoint(parts, local, new SimpleMeterRegistry()).bindService();
     }
 

@@ -2,7 +2,6 @@ package io.sluice.node.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.ByteString;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -88,7 +87,11 @@ final class TieringTest {
                 put(random.nextInt(5) == 0 ? 600_000 : 20);
                 pass(HOUR * random.nextInt(2));
             }
-            catchThrowableOfType(ProposeFailure.class, () -> tier("own"));
+            try {
+                tier("own");
+            } catch (ProposeFailure expected) {
+                // The next round goes on from what the failure left.
+            }
             long millis =
                     written.get(random.nextInt(written.size())).getApproximateArrivalTimestamp() + random.nextInt(2);
             long since = Math.max(millis, router.tasks.nowMillis() - 24 * HOUR);

@@ -6,6 +6,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicReply;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.resource.Payloads;
 import io.sluice.node.model.Bytes;
@@ -122,7 +123,7 @@ final class TopicChecker implements SimulatedRouter.Observer {
     }
 
     private static String body(Bytes payload) {
-        return Payloads.open(payload).getBody().toStringUtf8();
+        return Payloads.open(payload, new PayloadCipher()).getBody().toStringUtf8();
     }
 
     private static String shortName(String nameOrArn) {

@@ -5,6 +5,7 @@ import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.codec.BytesCodec;
 import io.sluice.node.command.codec.EntryCodec;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.queue.browse.PayloadFilters;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.machine.assembly.Machines;
@@ -38,7 +39,7 @@ final class ReplayedTablet implements TabletCuts.Tablet, AutoCloseable {
 
     private final StoredReplica replica;
     private final RocksStore store;
-    private final Machine machine = Machines.create(new PayloadFilters());
+    private final Machine machine = Machines.create(new PayloadFilters(new PayloadCipher()));
 
     /** Index of the first entry that was not replayed. */
     private long next;

@@ -1,6 +1,7 @@
 package io.sluice.node.edge.encryption;
 
 import com.google.common.hash.Hashing;
+import com.google.crypto.tink.AccessesPartialKey;
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.InsecureSecretKeyAccess;
 import com.google.crypto.tink.KeysetHandle;
@@ -56,6 +57,7 @@ final class KeyFile {
         return keys;
     }
 
+    @AccessesPartialKey
     private static Aead cipher(int id, byte[] secret) {
         try {
             AeadConfig.register();

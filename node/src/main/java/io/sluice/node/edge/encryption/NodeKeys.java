@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +28,7 @@ public final class NodeKeys {
 
     private final Optional<Path> keyFile;
     private final Path usedFile;
-    private final Consumer<PayloadCipher> install;
+    private final PayloadCipher cipher = new PayloadCipher();
 
     /** A key that leaves the file by mistake keeps working until the process ends. */
     private final Map<String, Aead> loaded = new HashMap<>();
@@ -40,13 +39,8 @@ public final class NodeKeys {
 
     /** Throws if the file is unusable, or lacks a key that this node's data needs. */
     public NodeKeys(Optional<Path> keyFile, Path dataDir) throws IOException {
-        this(keyFile, dataDir, PayloadCipher::install);
-    }
-
-    NodeKeys(Optional<Path> keyFile, Path dataDir, Consumer<PayloadCipher> install) throws IOException {
         this.keyFile = keyFile;
         this.usedFile = dataDir.resolve("encryption.txt");
-        this.install = install;
         if (Files.exists(usedFile)) {
             List<String> lines = Files.readAllLines(usedFile);
             if (lines.size() < 2 || !lines.get(0).matches("\\d{1,18}")) {
@@ -75,11 +69,15 @@ public final class NodeKeys {
         if (recorded.epoch() > used.epoch()) {
             reload();
             requireAll(recorded.ids(), loaded.keySet());
-            install.accept(new PayloadCipher(loaded, recorded.active()));
+            cipher.use(loaded, recorded.active());
             SmallFile.write(usedFile, recorded.epoch() + "\n" + String.join("\n", recorded.ids()) + "\n");
             used = recorded;
             LOG.info("encrypting new data key={}", recorded.active().orElseThrow());
         }
+    }
+
+    public PayloadCipher cipher() {
+        return cipher;
     }
 
     public Optional<String> notice() {
@@ -103,7 +101,7 @@ public final class NodeKeys {
         Map<String, Aead> read = keyFile.isPresent() ? KeyFile.read(keyFile.get()) : Map.of();
         read.forEach(loaded::putIfAbsent);
         requireAll(used.ids(), loaded.keySet());
-        install.accept(new PayloadCipher(loaded, used.active()));
+        cipher.use(loaded, used.active());
         held = List.copyOf(read.keySet());
         requireAll(used.ids(), read.keySet());
     }

@@ -20,6 +20,7 @@ import java.util.Optional;
 /**
  * Encrypts encoded messages and records. The result is a row of frames, each a protobuf field that plain payloads never
  * have. Decrypting replaces each frame with its content, so the rules can append fields and join pieces unopened.
+ * A new cipher has no keys. Thread-safe.
  */
 public final class PayloadCipher {
     private static final int FRAME_FIELD = 15;
@@ -32,23 +33,21 @@ public final class PayloadCipher {
     private static final int KEY_ID_END = 5;
 
     private static final byte[] NO_CONTEXT = {};
-    private static volatile PayloadCipher current = new PayloadCipher(Map.of(), Optional.empty());
+    private volatile Map<String, Aead> keys = Map.of();
+    private volatile Optional<Aead> active = Optional.empty();
 
-    private final Map<String, Aead> keys;
-    private final Optional<Aead> active;
-
-    PayloadCipher(Map<String, Aead> keys, Optional<String> activeId) {
-        this.keys = Map.copyOf(keys);
-        this.active = activeId.map(id -> Objects.requireNonNull(keys.get(id)));
+    /** Keys are only ever added, and an active one is only ever replaced. */
+    void use(Map<String, Aead> all, Optional<String> activeId) {
+        keys = Map.copyOf(all);
+        active = activeId.map(id -> Objects.requireNonNull(all.get(id)));
     }
 
-    /** A process is one node, and has one cipher, so that no writer can be built without it. */
-    public static PayloadCipher current() {
-        return current;
-    }
-
-    static void install(PayloadCipher cipher) {
-        current = cipher;
+    /** A cipher that keeps the keys of this moment. */
+    public PayloadCipher snapshot() {
+        PayloadCipher copy = new PayloadCipher();
+        copy.active = active;
+        copy.keys = keys;
+        return copy;
     }
 
     public boolean isActive() {

@@ -15,6 +15,7 @@ import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.LeaderAddresses;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.queue.browse.BrowseOperations;
 import io.sluice.node.edge.queue.consume.ConsumeServices;
 import io.sluice.node.edge.queue.consume.ConsumerStreams;
@@ -93,7 +94,8 @@ public final class QueueEndpoint implements ServiceEndpoint {
             Pauses pauses,
             ScheduledExecutorService timer,
             LongSupplier clockMillis,
-            MemoryBudget memory) {}
+            MemoryBudget memory,
+            PayloadCipher cipher) {}
 
     public QueueEndpoint(Parts parts) {
         ResourceAuthorizer authorizer = new ResourceAuthorizer(
@@ -101,9 +103,9 @@ public final class QueueEndpoint implements ServiceEndpoint {
         this.routing = new QueueRouting(parts.router(), parts.addresses(), authorizer);
         Digests digests = new Digests();
         CallIds ids = parts.ids();
-        MessageValidator validator = new MessageValidator(digests);
-        MessageView.Maker views =
-                new MessageView.Maker(parts.receipts(), digests, parts.addresses(), routing.messageIds());
+        MessageValidator validator = new MessageValidator(digests, parts.cipher());
+        MessageView.Maker views = new MessageView.Maker(
+                parts.receipts(), digests, parts.addresses(), routing.messageIds(), parts.cipher());
         this.callers = parts.callers();
         this.region = parts.addresses().region();
         this.times = parts.times();
@@ -114,12 +116,12 @@ public final class QueueEndpoint implements ServiceEndpoint {
         this.settings = new QueueSettings(routing, parts.addresses(), ids, targets);
         this.sources = new DeadLetterSources(routing, parts.addresses());
         this.moves = new MoveOperations(routing, parts.addresses(), ids);
-        this.browse = new BrowseOperations(routing, parts.addresses());
+        this.browse = new BrowseOperations(routing, parts.addresses(), parts.cipher());
         this.redrives = new RedriveOperations(routing, parts.addresses(), ids);
         this.tags = new TagOperations(routing, ids);
         this.traces = new TraceOperations(routing);
-        this.schedules =
-                new ScheduleOperations(routing, ids, validator, digests, new ScheduleTimes(parts.clockMillis()));
+        this.schedules = new ScheduleOperations(
+                routing, ids, validator, digests, new ScheduleTimes(parts.clockMillis()), parts.cipher());
         this.permissions = new PermissionOperations(routing, parts.addresses(), ids);
         this.sends = new SendOperations(routing, ids, validator);
         this.receives = new ReceiveOperations(routing, ids, parts.receipts(), views);

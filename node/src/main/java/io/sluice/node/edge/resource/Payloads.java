@@ -17,12 +17,7 @@ import java.util.List;
 public final class Payloads {
     private Payloads() {}
 
-    /** What is stored of an encoded payload, or of encoded records: encrypted, if the cluster has a key. */
-    public static Bytes seal(Bytes encoded) {
-        return PayloadCipher.current().encrypt(encoded);
-    }
-
-    /** Encodes a payload, which must be sealed before it is stored. An empty string means that the value is absent. */
+    /** Encodes a payload, not yet encrypted. An empty string means that the value is absent. */
     public static Bytes encode(
             byte[] body,
             byte[] bodyMd5,
@@ -49,16 +44,15 @@ public final class Payloads {
     }
 
     /** Decodes a payload. The result refers to the payload's own bytes, which must not be modified. */
-    public static PayloadRecord open(Bytes payload) {
-        PayloadRecord record = parse(payload);
+    public static PayloadRecord open(Bytes payload, PayloadCipher cipher) {
+        PayloadRecord record = parse(payload, cipher);
         return record.getNotification().getTopicArn().isEmpty() ? record : Notifications.asReceived(record);
     }
 
     /** A payload as it is stored, without an envelope. */
-    public static PayloadRecord parse(Bytes payload) {
+    public static PayloadRecord parse(Bytes payload, PayloadCipher cipher) {
         try {
-            return BytesCodec.parse(
-                    PayloadRecord.parser(), PayloadCipher.current().decrypt(payload));
+            return BytesCodec.parse(PayloadRecord.parser(), cipher.decrypt(payload));
         } catch (IOException e) {
             throw new IllegalStateException("unreadable payload", e);
         }

@@ -9,6 +9,7 @@ import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.UnaryCalls;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceKind;
 import java.util.Optional;
@@ -28,7 +29,8 @@ public record ServiceParts(
         Function<NodeId, String> grpcAddresses,
         ScheduledExecutorService timer,
         LongSupplier clockMillis,
-        MemoryBudget memory) {
+        MemoryBudget memory,
+        PayloadCipher cipher) {
     public ServiceBinder binder(ServiceDescriptor service, ResourceKind kind) {
         return new ServiceBinder(
                 service,

@@ -106,7 +106,8 @@ record ShardSampler(LocalShards local, ResourceId stream, StreamDefinition defin
                                 instanceof StreamReply.Batches stored)
                 ? List.of()
                 : stored.batches().stream()
-                        .flatMap(batch -> StoredBatches.decode(batch).stream().skip(Math.max(0, from - batch.first())))
+                        .flatMap(batch -> StoredBatches.decode(batch, local.cipher()).stream()
+                                .skip(Math.max(0, from - batch.first())))
                         .limit(count)
                         .toList();
     }

@@ -9,6 +9,7 @@ import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.out.Providers;
 import io.sluice.node.edge.out.Sms;
 import io.sluice.node.edge.resource.Payloads;
@@ -28,7 +29,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Publishes to a phone number or a device, without a topic. Such messages are stored and retried like all others. */
-record DirectMessages(TopicRouting routing, Providers providers) {
+record DirectMessages(TopicRouting routing, Providers providers, PayloadCipher cipher) {
     private static final int BYTES_MAX = 256 * 1024;
 
     static boolean isDirect(PublishRequest request) {
@@ -45,7 +46,7 @@ record DirectMessages(TopicRouting routing, Providers providers) {
 
     CompletableFuture<PublishResponse> publish(ApiCall call, PublishRequest request, Publication message) {
         TopicErrors.require(message.sizeBytes() <= BYTES_MAX, "Message too long");
-        PayloadRecord payload = Payloads.parse(message.payload());
+        PayloadRecord payload = Payloads.parse(message.payload(), cipher);
         CompletableFuture<String> sent = request.getPhoneNumber().isEmpty()
                 ? push(call, request.getRequestId(), request.getTargetArn(), payload)
                 : text(
@@ -116,7 +117,7 @@ record DirectMessages(TopicRouting routing, Providers providers) {
                                 home,
                                 requestId,
                                 ApiOperation.PUBLISH,
-                                new TopicCommand.SendDirect(home.id(), protocol, Payloads.seal(addressed)))
+                                new TopicCommand.SendDirect(home.id(), protocol, cipher.encrypt(addressed)))
                         .thenApply(reply -> ((TopicReply.Published) reply).numbers())
                         .thenApply(
                                 numbers -> routing.messageIds().ofDelivery(home.id(), numbers.get(0), numbers.get(1))));

@@ -34,11 +34,12 @@ final class PublishOperations {
 
     private final TopicRouting routing;
     private final DirectMessages direct;
-    private final Publications publications = new Publications();
+    private final Publications publications;
 
-    PublishOperations(TopicRouting routing, DirectMessages direct) {
+    PublishOperations(TopicRouting routing, DirectMessages direct, Publications publications) {
         this.direct = direct;
         this.routing = routing;
+        this.publications = publications;
     }
 
     CompletableFuture<PublishResponse> publish(ApiCall call, PublishRequest request) {

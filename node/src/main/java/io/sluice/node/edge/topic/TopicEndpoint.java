@@ -6,6 +6,7 @@ import io.sluice.node.edge.resource.ServiceBinder;
 import io.sluice.node.edge.resource.ServiceEndpoint;
 import io.sluice.node.edge.resource.ServiceParts;
 import io.sluice.node.edge.topic.delivery.DeliveryParts;
+import io.sluice.node.edge.topic.delivery.Publications;
 import io.sluice.node.edge.topic.settings.PlatformCredentials;
 import io.sluice.node.edge.topic.settings.SubscriptionEndpoints;
 import io.sluice.node.edge.topic.settings.TopicRouting;
@@ -28,7 +29,7 @@ public final class TopicEndpoint implements ServiceEndpoint {
     @Override
     public ServerServiceDefinition bindService() {
         ServiceBinder service = parts.binder(TopicServiceGrpc.getServiceDescriptor(), ResourceKind.TOPIC);
-        DirectMessages direct = new DirectMessages(routing, delivery.providers());
+        DirectMessages direct = new DirectMessages(routing, delivery.providers(), parts.cipher());
         TopicOperations topics = new TopicOperations(routing);
         SubscriptionOperations subscriptions = new SubscriptionOperations(
                 routing,
@@ -36,7 +37,7 @@ public final class TopicEndpoint implements ServiceEndpoint {
                 parts.clockMillis(),
                 showAddedAttributes);
         SubscriptionListings listings = new SubscriptionListings(routing);
-        PublishOperations publishing = new PublishOperations(routing, direct);
+        PublishOperations publishing = new PublishOperations(routing, direct, new Publications(parts.cipher()));
         TopicPolicyOperations policies = new TopicPolicyOperations(routing);
         AttemptOperations deliveries = new AttemptOperations(routing);
         service.unary(TopicServiceGrpc.getCreateTopicMethod(), topics::create);

@@ -49,7 +49,7 @@ public final class StreamDuties implements KindDuties {
                 waiting.positions().stream().map(ShardPosition::shard).toList(),
                 waiting.waitMillis());
         CompletableFuture<Reply> answer = ask.get()
-                .thenCompose(first -> first.equals(new StreamReply.Readable(List.of()))
+                .thenCompose(first -> first.equals(new StreamReply.ReadableShards(List.of()))
                         ? change.thenCompose(woken -> ask.get())
                         : CompletableFuture.completedFuture(first));
         var unused = answer.whenComplete((reply, thrown) -> change.cancel(false));

@@ -141,7 +141,7 @@ final class CatalogQueries implements CatalogQuery.Rules<ReadContext, Reply> {
 
     @Override
     public Reply getMembers(CatalogQuery.GetMembers query, ReadContext context) {
-        return new CatalogReply.Members(MemberRules.get(context.view()));
+        return new CatalogReply.Members(StoredPlacement.members(context.view()));
     }
 
     @Override

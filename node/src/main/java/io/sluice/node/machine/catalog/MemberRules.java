@@ -9,7 +9,6 @@ import io.sluice.node.model.PeerId;
 import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
-import io.sluice.node.state.View;
 import io.sluice.node.state.catalog.CatalogTables;
 import io.sluice.node.state.catalog.NodeRow;
 import io.sluice.node.state.catalog.TabletRow;
@@ -21,12 +20,8 @@ public final class MemberRules {
 
     private MemberRules() {}
 
-    static Membership get(View view) {
-        return view.get(CatalogTables.MEMBERS, ONLY).orElse(new Membership(0, List.of()));
-    }
-
     static Reply set(Membership next, ApplyContext context) {
-        Membership before = get(context.tx());
+        Membership before = StoredPlacement.members(context.tx());
         if (next.equals(before)) {
             return Reply.Done.DONE;
         }

@@ -38,7 +38,7 @@ final class PlacementRules {
     /** Adds tablets that every member holds at first. */
     static Reply addTablets(int count, ApplyContext context) {
         Placement stored = StoredPlacement.get(context.tx());
-        return MemberRules.get(context.tx()).isStable()
+        return StoredPlacement.members(context.tx()).isStable()
                 ? change(Optional.of(stored).filter(any -> stored.epoch() > 0), count, context)
                 : BUSY;
     }
@@ -47,7 +47,7 @@ final class PlacementRules {
         Placement stored = StoredPlacement.get(context.tx());
         boolean votersUnknown = command.addedTablets() > 0
                 && !stored.hasSets()
-                && !MemberRules.get(context.tx()).isStable();
+                && !StoredPlacement.members(context.tx()).isStable();
         return command.placement().epoch() != stored.epoch() || votersUnknown
                 ? BUSY
                 : change(Optional.of(command.placement()), command.addedTablets(), context);
@@ -83,7 +83,7 @@ final class PlacementRules {
      */
     static void createSetsIfDue(Tx tx) {
         Placement stored = StoredPlacement.get(tx);
-        Membership membership = MemberRules.get(tx);
+        Membership membership = StoredPlacement.members(tx);
         List<PeerId> voters = membership.epoch() > 0
                 ? membership.voters()
                 : row(tx, TabletId.CATALOG).members().stream()

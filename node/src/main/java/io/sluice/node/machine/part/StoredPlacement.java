@@ -6,6 +6,7 @@ import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.DedicatedTablet;
+import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
@@ -53,5 +54,10 @@ public final class StoredPlacement {
 
     public static void release(Tx tx, ResourceId owner) {
         get(tx).ownedBy(owner).forEach(tablet -> put(tx, get(tx).with(DedicatedTablet.spare(tablet))));
+    }
+
+    /** Epoch 0 until the members are recorded. */
+    public static Membership members(View view) {
+        return view.get(CatalogTables.MEMBERS, new Keys.Only()).orElse(new Membership(0, List.of()));
     }
 }

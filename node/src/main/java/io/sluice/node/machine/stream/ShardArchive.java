@@ -9,6 +9,7 @@ import io.sluice.node.state.Keys;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
+import io.sluice.node.state.stream.HostedShardsRow;
 import io.sluice.node.state.stream.StreamTables;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,5 +86,11 @@ final class ShardArchive {
         List<K> keys = new ArrayList<>();
         view.scan(table, from, to, (key, row) -> !keys.add(key));
         return keys.stream().findFirst();
+    }
+
+    /** Empty unless this tablet has that shard, archived or not. */
+    static Optional<HostedShardsRow> hostedWith(View view, ResourceId stream, int shard) {
+        return view.get(StreamTables.HOSTED, new Keys.OfResource(stream))
+                .filter(hosted -> hosted.shards().contains(shard) || isHere(view, stream, shard));
     }
 }

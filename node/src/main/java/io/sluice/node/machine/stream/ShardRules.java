@@ -34,12 +34,6 @@ final class ShardRules {
         return view.get(StreamTables.HOSTED, new Keys.OfResource(stream));
     }
 
-    /** Empty unless this tablet has that shard. */
-    static Optional<HostedShardsRow> findWith(View view, ResourceId stream, int shard) {
-        return find(view, stream)
-                .filter(hosted -> hosted.shards().contains(shard) || ShardArchive.isHere(view, stream, shard));
-    }
-
     static Reply open(StreamCommand.Open command, ApplyContext context) {
         Optional<HostedShardsRow> before = find(context.tx(), command.stream());
         if (before.isEmpty() || before.get().revision() < command.revision()) {

@@ -52,7 +52,7 @@ final class ShardStates {
 
     /** The earlier subscription always ends. If it is younger than five seconds, the new one is refused too. */
     static Reply claim(StreamCommand.Claim command, ApplyContext context) {
-        Optional<HostedShardsRow> hosted = ShardRules.findWith(context.tx(), command.stream(), command.shard());
+        Optional<HostedShardsRow> hosted = ShardArchive.hostedWith(context.tx(), command.stream(), command.shard());
         if (hosted.isEmpty()) {
             return new Reply.Rejected(RejectionCode.RESOURCE_MISSING);
         }

@@ -141,7 +141,7 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
 
     @Override
     public Reply watch(StreamQuery.Watch query, ReadContext context) {
-        return new StreamReply.Readable(query.positions().stream()
+        return new StreamReply.ReadableShards(query.positions().stream()
                 .filter(position -> !isAtOpenEnd(query.stream(), position, context))
                 .map(ShardPosition::shard)
                 .toList());
@@ -195,7 +195,7 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
 
     private static Reply withShard(
             ResourceId stream, int shard, ReadContext context, BiFunction<HostedShardsRow, Journal, Reply> rule) {
-        return ShardRules.findWith(context.view(), stream, shard)
+        return ShardArchive.hostedWith(context.view(), stream, shard)
                 .map(hosted -> rule.apply(hosted, new Journal(context.view(), stream, shard)))
                 .orElse(new Reply.Rejected(RejectionCode.RESOURCE_MISSING));
     }

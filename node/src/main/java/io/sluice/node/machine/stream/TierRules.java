@@ -148,7 +148,7 @@ final class TierRules {
 
     /** All records of a shard that is gone have expired. */
     private static long horizonMillis(ShardBlocks blocks, long nowMillis) {
-        return ShardRules.findWith(blocks.view(), blocks.stream(), blocks.shard())
+        return ShardArchive.hostedWith(blocks.view(), blocks.stream(), blocks.shard())
                 .map(hosted -> hosted.horizonMillis(nowMillis))
                 .orElse(Long.MAX_VALUE);
     }

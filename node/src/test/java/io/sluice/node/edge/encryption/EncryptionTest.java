@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -25,7 +24,7 @@ final class EncryptionTest {
     @TempDir
     private Path folder;
 
-    private PayloadCipher cipher = new PayloadCipher(Map.of(), Optional.empty());
+    private PayloadCipher cipher = new PayloadCipher();
 
     @Test
     void piecesOfAnySizeAndAnyKeyJoinWithAPlainSuffix() throws IOException {
@@ -94,7 +93,9 @@ final class EncryptionTest {
     }
 
     private NodeKeys start(String content) throws IOException {
-        return new NodeKeys(Optional.of(Files.writeString(file(), content)), folder, installed -> cipher = installed);
+        NodeKeys keys = new NodeKeys(Optional.of(Files.writeString(file(), content)), folder);
+        cipher = keys.cipher();
+        return keys;
     }
 
     private List<String> ids() throws IOException {

@@ -22,6 +22,7 @@ import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.GrpcAdmission;
 import io.sluice.node.edge.call.StatusMapping;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.queue.message.Receipts;
 import io.sluice.node.edge.queue.routing.QueueAddresses;
 import io.sluice.node.model.NodeId;
@@ -83,7 +84,8 @@ public final class QueueApi implements AutoCloseable {
                 pauses,
                 timer,
                 () -> NOW_MILLIS,
-                MemoryBudget.ofHeap()));
+                MemoryBudget.ofHeap(),
+                new PayloadCipher()));
         String name = InProcessServerBuilder.generateName();
         try {
             server = InProcessServerBuilder.forName(name)

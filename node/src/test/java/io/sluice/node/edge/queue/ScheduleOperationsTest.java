@@ -17,6 +17,7 @@ import io.sluice.api.v1.ScheduleMessageRequest;
 import io.sluice.api.v1.ScheduleMessageResponse;
 import io.sluice.api.v1.ScheduledAttribute;
 import io.sluice.node.command.ScheduleCommand;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.resource.PageTokens;
 import io.sluice.node.edge.resource.Payloads;
 import java.util.Map;
@@ -176,7 +177,8 @@ final class ScheduleOperationsTest {
         schedule(request("a").setQueueUrl("steps.fifo").setMessageGroupId("g"));
         assertThat(last().message().deduplicationId()).isEmpty();
         assertThat(last().message().groupId()).isEqualTo("g");
-        assertThat(Payloads.open(last().message().payload()).getDeduplicationId())
+        assertThat(Payloads.open(last().message().payload(), new PayloadCipher())
+                        .getDeduplicationId())
                 .isEqualTo("a");
 
         schedule(request("b").setQueueUrl("steps.fifo").setMessageGroupId("g").setMessageDeduplicationId("pay"));

@@ -9,6 +9,7 @@ import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.CallIds;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.queue.Pauses;
 import io.sluice.node.edge.queue.QueueEndpoint;
 import io.sluice.node.edge.queue.TestRouters;
@@ -60,7 +61,8 @@ public final class MemoryWire implements AutoCloseable {
                 Pauses.KEPT,
                 timer,
                 System::currentTimeMillis,
-                MemoryBudget.ofHeap()));
+                MemoryBudget.ofHeap(),
+                new PayloadCipher()));
         List<WireEndpoint.Served> services = new ArrayList<>();
         services.add(new WireEndpoint.Served(Models.sqs(), queues.bindService()));
         services.addAll(more);

@@ -21,13 +21,13 @@ final class HeldWatchTest {
         List<Integer> readable = new ArrayList<>();
         CompletableFuture<Reply> answer = duties.hold(
                         new StreamQuery.Watch(stream, List.of(new ShardPosition(3, 1)), 3_600_000),
-                        () -> CompletableFuture.completedFuture(new StreamReply.Readable(readable)))
+                        () -> CompletableFuture.completedFuture(new StreamReply.ReadableShards(readable)))
                 .orElseThrow();
 
         duties.applied(new Effect.ShardChanged(stream, 2));
         assertThat(answer).isNotDone();
         readable.add(3);
         duties.applied(new Effect.ShardChanged(stream, 3));
-        assertThat(answer).isCompletedWithValue(new StreamReply.Readable(List.of(3)));
+        assertThat(answer).isCompletedWithValue(new StreamReply.ReadableShards(List.of(3)));
     }
 }

@@ -8,6 +8,7 @@ import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.Validated;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.queue.routing.QueueAddresses;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.queue.routing.QueueRouting;
@@ -33,9 +34,9 @@ public final class BrowseOperations {
     private final QueueRouting routing;
     private final BrowsedMessages views;
 
-    public BrowseOperations(QueueRouting routing, QueueAddresses addresses) {
+    public BrowseOperations(QueueRouting routing, QueueAddresses addresses, PayloadCipher cipher) {
         this.routing = routing;
-        this.views = new BrowsedMessages(addresses, routing.messageIds());
+        this.views = new BrowsedMessages(addresses, routing.messageIds(), cipher);
     }
 
     /** The parameters that both operations share. */

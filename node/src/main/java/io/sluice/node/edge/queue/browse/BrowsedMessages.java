@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.sluice.api.v1.BrowsedAttribute;
 import io.sluice.api.v1.BrowsedMessage;
 import io.sluice.api.v1.MessageState;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.queue.message.DeadLetterDetails;
 import io.sluice.node.edge.queue.routing.QueueAddresses;
 import io.sluice.node.edge.resource.Digests;
@@ -22,16 +23,18 @@ import io.sluice.record.v1.PayloadRecord;
 /** Converts messages that were read without receiving them into API responses. */
 final class BrowsedMessages {
     private final QueueAddresses addresses;
+    private final PayloadCipher cipher;
     private final MessageIds ids;
 
-    BrowsedMessages(QueueAddresses addresses, MessageIds ids) {
+    BrowsedMessages(QueueAddresses addresses, MessageIds ids, PayloadCipher cipher) {
+        this.cipher = cipher;
         this.ids = ids;
         this.addresses = addresses;
     }
 
     /** Converts a message and truncates its body to this many bytes. */
     BrowsedMessage show(LocatedResource queue, BrowseEntry one, int bodyBytesMax) {
-        PayloadRecord payload = Payloads.open(one.payload());
+        PayloadRecord payload = Payloads.open(one.payload(), cipher);
         BrowsedMessage.Builder message = BrowsedMessage.newBuilder()
                 .setMessageId(id(queue, one))
                 .setState(state(one.state()))

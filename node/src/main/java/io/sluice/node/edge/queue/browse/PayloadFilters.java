@@ -2,6 +2,7 @@ package io.sluice.node.edge.queue.browse;
 
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.Validated;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.resource.Payloads;
 import io.sluice.node.machine.PayloadFilter;
 import io.sluice.node.model.queue.browse.BrowseEntry;
@@ -11,7 +12,11 @@ import java.util.Optional;
 
 /** Creates the filters of browse and search calls, which select messages by group and by expression. */
 public final class PayloadFilters implements PayloadFilter.Maker {
-    public PayloadFilters() {}
+    private final PayloadCipher cipher;
+
+    public PayloadFilters(PayloadCipher cipher) {
+        this.cipher = cipher;
+    }
 
     @Override
     public Optional<PayloadFilter> make(BrowseFilter filter) {
@@ -24,11 +29,12 @@ public final class PayloadFilters implements PayloadFilter.Maker {
         });
     }
 
-    private static Optional<PayloadFilter> compile(BrowseFilter filter) {
+    private Optional<PayloadFilter> compile(BrowseFilter filter) {
         if (filter.expression().isEmpty()) {
             return filter.group().isEmpty()
                     ? Optional.of((message, nowMillis) -> PayloadFilter.Verdict.MATCHED)
-                    : Optional.of((message, nowMillis) -> isOf(filter.group(), Payloads.open(message.payload())));
+                    : Optional.of(
+                            (message, nowMillis) -> isOf(filter.group(), Payloads.open(message.payload(), cipher)));
         }
         Validated<MessageExpression> expression = MessageExpression.of(filter.expression());
         return expression.match(
@@ -36,9 +42,9 @@ public final class PayloadFilters implements PayloadFilter.Maker {
                 error -> Optional.empty());
     }
 
-    private static PayloadFilter.Verdict evaluate(
+    private PayloadFilter.Verdict evaluate(
             BrowseFilter filter, MessageExpression expression, BrowseEntry message, long nowMillis) {
-        PayloadRecord payload = Payloads.open(message.payload());
+        PayloadRecord payload = Payloads.open(message.payload(), cipher);
         PayloadFilter.Verdict verdict = isOf(filter.group(), payload);
         return verdict == PayloadFilter.Verdict.MATCHED ? expression.evaluate(message, payload, nowMillis) : verdict;
     }

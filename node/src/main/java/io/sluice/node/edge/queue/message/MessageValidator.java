@@ -8,6 +8,7 @@ import io.sluice.api.v1.SendMessageRequest;
 import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.EmptyTexts;
 import io.sluice.node.edge.call.Validated;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.resource.Digests;
 import io.sluice.node.edge.resource.MessageText;
@@ -36,8 +37,10 @@ public final class MessageValidator {
     private static final String ENTRY = "SendMessageBatchRequestEntry.";
 
     private final Digests digests;
+    private final PayloadCipher cipher;
 
-    public MessageValidator(Digests digests) {
+    public MessageValidator(Digests digests, PayloadCipher cipher) {
+        this.cipher = cipher;
         this.digests = digests;
     }
 
@@ -205,7 +208,7 @@ public final class MessageValidator {
         // enabled.
         boolean byContent = given.fifo() && given.deduplicationId().isEmpty();
         String deduplicationId = byContent ? digests.deduplicationId(body) : given.deduplicationId();
-        Bytes payload = Payloads.seal(
+        Bytes payload = cipher.encrypt(
                 Payloads.encode(body, bodyMd5, attributes, trace, given.senderId(), given.groupId(), deduplicationId));
         OptionalLong delayMillis = given.delaySeconds().isPresent() && !given.fifo()
                 ? OptionalLong.of(given.delaySeconds().getAsLong() * 1000)

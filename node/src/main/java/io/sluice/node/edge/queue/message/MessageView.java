@@ -5,6 +5,7 @@ import io.sluice.api.v1.Message;
 import io.sluice.api.v1.MessageAttributeValue;
 import io.sluice.node.command.QueueReply.ReceivedOne;
 import io.sluice.node.edge.call.Validated;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.queue.routing.QueueAddresses;
 import io.sluice.node.edge.resource.Digests;
 import io.sluice.node.edge.resource.LocatedResource;
@@ -24,6 +25,7 @@ public final class MessageView {
     private final Digests digests;
     private final SystemAttributes system;
     private final AttributeFilter filter;
+    private final PayloadCipher cipher;
     private final QueueAddresses addresses;
 
     private MessageView(Maker maker, SystemAttributes system, AttributeFilter filter) {
@@ -33,10 +35,12 @@ public final class MessageView {
         this.ids = maker.ids();
         this.system = system;
         this.filter = filter;
+        this.cipher = maker.cipher();
     }
 
     /** Creates views from services that all views of this node share. */
-    public record Maker(Receipts receipts, Digests digests, QueueAddresses addresses, MessageIds ids) {
+    public record Maker(
+            Receipts receipts, Digests digests, QueueAddresses addresses, MessageIds ids, PayloadCipher cipher) {
         /** Creates the view for a receiver that requests these attributes. */
         public Validated<MessageView> view(List<String> system, List<String> formerSystem, List<String> user) {
             return SystemAttributes.of(system, formerSystem)
@@ -46,7 +50,7 @@ public final class MessageView {
 
     public Message show(LocatedResource locatedQueue, ReceivedOne received) {
         ResourceId queue = locatedQueue.id();
-        PayloadRecord payload = Payloads.open(received.payload());
+        PayloadRecord payload = Payloads.open(received.payload(), cipher);
         Message.Builder message = Message.newBuilder()
                 .setMessageId(received.origin()
                         .map(origin -> ids.of(origin.queue(), origin.sequence()))

@@ -24,6 +24,7 @@ import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.Validated;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.queue.message.MessageValidator;
 import io.sluice.node.edge.queue.message.ValidatedMessage;
 import io.sluice.node.edge.queue.routing.QueueErrors;
@@ -49,13 +50,20 @@ public final class ScheduleOperations {
     private static final Pattern CURSOR = Pattern.compile("([0-9]{1,15})\\.([0-9]{1,18})");
 
     private final QueueRouting routing;
+    private final PayloadCipher cipher;
     private final CallIds ids;
     private final MessageValidator validator;
     private final Digests digests;
     private final ScheduleTimes times;
 
     public ScheduleOperations(
-            QueueRouting routing, CallIds ids, MessageValidator validator, Digests digests, ScheduleTimes times) {
+            QueueRouting routing,
+            CallIds ids,
+            MessageValidator validator,
+            Digests digests,
+            ScheduleTimes times,
+            PayloadCipher cipher) {
+        this.cipher = cipher;
         this.routing = routing;
         this.ids = ids;
         this.validator = validator;
@@ -195,8 +203,8 @@ public final class ScheduleOperations {
                                 .get(0))));
     }
 
-    private static GetScheduleResponse shown(ScheduleEntry entry) {
-        PayloadRecord payload = Payloads.open(entry.payload());
+    private GetScheduleResponse shown(ScheduleEntry entry) {
+        PayloadRecord payload = Payloads.open(entry.payload(), cipher);
         GetScheduleResponse.Builder shown = GetScheduleResponse.newBuilder()
                 .setSchedule(schedule(entry, payload.getGroupId()))
                 .setMessageBody(payload.getBody().toStringUtf8());

@@ -101,8 +101,11 @@ record JoinRequest(GroupServices services, Supplier<CompletableFuture<Caller>> c
     }
 
     private CompletableFuture<Void> send(LocatedResource stream, ShardRecord record, ShardCheckpoint checkpoint) {
-        DeliveryItem item =
-                new RecordMessages(stream.name(), given.getDeadLetterQueue()).item(record, checkpoint.getFailure());
+        DeliveryItem item = new RecordMessages(
+                        stream.name(),
+                        given.getDeadLetterQueue(),
+                        services.parts().cipher())
+                .item(record, checkpoint.getFailure());
         // Each failure is a message: the same record may fail in another group, or again after a reset.
         CallId id = services.parts().ids().fresh(ApiOperation.CONSUME_STREAM);
         Outgoing message = new Outgoing(

@@ -139,7 +139,8 @@ final class PipeWorker implements SessionPeer {
     }
 
     private CompletableFuture<Void> append(LocatedResource queue, Pipe.Cursor cursor, ShardRecords records) {
-        RecordMessages messages = new RecordMessages(stream.name(), pipe.queueName());
+        RecordMessages messages = new RecordMessages(
+                stream.name(), pipe.queueName(), services.parts().cipher());
         boolean unpacks = services.queues().format(queue.tablet()) >= Format.SIXTH;
         return appendRest(queue, cursor, new PipedRecords(records.getRecordsList(), messages, this::passes, unpacks));
     }

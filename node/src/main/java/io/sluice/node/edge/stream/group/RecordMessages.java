@@ -2,6 +2,7 @@ package io.sluice.node.edge.stream.group;
 
 import com.google.protobuf.ByteString;
 import io.sluice.api.v1.ShardRecord;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.resource.Digests;
 import io.sluice.node.edge.resource.MessageText;
 import io.sluice.node.edge.resource.Names;
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Makes messages for one queue out of the records of one stream. */
-record RecordMessages(ResourceName stream, String queue) {
+record RecordMessages(ResourceName stream, String queue, PayloadCipher cipher) {
     private static final int BODY_BYTES_MAX = 1 << 20;
     private static final int REASON_CHARS_MAX = 1_024;
     private static final Pattern GROUP_ID = Pattern.compile("[!-~]{1,128}");
@@ -65,7 +66,7 @@ record RecordMessages(ResourceName stream, String queue) {
         String group = Names.isFifo(queue) ? groupId(record) : "";
         return new DeliveryItem(
                 sequence.number(),
-                Payloads.seal(Payloads.encode(
+                cipher.encrypt(Payloads.encode(
                         body,
                         DIGESTS.ofBody(body),
                         attributes,

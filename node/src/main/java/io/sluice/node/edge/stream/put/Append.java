@@ -43,7 +43,7 @@ final class Append {
     private final CallId id;
     private final RecordBatcher records;
     private final RateLimit limit;
-    private final PayloadCipher cipher = PayloadCipher.current();
+    private final PayloadCipher cipher;
 
     Append(StreamRouting routing, LocalShards local, ApiCall call, CallId id, RecordBatcher records, RateLimit limit) {
         this.routing = routing;
@@ -52,6 +52,7 @@ final class Append {
         this.id = id;
         this.records = records;
         this.limit = limit;
+        this.cipher = local.cipher().snapshot();
     }
 
     CompletableFuture<PutResults> run(ShardMap map) {

@@ -106,7 +106,7 @@ final class PageFiller {
     }
 
     private void noteReadable(Reply reply) {
-        readable.addAll(((StreamReply.Readable) reply).shards());
+        readable.addAll(((StreamReply.ReadableShards) reply).shards());
     }
 
     private boolean hasNews() {

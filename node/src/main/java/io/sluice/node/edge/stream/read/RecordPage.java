@@ -8,6 +8,7 @@ import io.sluice.api.v1.ShardRecord;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.command.codec.BytesCodec;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.record.v1.StoredRecord;
@@ -21,6 +22,7 @@ public final class RecordPage {
     private final int limit;
     private final String encryption;
     private final boolean packed;
+    private final PayloadCipher cipher;
     private final List<JournalBatch> batches = new ArrayList<>();
     private int room;
     private long next;
@@ -32,17 +34,18 @@ public final class RecordPage {
     private boolean ended;
     private boolean ahead = true;
 
-    public RecordPage(ShardIterator start, int limit, String encryption) {
-        this(start, limit, encryption, false);
+    public RecordPage(ShardIterator start, int limit, String encryption, PayloadCipher cipher) {
+        this(start, limit, encryption, false, cipher);
     }
 
     /** A {@code packed} page answers with batches as they are stored, instead of single records. */
-    RecordPage(ShardIterator start, int limit, String encryption, boolean packed) {
+    RecordPage(ShardIterator start, int limit, String encryption, boolean packed, PayloadCipher cipher) {
         this.start = start;
         this.limit = limit;
         this.room = limit;
         this.encryption = encryption;
         this.packed = packed;
+        this.cipher = cipher;
         this.next = start.number();
     }
 
@@ -70,7 +73,7 @@ public final class RecordPage {
                 break;
             }
             JournalBatch batch =
-                    StoredBatches.slice(stored, Math.max(next, stored.first()), room - count, bytesMax - bytes);
+                    StoredBatches.slice(stored, Math.max(next, stored.first()), room - count, bytesMax - bytes, cipher);
             batches.add(batch);
             next = batch.next();
             count += batch.count();
@@ -150,7 +153,7 @@ public final class RecordPage {
                 .setApproximateArrivalTimestamp(batch.millis())
                 .setEncryptionTypeBytes(ByteString.copyFromUtf8(encryption));
         long number = batch.first();
-        for (StoredRecord record : StoredBatches.decode(batch)) {
+        for (StoredRecord record : StoredBatches.decode(batch, cipher)) {
             response.addRecords(unpacked.setSequenceNumberBytes(sequence.apply(number++))
                     .setPartitionKeyBytes(record.getPartitionKey())
                     .setData(record.getData())

@@ -14,10 +14,9 @@ import java.util.List;
 public final class StoredBatches {
     private StoredBatches() {}
 
-    public static List<StoredRecord> decode(JournalBatch batch) {
+    public static List<StoredRecord> decode(JournalBatch batch, PayloadCipher cipher) {
         try {
-            return BytesCodec.parse(
-                            StoredRecords.parser(), PayloadCipher.current().decrypt(batch.records()))
+            return BytesCodec.parse(StoredRecords.parser(), cipher.decrypt(batch.records()))
                     .getRecordsList();
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("unreadable records", e);
@@ -28,12 +27,9 @@ public final class StoredBatches {
      * The decrypted part that begins with record {@code from}. It has that record, and ends with the first that
      * reaches a limit.
      */
-    static JournalBatch slice(JournalBatch stored, long from, int countMax, long bytesMax) {
-        JournalBatch batch = new JournalBatch(
-                stored.first(),
-                stored.count(),
-                stored.millis(),
-                PayloadCipher.current().decrypt(stored.records()));
+    static JournalBatch slice(JournalBatch stored, long from, int countMax, long bytesMax, PayloadCipher cipher) {
+        JournalBatch batch =
+                new JournalBatch(stored.first(), stored.count(), stored.millis(), cipher.decrypt(stored.records()));
         if (from == batch.first() && batch.count() <= countMax && batch.size() <= bytesMax) {
             return batch;
         }

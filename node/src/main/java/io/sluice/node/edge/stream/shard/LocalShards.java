@@ -2,6 +2,7 @@ package io.sluice.node.edge.stream.shard;
 
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.leader.stream.tier.TierReader;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
@@ -29,7 +30,8 @@ public record LocalShards(
         Watch watch,
         Executor readers,
         BacklogPacer pacer,
-        TierReader tier) {
+        TierReader tier,
+        PayloadCipher cipher) {
     /** Waits for one of some shards to grow or close, at most for a time. */
     public interface Watch {
         CompletableFuture<Void> nextChange(ResourceId stream, List<Integer> shards, long millisMax);

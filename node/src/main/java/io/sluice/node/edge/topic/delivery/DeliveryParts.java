@@ -1,6 +1,7 @@
 package io.sluice.node.edge.topic.delivery;
 
 import io.sluice.node.cluster.routing.Router;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.keys.SecretSeal;
 import io.sluice.node.edge.out.Providers;
 import io.sluice.node.edge.resource.PolicyCache;
@@ -21,4 +22,5 @@ public record DeliveryParts(
         Optional<PolicyCache> queuePolicies,
         Providers providers,
         SecretSeal seal,
-        LongSupplier clockMillis) {}
+        LongSupplier clockMillis,
+        PayloadCipher cipher) {}

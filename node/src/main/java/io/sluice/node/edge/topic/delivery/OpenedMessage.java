@@ -57,7 +57,7 @@ final class OpenedMessage implements Fanout.Message {
         this.options = options;
         this.stored = stored;
         this.replayed = replayed;
-        this.payload = Payloads.parse(stored.records());
+        this.payload = Payloads.parse(stored.records(), topic.parts().cipher());
     }
 
     @Override
@@ -115,12 +115,14 @@ final class OpenedMessage implements Fanout.Message {
 
     @Override
     public Bytes record(Fanout.Route route) {
-        return Payloads.seal(new Bytes(StoredRecords.newBuilder()
-                .addRecords(StoredRecord.newBuilder()
-                        .setPartitionKey(partitionKey())
-                        .setData(data(route)))
-                .build()
-                .toByteArray()));
+        return topic.parts()
+                .cipher()
+                .encrypt(new Bytes(StoredRecords.newBuilder()
+                        .addRecords(StoredRecord.newBuilder()
+                                .setPartitionKey(partitionKey())
+                                .setData(data(route)))
+                        .build()
+                        .toByteArray()));
     }
 
     private ByteString partitionKey() {
@@ -128,7 +130,10 @@ final class OpenedMessage implements Fanout.Message {
     }
 
     private ByteString data(Fanout.Route route) {
-        return Payloads.open(item(route).payload().concat(route.suffix())).getBody();
+        return Payloads.open(
+                        item(route).payload().concat(route.suffix()),
+                        topic.parts().cipher())
+                .getBody();
     }
 
     private String key(Options wanted) {
@@ -168,7 +173,8 @@ final class OpenedMessage implements Fanout.Message {
                     .setCertificateUrl(topic.certificateUrl())
                     .setSignature(topic.parts().signer().sign(topic.signatureVersion(), signed));
         }
-        Bytes bytes = form.key.isEmpty() ? stored.records() : Payloads.seal(new Bytes(text.toByteArray()));
+        Bytes bytes =
+                form.key.isEmpty() ? stored.records() : topic.parts().cipher().encrypt(new Bytes(text.toByteArray()));
         return new DeliveryItem(stored.first(), bytes.concat(Payloads.suffix(fields.build())), payload.getGroupId());
     }
 }

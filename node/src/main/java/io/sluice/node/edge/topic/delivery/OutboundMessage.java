@@ -44,7 +44,7 @@ record OutboundMessage(
         if (kind != DeliveryKind.NOTIFICATION) {
             return confirmation(topic, tablet, subscription, kind == DeliveryKind.SUBSCRIPTION_CONFIRMATION, stored);
         }
-        PayloadRecord payload = Payloads.parse(stored.records());
+        PayloadRecord payload = Payloads.parse(stored.records(), topic.parts().cipher());
         NotificationRecord fields = payload.getNotification();
         return new OutboundMessage(
                 "Notification",
@@ -55,7 +55,7 @@ record OutboundMessage(
                 fields.getSubject().isEmpty() ? "Notification Message" : fields.getSubject(),
                 () -> payload.getBody().toStringUtf8() + "\n\n--\nTo stop these notifications, visit:\n"
                         + fields.getUnsubscribeUrl(),
-                () -> Payloads.open(stored.records()).getBody(),
+                () -> Payloads.open(stored.records(), topic.parts().cipher()).getBody(),
                 payload);
     }
 

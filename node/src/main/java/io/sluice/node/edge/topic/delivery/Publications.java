@@ -1,6 +1,7 @@
 package io.sluice.node.edge.topic.delivery;
 
 import io.sluice.api.v1.PublishBatchRequestEntry;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.resource.Digests;
 import io.sluice.node.edge.resource.MessageText;
 import io.sluice.node.edge.resource.Names;
@@ -24,6 +25,11 @@ public final class Publications {
             " parameter can only include alphanumeric and punctuation characters. 1 to 128 in length";
 
     private final Digests digests = new Digests();
+    private final PayloadCipher cipher;
+
+    public Publications(PayloadCipher cipher) {
+        this.cipher = cipher;
+    }
 
     public static boolean hasValidSubject(PublishBatchRequestEntry entry) {
         String subject = entry.getSubject();
@@ -62,7 +68,7 @@ public final class Publications {
                         .setStructured(structured)
                         .build()));
         return new Publication(
-                Payloads.seal(payload), whole.length + UserAttribute.sizeBytes(attributes), group, id, byContent);
+                cipher.encrypt(payload), whole.length + UserAttribute.sizeBytes(attributes), group, id, byContent);
     }
 
     private static void checkIds(PublishBatchRequestEntry entry, boolean fifo) {

@@ -3,6 +3,7 @@ package io.sluice.node.edge.queue.browse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.resource.Payloads;
 import io.sluice.node.edge.resource.UserAttribute;
 import io.sluice.node.machine.PayloadFilter;
@@ -23,7 +24,7 @@ public final class PayloadFiltersTest {
     private static final String ORDER =
             "{\"id\":17,\"price\":10.5,\"ok\":true,\"no\":null,\"tags\":[\"a\",\"b\"],\"to\":{\"city\":\"Ulm\"}}";
 
-    private final PayloadFilters filters = new PayloadFilters();
+    private final PayloadFilters filters = new PayloadFilters(new PayloadCipher());
 
     @ParameterizedTest
     @CsvSource(

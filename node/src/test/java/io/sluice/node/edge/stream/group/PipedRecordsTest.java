@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.sluice.api.v1.ShardRecord;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.resource.Digests;
 import io.sluice.node.edge.resource.Payloads;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
@@ -68,7 +69,9 @@ final class PipedRecordsTest {
                     tx,
                     batch,
                     (queue, items) -> bodies.addAll(items.stream()
-                            .map(item -> Payloads.open(item.payload()).getBody().toStringUtf8())
+                            .map(item -> Payloads.open(item.payload(), new PayloadCipher())
+                                    .getBody()
+                                    .toStringUtf8())
                             .toList())));
         }
     }
@@ -76,7 +79,7 @@ final class PipedRecordsTest {
     private static PipedRecords piped(List<ShardRecord> page) {
         return new PipedRecords(
                 page,
-                new RecordMessages(new ResourceName(ResourceKind.STREAM, "0", "s"), "q.fifo"),
+                new RecordMessages(new ResourceName(ResourceKind.STREAM, "0", "s"), "q.fifo", new PayloadCipher()),
                 record -> !record.getData().toStringUtf8().endsWith("7"),
                 true);
     }

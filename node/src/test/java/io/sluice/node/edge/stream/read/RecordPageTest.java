@@ -10,6 +10,7 @@ import io.sluice.api.v1.PackedRecords;
 import io.sluice.api.v1.RecordBatch;
 import io.sluice.api.v1.ShardRecord;
 import io.sluice.node.command.StreamReply;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.JournalBatch;
@@ -81,7 +82,8 @@ final class RecordPageTest {
 
     /** A replica answers with two batches at a time. */
     private GetRecordsResponse read(long from, int limit, int bytesMax, boolean packed) {
-        RecordPage page = new RecordPage(new ShardIterator(NAME, STREAM, 2, from, 0), limit, "", packed);
+        RecordPage page =
+                new RecordPage(new ShardIterator(NAME, STREAM, 2, from, 0), limit, "", packed, new PayloadCipher());
         boolean more = true;
         while (more) {
             List<JournalBatch> read = batches.stream()
