@@ -67,6 +67,7 @@ class Comparison:
             servers = self.builds + [running.enter_context(peer) for program, peer in peers.items() if which(program)]
             self.warm(QUEUE, self.builds)
             self.turns(servers, "queue, batches: messages/s", QUEUE)
+            self.warm(PACED, self.builds)
             self.turns(servers, "1,000 single messages/s: ms to the receiver, 99th percentile", PACED)
             self.turns(self.builds, "`sluice send`: CPU-seconds", command_cpu_seconds)
             for server, result in zip(servers, idle_percent(servers, self.options.secs), strict=True):

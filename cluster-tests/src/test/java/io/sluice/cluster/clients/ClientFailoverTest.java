@@ -21,8 +21,6 @@ final class ClientFailoverTest {
     @TestFactory
     Stream<DynamicTest> onQueues() throws InterruptedException {
         return new Scenario(CLUSTER.get(), "queue-clients", Fault.KILL_LEADER, 1)
-                .with("Python over gRPC", outage -> PythonClient.ready().runOverGrpc("python", outage))
-                .with("Node.js over gRPC", outage -> NodeJsClient.ready().runOverGrpc("nodejs", outage))
                 .with("boto3", outage -> AwsClients.boto().runOverHttp("boto", outage))
                 .with(
                         "the SDK for JavaScript",
@@ -40,7 +38,6 @@ final class ClientFailoverTest {
     @TestFactory
     Stream<DynamicTest> onTopicsAndStreams() throws InterruptedException {
         return new Scenario(CLUSTER.get(), "fanout-clients", Fault.KILL_LEADER, 1)
-                .with("Go over gRPC", outage -> GoClient.ready().runOverGrpc("go-fanout", outage))
                 .with("boto3", outage -> AwsClients.python("fanout_client.py").runOverHttp("boto-fanout", outage))
                 .with(
                         "the SDK for JavaScript",

@@ -9,12 +9,10 @@ import io.sluice.client.AccessCredentials;
 import io.sluice.cluster.fault.Outage;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.Commands;
-import io.sluice.cluster.harness.Endpoint;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,38 +74,26 @@ record ForeignClient(String language, List<String> command, Map<String, String> 
     }
 
     /** Through the death of the node that it calls first. */
-    void runOverGrpc(String queue, Outage outage) throws IOException, InterruptedException {
-        run(queue, outage.cluster().endpoints(), Events.of(outage));
-    }
-
-    /** Through the death of the node that it calls first. */
     void runOverHttp(String queue, Outage outage) throws IOException, InterruptedException {
         runOverHttp(queue, outage.cluster(), Events.of(outage));
     }
 
     /** For libraries that know one endpoint: they call a node that lives, and must get over its errors. */
     void runAtLivingNodes(String queue, Outage outage) throws IOException, InterruptedException {
-        follow(queue, JavaSdk.living(outage), List.of(), Events.of(outage));
+        follow(queue, JavaSdk.living(outage), Events.of(outage));
     }
 
-    /** Runs it on a new queue over gRPC to its end; nothing may be lost or invented. */
-    void run(String queue, List<Endpoint> endpoints, Events events) throws IOException, InterruptedException {
-        List<String> words = List.of("--service-config", serviceConfig().toString());
-        follow(queue, endpoints.stream().map(Endpoint::address).toList(), words, events);
-    }
-
-    /** The same over AWS's wire. */
+    /** Runs it on a new queue to its end; nothing may be lost or invented. */
     void runOverHttp(String queue, Cluster cluster, Events events) throws IOException, InterruptedException {
-        follow(queue, cluster.nodes().stream().map(cluster::httpAddress).toList(), List.of(), events);
+        follow(queue, cluster.nodes().stream().map(cluster::httpAddress).toList(), events);
     }
 
-    private void follow(String queue, List<String> addresses, List<String> further, Events events)
-            throws IOException, InterruptedException {
+    private void follow(String queue, List<String> addresses, Events events) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(command);
         words.addAll(List.of("--queue", queue, "--messages", Integer.toString(MESSAGES)));
         words.addAll(List.of("--seconds", Integer.toString(SECONDS_MAX)));
         words.addAll(List.of("--addresses", String.join(",", addresses)));
-        words.addAll(further);
+
         ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
         builder.environment().putAll(environment);
         Process process = builder.start();
@@ -158,20 +144,6 @@ record ForeignClient(String language, List<String> command, Map<String, String> 
     static Path root() {
         return Path.of(Objects.requireNonNull(System.getProperty("sluice.root"), "sluice.root"))
                 .resolve("cluster-tests");
-    }
-
-    /** The service config that is shipped for stock clients; it alone makes them fail over. */
-    private static Path serviceConfig() {
-        return root().resolveSibling("client").resolve("src/main/resources/io/sluice/client/service-config.json");
-    }
-
-    /** The directory of the contracts. */
-    static Path protos() {
-        return root().resolveSibling("proto").resolve("src/main/proto");
-    }
-
-    static Path emptyDirectory(String name) throws IOException {
-        return Files.createDirectories(Path.of("target", name).toAbsolutePath());
     }
 
     /** Runs the program with its own arguments, and returns what it printed. */

@@ -65,11 +65,11 @@ final class GroupFaultsTest {
         groups.createPipe(STREAM, new ConsumerGroupClient.Pipe("p", QUEUE, ""), StartPosition.oldest());
         Future<?> writing = writer.scheduleWithFixedDelay(records::put, 0, 300, TimeUnit.MILLISECONDS);
         String all = cluster.endpoints().stream().map(Endpoint::address).collect(Collectors.joining(","));
-        ForeignClient python = PythonClient.ready("group_consumer.py");
+        ForeignClient python = ClientPackage.PYTHON.program("group_consumer");
         try (CuttableLink link = new CuttableLink(cluster.node(2).grpcPort());
                 ConsumerProcess near = start(python, all, "near");
                 ConsumerProcess far = start(python, link.address(), "far");
-                ConsumerProcess script = start(NodeJsClient.ready("group_consumer.js"), all, "script");
+                ConsumerProcess script = start(ClientPackage.TYPESCRIPT.program("group_consumer"), all, "script");
                 StreamConsumer java = groups.consume(
                         StreamConsumerOptions.of(STREAM, GROUP).withName("java"), history.processors("java"))) {
             patiently().until(() -> Stream.of("near", "far", "script", "java").allMatch(history::hasProcessed));

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 
-/** Stock clients that sign with an access key, or bear one, run through the death of a node that asks for keys. */
+/** Stock clients that sign with an access key run through the death of a node that asks for keys. */
 @Tag("ci")
 @Order(ClustersInTurn.KILLS_NODES)
 final class KeyedClientsTest {
@@ -48,12 +48,6 @@ final class KeyedClientsTest {
                 .with(
                         "the SDK for JavaScript",
                         outage -> AwsClients.javaScript().with(key).runOverHttp("keyed-javascript", outage))
-                .with(
-                        "Python over gRPC",
-                        outage -> PythonClient.ready().with(key).runOverGrpc("keyed-python", outage))
-                .with(
-                        "Node.js over gRPC",
-                        outage -> NodeJsClient.ready().with(key).runOverGrpc("keyed-nodejs", outage))
                 .with("the SDK for Java", KeyedClientsTest::javaSdk)
                 .run();
     }

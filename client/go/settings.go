@@ -1,0 +1,86 @@
+package sluice
+
+import (
+	"bytes"
+	"cmp"
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"os"
+	"regexp"
+	"strings"
+	"time"
+
+	"google.golang.org/grpc/credentials"
+	"google.golang.org/grpc/credentials/insecure"
+)
+
+// Settings tell how to reach a cluster. What is left out comes from the variables of the command line.
+type Settings struct {
+	Endpoints   []string      // HOST:PORT of each node
+	Credentials string        // ID:SECRET
+	TLS         *tls.Config   // instead of SLUICE_TLS_CA, SLUICE_TLS_CERT and SLUICE_TLS_KEY
+	Timeout     time.Duration // for a call with all its attempts; a minute by default
+}
+
+func (s Settings) addresses() ([]string, error) {
+	list := cmp.Or(strings.Join(s.Endpoints, ","), os.Getenv("SLUICE_ENDPOINTS"),
+		"127.0.0.1:4565,127.0.0.1:4575,127.0.0.1:4585")
+	if !regexp.MustCompile(`^\s*([^/,\s]+:\d+[,\s]*)+$`).MatchString(list) {
+		return nil, fmt.Errorf("endpoints are written HOST:PORT,HOST:PORT, not %q", list)
+	}
+	return strings.Fields(strings.ReplaceAll(list, ",", " ")), nil
+}
+
+func (s Settings) headers() ([]string, error) {
+	key := strings.TrimSpace(cmp.Or(s.Credentials, os.Getenv("SLUICE_CREDENTIALS")))
+	if key == "" {
+		file := os.Getenv("SLUICE_CREDENTIALS_FILE")
+		if file == "" {
+			return nil, nil
+		}
+		content, err := readText(file)
+		if err != nil {
+			return nil, err
+		}
+		key = string(content)
+	}
+	if !regexp.MustCompile(`^[!-~]+:[!-~]+$`).MatchString(key) {
+		return nil, errors.New("credentials are written ID:SECRET")
+	}
+	return []string{"authorization", "Bearer " + key}, nil
+}
+
+func (s Settings) transport() (credentials.TransportCredentials, error) {
+	if s.TLS != nil {
+		return credentials.NewTLS(s.TLS), nil
+	}
+	ca, cert, key := os.Getenv("SLUICE_TLS_CA"), os.Getenv("SLUICE_TLS_CERT"), os.Getenv("SLUICE_TLS_KEY")
+	if ca+cert+key == "" {
+		return insecure.NewCredentials(), nil
+	}
+	config := &tls.Config{}
+	if ca != "" {
+		config.RootCAs = x509.NewCertPool()
+		if pem, err := readText(ca); !config.RootCAs.AppendCertsFromPEM(pem) {
+			return nil, cmp.Or(err, fmt.Errorf("%s is not PEM", ca))
+		}
+	}
+	if cert+key != "" {
+		certPEM, certErr := readText(cert)
+		keyPEM, keyErr := readText(key)
+		pair, err := tls.X509KeyPair(certPEM, keyPEM)
+		if err != nil {
+			return nil, fmt.Errorf("SLUICE_TLS_CERT and SLUICE_TLS_KEY: %w", cmp.Or(certErr, keyErr, err))
+		}
+		config.Certificates = []tls.Certificate{pair}
+	}
+	return credentials.NewTLS(config), nil
+}
+
+// readText reads ASCII, also if it was saved as UTF-16 or with a byte-order mark.
+func readText(file string) ([]byte, error) {
+	content, err := os.ReadFile(file)
+	return bytes.TrimSpace(bytes.TrimLeft(bytes.ReplaceAll(content, []byte{0}, nil), "\uFEFF\uFFFD")), err
+}

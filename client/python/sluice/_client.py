@@ -1,0 +1,32 @@
+from typing import Self, cast
+
+import grpc
+
+from ._failover import Failover
+from ._settings import Settings
+from .api.v1.consumer_group_pb2_grpc import ConsumerGroupServiceStub
+from .api.v1.queue_pb2_grpc import QueueServiceStub
+from .api.v1.stream_pb2_grpc import StreamServiceStub
+from .api.v1.topic_pb2_grpc import TopicServiceStub
+
+
+class Client:
+    """Stubs whose calls fail over and raise `SluiceError`. Other stubs can be made with `channel`. Thread-safe."""
+
+    def __init__(self, settings: Settings | None = None) -> None:
+        self._failover = Failover(settings or Settings())
+        self.channel = cast(grpc.Channel, self._failover)
+        self.queues = QueueServiceStub(self.channel)
+        self.topics = TopicServiceStub(self.channel)
+        self.streams = StreamServiceStub(self.channel)
+        self.groups = ConsumerGroupServiceStub(self.channel)
+
+    def close(self) -> None:
+        for channel in self._failover.channels:
+            channel.close()
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        self.close()

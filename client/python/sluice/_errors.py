@@ -1,0 +1,29 @@
+import grpc
+
+_PASSING = {"ServiceUnavailable", "RequestTimeout", "RequestThrottled", "ProvisionedThroughputExceededException"}
+NODE_FAILED = {"UNAVAILABLE", "DEADLINE_EXCEEDED", "CANCELLED", "INTERNAL", "UNKNOWN"}
+
+
+class SluiceError(Exception):
+    """A failed call. `code` is Sluice's, such as QueueDoesNotExist, or gRPC's if no node has answered."""
+
+    def __init__(self, code: str, message: str) -> None:
+        super().__init__(code, message)
+        self.code = code
+        self.message = message
+
+    def __str__(self) -> str:
+        return f"{self.code}: {self.message}"
+
+    @property
+    def temporary(self) -> bool:
+        """Whether the cluster was unreachable or overloaded. The call may have taken effect."""
+        return self.code in _PASSING or self.code in NODE_FAILED
+
+
+def convert(cause: grpc.RpcError) -> SluiceError:
+    assert isinstance(cause, grpc.Call)
+    codes = [str(item.value) for item in cause.trailing_metadata() or () if item.key == "sluice-error-code"]
+    error = SluiceError(codes[0] if codes else cause.code().name, cause.details() or "")
+    error.__cause__ = cause
+    return error

@@ -1,0 +1,82 @@
+import { join } from 'node:path';
+import {
+  credentials,
+  InterceptingCall,
+  type Interceptor,
+  loadPackageDefinition,
+  type ServiceDefinition,
+} from '@grpc/grpc-js';
+import { loadSync } from '@grpc/proto-loader';
+import { type CallOptions, Failover, type Node } from './failover';
+import type { ProtoGrpcType } from './generated/all';
+import type { Settings } from './settings';
+
+export type { CallOptions };
+
+type Api = ProtoGrpcType['sluice']['api']['v1'];
+type ServiceName = Extract<keyof Api, `${string}Service`>;
+type Streaming = 'Consume' | 'ConsumeStream' | 'SubscribeToShard';
+
+/** The unary calls of a service, as functions that return promises. */
+export type Service<Name extends ServiceName, Methods = Api[Name]['service']> = {
+  [
+    Method in keyof Methods as string extends Method ? never : Uncapitalize<Exclude<Method, Streaming> & string>
+  ]: Methods[Method] extends {
+    requestSerialize: (request: infer Request) => Buffer;
+    responseDeserialize: (bytes: Buffer) => infer Response;
+  }
+    ? (request: Request, options?: CallOptions) => Promise<Response>
+    : never;
+};
+
+const contracts = loadSync('all.proto', {
+  includeDirs: [join(__dirname, 'proto')],
+  longs: Number,
+  enums: String,
+  defaults: true,
+});
+const api = (loadPackageDefinition(contracts) as unknown as ProtoGrpcType).sluice.api.v1;
+
+/** Calls fail over, and reject with a `SluiceError`. */
+export class Client {
+  /** @internal */
+  readonly failover: Failover;
+  readonly queues: Service<'QueueService'> = this.service('QueueService');
+  readonly topics: Service<'TopicService'> = this.service('TopicService');
+  readonly streams: Service<'StreamService'> = this.service('StreamService');
+  readonly groups: Service<'ConsumerGroupService'> = this.service('ConsumerGroupService');
+
+  constructor(settings: Settings = {}) {
+    this.failover = new Failover(settings);
+  }
+
+  service<Name extends ServiceName>(name: Name): Service<Name> {
+    const methods: ServiceDefinition = api[name].service;
+    const calls = Object.entries(methods)
+      .filter(([, method]) => !method.responseStream)
+      .map(([verb, method]) => [
+        verb[0].toLowerCase() + verb.slice(1),
+        (request: object, options?: CallOptions) => this.failover.call(method, request, options),
+      ]);
+    return Object.fromEntries(calls);
+  }
+
+  /** A plain stub of one node, for streaming calls. Do not close it. */
+  stub<Name extends ServiceName>(name: Name, node: Node = this.failover.pick()): InstanceType<Api[Name]> {
+    const authorize: Interceptor = (options, nextCall) =>
+      new InterceptingCall(nextCall(options), {
+        start: (headers, listener, next) => {
+          headers.merge(this.failover.headers);
+          next(headers, listener);
+        },
+      });
+    // With a channel of its own, a stub ignores address and credentials.
+    const options = { channelOverride: node.connection.getChannel(), interceptors: [authorize] };
+    return new api[name]('', credentials.createInsecure(), options) as InstanceType<Api[Name]>;
+  }
+
+  /** Flush producers first. */
+  close(): void {
+    this.failover.nodes.forEach((node) => node.connection.close());
+  }
+}

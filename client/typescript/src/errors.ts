@@ -1,0 +1,32 @@
+import { type ServiceError, status } from '@grpc/grpc-js';
+
+export const NODE_FAILED = ['UNAVAILABLE', 'DEADLINE_EXCEEDED', 'CANCELLED', 'INTERNAL', 'UNKNOWN'];
+export const LEADER_MISSING = ['ServiceUnavailable', 'RequestTimeout'];
+const THROTTLED = ['RequestThrottled', 'ProvisionedThroughputExceededException'];
+
+/** A failed call. `code` is Sluice's, such as QueueDoesNotExist, or gRPC's if no node has answered. */
+export class SluiceError extends Error {
+  override readonly name = 'SluiceError';
+
+  constructor(
+    readonly code: string,
+    message: string,
+    options?: ErrorOptions,
+  ) {
+    super(`${code}: ${message}`, options);
+  }
+
+  /** Whether the cluster was unreachable or overloaded. The call may have taken effect. */
+  get temporary(): boolean {
+    return [...NODE_FAILED, ...LEADER_MISSING, ...THROTTLED].includes(this.code);
+  }
+}
+
+export function convert(cause: ServiceError): SluiceError {
+  const code = cause.metadata.get('sluice-error-code')[0] ?? status[cause.code];
+  return new SluiceError(code.toString(), cause.details, { cause });
+}
+
+export const isTemporary = (error: unknown): error is SluiceError => error instanceof SluiceError && error.temporary;
+
+export const warn = (what: string, error: unknown) => process.emitWarning(`${what}: ${error}`, 'SluiceWarning');

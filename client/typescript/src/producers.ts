@@ -1,0 +1,59 @@
+import { Producer } from './batching';
+import { SluiceError } from './errors';
+import type * as api from './generated/api';
+
+type Message = api.SendMessageBatchRequestEntryInit;
+type Publication = api.PublishBatchRequestEntryInit;
+type StreamRecord = { partitionKey: string; data: Uint8Array };
+
+export const numbered = <Entry>(entries: Entry[]) => entries.map((entry, index) => ({ ...entry, id: `${index}` }));
+
+function inOrder<Result extends { id: string }>(response: {
+  successful: Result[];
+  failed: api.BatchResultErrorEntry[];
+}) {
+  const outcomes: (Result | Error)[] = [];
+  for (const one of response.successful) outcomes[Number(one.id)] = one;
+  for (const one of response.failed) outcomes[Number(one.id)] = new SluiceError(one.code, one.message);
+  return outcomes;
+}
+
+/** Sends to one queue in batches, each message group in order. */
+export class Sender extends Producer<Message, api.SendMessageBatchResultEntry> {
+  protected keyOf(entry: Message) {
+    return entry.messageGroupId;
+  }
+
+  protected async call(entries: Message[]) {
+    return inOrder(await this.client.queues.sendMessageBatch({ queueUrl: this.name, entries: numbered(entries) }));
+  }
+}
+
+/** Publishes to one topic in batches, each message group in order. */
+export class Publisher extends Producer<Publication, api.PublishBatchResultEntry> {
+  protected keyOf(entry: Publication) {
+    return entry.messageGroupId;
+  }
+
+  protected async call(entries: Publication[]) {
+    const request = { topicArn: this.name, publishBatchRequestEntries: numbered(entries) };
+    return inOrder(await this.client.topics.publishBatch(request));
+  }
+}
+
+/** Puts to one stream in batches, each key in order. */
+export class Putter extends Producer<StreamRecord, api.PutRecordsResultEntry> {
+  protected override readonly batchMax = 500;
+
+  /** A bad key would fail its whole batch, and a string would be taken for base64. */
+  protected keyOf({ partitionKey, data }: StreamRecord) {
+    if (!/^.{1,256}$/su.test(partitionKey ?? '')) throw new RangeError('a partition key has 1 to 256 characters');
+    if (!ArrayBuffer.isView(data)) throw new TypeError('data must be a Buffer or a Uint8Array');
+    return partitionKey;
+  }
+
+  protected async call(records: StreamRecord[]) {
+    const response = await this.client.streams.putRecords({ streamName: this.name, records });
+    return response.records.map((one) => (one.errorCode ? new SluiceError(one.errorCode, one.errorMessage) : one));
+  }
+}

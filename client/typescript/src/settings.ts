@@ -1,0 +1,51 @@
+import { readFileSync } from 'node:fs';
+import { type ChannelCredentials, credentials, Metadata } from '@grpc/grpc-js';
+
+/** How to reach a cluster. What is left out comes from the variables of the command line. */
+export interface Settings {
+  /** HOST:PORT of each node. */
+  endpoints?: string[];
+  /** ID:SECRET. */
+  credentials?: string;
+  /** Paths of PEM files. Without `ca`, the system's authorities are trusted. */
+  tls?: { ca?: string; cert?: string; key?: string };
+  /** For a call with all its attempts; a minute by default. */
+  timeoutMs?: number;
+}
+
+const { env } = process;
+
+export function addressesOf(settings: Settings): string[] {
+  const list = settings.endpoints?.join() ?? (env.SLUICE_ENDPOINTS || '127.0.0.1:4565,127.0.0.1:4575,127.0.0.1:4585');
+  const addresses = list.split(/[,\s]+/).filter(Boolean);
+  if (!addresses.length || !addresses.every((address) => /^[^/]+:\d+$/.test(address))) {
+    throw new TypeError(`endpoints are written HOST:PORT,HOST:PORT, not '${list}'`);
+  }
+  return addresses;
+}
+
+export function headersOf(settings: Settings): Metadata {
+  const headers = new Metadata();
+  const file = env.SLUICE_CREDENTIALS_FILE;
+  const key = (settings.credentials || env.SLUICE_CREDENTIALS || (file ? readText(file) : undefined))?.trim();
+  if (key !== undefined) {
+    if (!/^[!-~]+:[!-~]+$/.test(key)) throw new TypeError('credentials are written ID:SECRET');
+    headers.set('authorization', `Bearer ${key}`);
+  }
+  return headers;
+}
+
+export function transportOf({ tls }: Settings): ChannelCredentials {
+  const files = [tls?.ca ?? env.SLUICE_TLS_CA, tls?.key ?? env.SLUICE_TLS_KEY, tls?.cert ?? env.SLUICE_TLS_CERT];
+  const [ca, key, cert] = files.map((file) => (file ? readPem(file) : null));
+  return tls || ca || key || cert ? credentials.createSsl(ca, key, cert) : credentials.createInsecure();
+}
+
+function readPem(file: string): Buffer {
+  const text = readText(file);
+  if (!text.includes('-----BEGIN ')) throw new TypeError(`${file} is not PEM`);
+  return Buffer.from(text);
+}
+
+/** Reads ASCII, also if it was saved as UTF-16 or with a byte-order mark. */
+const readText = (file: string) => readFileSync(file, 'latin1').replace(/^[\xef\xbb\xbf\xfe\xff]+|\0/g, '');

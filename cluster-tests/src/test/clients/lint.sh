@@ -1,0 +1,14 @@
+#!/usr/bin/env bash
+# Checks the types and the style of the clients, and that Go's generated code is current. Needs build.sh.
+set -euo pipefail
+cd "$(dirname "$0")/../../../.."
+readonly target=$PWD/cluster-tests/target
+
+(cd client/python && PYTHONPATH=$target/python python3 -m mypy --cache-dir "$target/mypy" sluice/*.py)
+npm run --silent --prefix client/typescript lint
+for module in client/go cluster-tests/src/test/go; do
+    diff <(gofmt -l $module/*.go) /dev/null
+    go vet -C $module .
+done
+client/go/generate "$target"
+diff -rq client/go/apiv1 "$target/apiv1" || { echo "Run client/go/generate." >&2 && false; }
