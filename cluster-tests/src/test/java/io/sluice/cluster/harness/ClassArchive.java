@@ -1,5 +1,7 @@
 package io.sluice.cluster.harness;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.sluice.client.SluiceClient;
 import io.sluice.client.TopicMessage;
 import java.io.IOException;
@@ -40,7 +42,11 @@ final class ClassArchive {
         cluster.awaitLed();
         Leaders.gather(cluster, writer);
         useEveryService(cluster);
-        if (writer.stop() && Files.exists(UNFINISHED)) {
+        if (writer.stop()) {
+            // Without the archive all tests would pass, only much later.
+            assertThat(UNFINISHED)
+                    .as("the archive of classes; see %s", writer.log())
+                    .exists();
             Files.move(UNFINISHED, ARCHIVE, StandardCopyOption.REPLACE_EXISTING);
         }
     }
