@@ -1,5 +1,6 @@
 package io.sluice.node.edge.topic.delivery;
 
+import com.google.common.base.Suppliers;
 import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
 import java.math.BigInteger;
@@ -34,7 +35,8 @@ public final class EnvelopeSigner {
     private final Supplier<Optional<String>> secretHex;
     private Optional<SigningKey> key = Optional.empty();
 
-    private record SigningKey(RsaSigner signer, String certificate, String path) {}
+    /** The certificate is made on demand: loading its library takes seconds, and only validators ask for it. */
+    private record SigningKey(RsaSigner signer, Supplier<String> certificate, String path) {}
 
     public EnvelopeSigner(Supplier<Optional<String>> secretHex) {
         this.secretHex = secretHex;
@@ -42,7 +44,7 @@ public final class EnvelopeSigner {
 
     /** In PEM; empty until the node has joined its cluster. */
     public Optional<String> certificate() {
-        return key().map(SigningKey::certificate);
+        return key().map(known -> known.certificate().get());
     }
 
     /** Changes with the key, because validators cache certificates by their URL. */
@@ -95,7 +97,7 @@ public final class EnvelopeSigner {
                     Hashing.sha256().hashBytes(modulus.toByteArray()).toString().substring(0, 32);
             return new SigningKey(
                     RsaSigner.fastest(pair.getPrivate()),
-                    SelfSignedCertificate.pem(pair, "Sluice topics"),
+                    Suppliers.memoize(() -> SelfSignedCertificate.pem(pair, "Sluice topics")),
                     "/SimpleNotificationService-" + digest + ".pem");
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("cannot derive the signing key", e);

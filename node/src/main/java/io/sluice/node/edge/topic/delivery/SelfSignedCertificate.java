@@ -3,7 +3,6 @@ package io.sluice.node.edge.topic.delivery;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.math.BigInteger;
-import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.time.Instant;
 import java.util.Date;
@@ -20,7 +19,7 @@ final class SelfSignedCertificate {
 
     private SelfSignedCertificate() {}
 
-    static String pem(KeyPair pair, String commonName) throws GeneralSecurityException {
+    static String pem(KeyPair pair, String commonName) {
         X500Name name = new X500Name("CN=" + commonName);
         StringWriter text = new StringWriter();
         try (JcaPEMWriter out = new JcaPEMWriter(text)) {
@@ -28,7 +27,7 @@ final class SelfSignedCertificate {
                             name, BigInteger.ONE, Date.from(FROM), Date.from(UNTIL), name, pair.getPublic())
                     .build(new JcaContentSignerBuilder("SHA256withRSA").build(pair.getPrivate())));
         } catch (IOException | OperatorCreationException e) {
-            throw new GeneralSecurityException(e);
+            throw new IllegalStateException("cannot make the certificate", e);
         }
         return text.toString();
     }
