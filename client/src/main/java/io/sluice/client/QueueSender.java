@@ -10,9 +10,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends single messages in batches. A message is sent immediately while fewer than {@link Limits#batchesMax} batches
- * are in flight. Beyond that, messages accumulate and are sent together, at most 10 messages and 1 MiB, as soon as a
- * batch is answered. Batches thus grow with the load, without a linger time. Thread-safe.
+ * Sends single messages in batches. A message is sent immediately while fewer than eight batches are in flight. Beyond
+ * that, messages accumulate and are sent together, at most 10 messages and 1 MiB, as soon as a batch is answered or ten
+ * wait. Batches thus grow with the load, without a linger time; {@link Limits#batchesMax} bounds their number.
+ * Thread-safe.
  *
  * <p>Batches in flight at the same time may arrive in any order. Use {@link Limits#inOrder()} to keep the order of a
  * message group.
@@ -23,6 +24,9 @@ public final class QueueSender implements AutoCloseable {
 
     /** Maximum size of a batch in bytes, bodies and attributes together, as in AWS. */
     public static final int BATCH_BYTES_MAX = 1 << 20;
+
+    /** With so many batches in flight, only full ones follow. */
+    private static final int SMALL_BATCHES_MAX = 8;
 
     private final AsyncQueueClient queues;
     private final String queue;
@@ -64,9 +68,9 @@ public final class QueueSender implements AutoCloseable {
             return new Limits(1, 2000, Duration.ofSeconds(30));
         }
 
-        /** Returns the defaults: 8 batches, 2,000 messages, 30 s. */
+        /** Returns the defaults: 64 batches, 2,000 messages, 30 s. */
         public static Limits defaults() {
-            return new Limits(8, 2000, Duration.ofSeconds(30));
+            return new Limits(64, 2000, Duration.ofSeconds(30));
         }
     }
 
@@ -122,7 +126,8 @@ public final class QueueSender implements AutoCloseable {
     private @Nullable List<Waiting> nextBatch() {
         lock.lock();
         try {
-            if (waiting.isEmpty() || batchesOpen >= limits.batchesMax()) {
+            int messagesMin = batchesOpen < SMALL_BATCHES_MAX ? 1 : BATCH_MESSAGES_MAX;
+            if (waiting.size() < messagesMin || batchesOpen >= limits.batchesMax()) {
                 return null;
             }
             List<Waiting> batch = new ArrayList<>(BATCH_MESSAGES_MAX);

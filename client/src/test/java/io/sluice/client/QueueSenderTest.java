@@ -51,6 +51,23 @@ final class QueueSenderTest {
     }
 
     @Test
+    void fullBatchesDoNotWaitForSlowAnswers() {
+        cluster.node(1).mood(Mood.PAUSED);
+        long callsBefore = calls();
+        try (QueueSender sender = QueueSender.open(client.queues(), "q", QueueSender.Limits.defaults())) {
+            for (int i = 0; i < 8 + 25; i++) {
+                CompletableFuture<SentMessage> unused = sender.send(OutgoingMessage.of("m" + i));
+            }
+            while (calls() - callsBefore < 8 + 2) {
+                assertThat(sender.flush(Duration.ofMillis(10))).isFalse();
+            }
+            cluster.node(1).mood(Mood.WELL);
+        }
+
+        assertThat(cluster.batchSizes()).containsExactlyInAnyOrder(1, 1, 1, 1, 1, 1, 1, 1, 10, 10, 5);
+    }
+
+    @Test
     void keepsBatchesWithinAMebibyte() {
         String large = "x".repeat(400 << 10);
 
@@ -111,5 +128,13 @@ final class QueueSenderTest {
     private QueueSender sender(int batchesMax, int messagesMax) {
         return QueueSender.open(
                 client.queues(), "q", new QueueSender.Limits(batchesMax, messagesMax, Duration.ofSeconds(20)));
+    }
+
+    private long calls() {
+        return cluster.node(1).seen().stream()
+                .map(seen -> seen.requestId())
+                .filter(id -> !id.isEmpty())
+                .distinct()
+                .count();
     }
 }
