@@ -6,8 +6,11 @@ import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.jul.LevelChangePropagator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
+import ch.qos.logback.core.filter.Filter;
+import ch.qos.logback.core.spi.FilterReply;
 import io.sluice.node.app.config.LoggingSettings;
 import io.sluice.node.edge.call.AuditLog;
 import java.util.List;
@@ -41,7 +44,9 @@ final class LogSetup {
         SLF4JBridgeHandler.install();
 
         ch.qos.logback.classic.Logger libraries = context.getLogger(Logger.ROOT_LOGGER_NAME);
-        libraries.addAppender(stdout(context, settings.format(), LIBRARY_LINE));
+        ConsoleAppender<ILoggingEvent> ofLibraries = stdout(context, settings.format(), LIBRARY_LINE);
+        ofLibraries.addFilter(new StartingReplicaFilter());
+        libraries.addAppender(ofLibraries);
         libraries.setLevel(Level.WARN);
         ERRORS_ONLY.forEach(name -> context.getLogger(name).setLevel(Level.ERROR));
         ch.qos.logback.classic.Logger ours = context.getLogger("io.sluice");
@@ -98,5 +103,16 @@ final class LogSetup {
     /** Lets the audit log follow {@code logging.level}, where every caller is the same. */
     static void quietAudit() {
         ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger(AuditLog.LOGGER)).setLevel(null);
+    }
+
+    /** Ratis logs an error for each append that reaches a replica while it starts. The leader just sends it again. */
+    private static final class StartingReplicaFilter extends Filter<ILoggingEvent> {
+        @Override
+        public FilterReply decide(ILoggingEvent event) {
+            IThrowableProxy thrown = event.getThrowableProxy();
+            return thrown != null && thrown.getClassName().endsWith(".ServerNotReadyException")
+                    ? FilterReply.DENY
+                    : FilterReply.NEUTRAL;
+        }
     }
 }
