@@ -1,6 +1,10 @@
 package io.sluice.cluster.harness;
 
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,8 +18,9 @@ public final class S3Server implements AutoCloseable {
     private static final String KEY = "backup-key";
     private static final String SECRET = "backup-secret";
 
-    private final Process process;
+    private final ProcessBuilder program;
     private final String url;
+    private Process process;
 
     public S3Server(Path directory) throws IOException {
         Prerequisites.requireProgram("weed", "install SeaweedFS");
@@ -45,10 +50,10 @@ public final class S3Server implements AutoCloseable {
             command.addAll(List.of("-" + server + ".port=" + port, "-" + server + ".port.grpc=" + ports.get(1)));
         }
         this.url = "http://127.0.0.1:" + port;
-        this.process = new ProcessBuilder(command)
+        this.program = new ProcessBuilder(command)
                 .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("server.log").toFile())
-                .start();
+                .redirectOutput(directory.resolve("server.log").toFile());
+        this.process = program.start();
     }
 
     /** Waits for the server, creates the bucket, and returns the environment of a client. */
@@ -97,5 +102,27 @@ public final class S3Server implements AutoCloseable {
                 .lines()
                 .map(line -> Long.valueOf(line.split(" +", 4)[2]))
                 .toList();
+    }
+
+    /** For each status in turn, lets another server on the same port answer all requests with it meanwhile. */
+    public void whileAnswering(List<Integer> statuses, Runnable during) throws IOException {
+        close();
+        for (int status : statuses) {
+            HttpServer refusing = HttpServer.create(
+                    new InetSocketAddress("127.0.0.1", URI.create(url).getPort()), 0);
+            refusing.createContext("/", exchange -> {
+                try (exchange) {
+                    exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
+                    exchange.sendResponseHeaders(status, -1);
+                }
+            });
+            refusing.start();
+            try {
+                during.run();
+            } finally {
+                refusing.stop(0);
+            }
+        }
+        process = program.start();
     }
 }

@@ -58,6 +58,7 @@ import io.sluice.node.leader.item.ExpiryDuty;
 import io.sluice.node.leader.queue.QueueDuties;
 import io.sluice.node.leader.stream.ShardWatch;
 import io.sluice.node.leader.stream.StreamDuties;
+import io.sluice.node.leader.stream.tier.TierReader;
 import io.sluice.node.leader.topic.DeliveryMeters;
 import io.sluice.node.leader.topic.Fanout;
 import io.sluice.node.leader.topic.TopicDuties;
@@ -134,7 +135,7 @@ final class ReplicationServices {
     private final Fatal fatal;
     private final ShutdownSequence shutdown;
     private final ShardWatch shardWatch = new ShardWatch();
-    private final MemoryBudget memory = MemoryBudget.ofHeap();
+    private final MemoryBudget memory;
     private final long beganNanos = System.nanoTime();
     private volatile Optional<Formation> formation = Optional.empty();
     private final CompletableFuture<Tablets> tabletsLater = new CompletableFuture<>();
@@ -154,6 +155,7 @@ final class ReplicationServices {
             Fatal fatal,
             ShutdownSequence shutdown) {
         this.config = config;
+        this.memory = MemoryBudget.ofHeapLess(config.tier().location().isEmpty() ? 0 : TierReader.CACHE_BYTES_MAX);
         this.members = members;
         this.formerMembers = formerMembers;
         this.tls = tls;

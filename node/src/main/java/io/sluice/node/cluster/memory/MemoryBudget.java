@@ -50,7 +50,12 @@ public final class MemoryBudget {
 
     /** A third of the heap. The rest is for write buffers, Raft's logs and the collector. */
     public static MemoryBudget ofHeap() {
-        return new MemoryBudget(Runtime.getRuntime().maxMemory() / 3);
+        return ofHeapLess(0);
+    }
+
+    /** Leaves a part of that third to a cache. */
+    public static MemoryBudget ofHeapLess(long cacheBytes) {
+        return new MemoryBudget(Runtime.getRuntime().maxMemory() / 3 - cacheBytes);
     }
 
     /** The retryable failure of work that got no memory. */

@@ -20,6 +20,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** Reads keys of 32 bytes in base64, one on each line. The id of a key is its fingerprint. */
@@ -32,8 +33,8 @@ final class KeyFile {
 
     private KeyFile() {}
 
-    /** The keys by id, in the order of the file. Errors never quote it. */
-    static Map<String, Aead> read(Path file) throws IOException {
+    /** The keys by id, in the order of the file; {@code known} ones are reused. Errors never quote the file. */
+    static Map<String, Aead> read(Path file, Map<String, Aead> known) throws IOException {
         Map<String, Aead> keys = new LinkedHashMap<>();
         List<String> lines = SavedText.read(file, FILE_BYTES_MAX)
                 .lines()
@@ -45,7 +46,8 @@ final class KeyFile {
                 int id = Hashing.hmacSha256(secret)
                         .hashString("sluice key id", StandardCharsets.UTF_8)
                         .asInt();
-                keys.put(HexFormat.of().toHexDigits(id), cipher(id, secret));
+                String hex = HexFormat.of().toHexDigits(id);
+                keys.put(hex, Objects.requireNonNullElseGet(known.get(hex), () -> cipher(id, secret)));
             } else if (!lines.get(i).isEmpty()) {
                 throw new IOException(
                         file + ": line " + (i + 1) + " is not 32 bytes in base64, as from 'openssl rand -base64 32'");

@@ -98,7 +98,7 @@ public final class NodeKeys {
     }
 
     private void load() throws IOException {
-        Map<String, Aead> read = keyFile.isPresent() ? KeyFile.read(keyFile.get()) : Map.of();
+        Map<String, Aead> read = keyFile.isPresent() ? KeyFile.read(keyFile.get(), loaded) : Map.of();
         read.forEach(loaded::putIfAbsent);
         requireAll(used.ids(), loaded.keySet());
         cipher.use(loaded, used.active());

@@ -106,7 +106,7 @@ record ShardSampler(LocalShards local, ResourceId stream, StreamDefinition defin
                                 instanceof StreamReply.Batches stored)
                 ? List.of()
                 : stored.batches().stream()
-                        .flatMap(batch -> StoredBatches.decode(batch, local.cipher()).stream()
+                        .flatMap(batch -> StoredBatches.decode(local.cipher().decrypt(batch.records())).stream()
                                 .skip(Math.max(0, from - batch.first())))
                         .limit(count)
                         .toList();

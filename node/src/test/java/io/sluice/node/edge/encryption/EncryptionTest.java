@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -99,7 +100,7 @@ final class EncryptionTest {
     }
 
     private List<String> ids() throws IOException {
-        return List.copyOf(KeyFile.read(file()).keySet());
+        return List.copyOf(KeyFile.read(file(), Map.of()).keySet());
     }
 
     private Path file() {

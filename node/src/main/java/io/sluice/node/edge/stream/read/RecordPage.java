@@ -153,7 +153,7 @@ public final class RecordPage {
                 .setApproximateArrivalTimestamp(batch.millis())
                 .setEncryptionTypeBytes(ByteString.copyFromUtf8(encryption));
         long number = batch.first();
-        for (StoredRecord record : StoredBatches.decode(batch, cipher)) {
+        for (StoredRecord record : StoredBatches.decode(batch.records())) {
             response.addRecords(unpacked.setSequenceNumberBytes(sequence.apply(number++))
                     .setPartitionKeyBytes(record.getPartitionKey())
                     .setData(record.getData())

@@ -4,6 +4,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.sluice.node.command.codec.BytesCodec;
 import io.sluice.node.edge.encryption.PayloadCipher;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.record.v1.StoredRecord;
 import io.sluice.record.v1.StoredRecords;
@@ -14,10 +15,9 @@ import java.util.List;
 public final class StoredBatches {
     private StoredBatches() {}
 
-    public static List<StoredRecord> decode(JournalBatch batch, PayloadCipher cipher) {
+    public static List<StoredRecord> decode(Bytes decrypted) {
         try {
-            return BytesCodec.parse(StoredRecords.parser(), cipher.decrypt(batch.records()))
-                    .getRecordsList();
+            return BytesCodec.parse(StoredRecords.parser(), decrypted).getRecordsList();
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("unreadable records", e);
         }

@@ -2,6 +2,7 @@ package io.sluice.node.leader.stream.tier;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.util.concurrent.RateLimiter;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.stream.TierBlock;
@@ -21,17 +22,21 @@ import org.slf4j.LoggerFactory;
 public final class TierReader {
     public static final int THREADS = 4;
 
+    /** Taken from the memory budget. */
+    public static final long CACHE_BYTES_MAX = Runtime.getRuntime().maxMemory() / 16;
+
     private static final Logger LOG = LoggerFactory.getLogger(TierReader.class);
     private static final int FETCHES_MAX = 256;
-    private static final int HEAP_DIVISOR = 16;
+    private static final double WARNINGS_PER_SECOND = 0.2;
     private static final int BATCH_OVERHEAD_BYTES = 96;
 
     private final MeteredStore store;
     private final Executor threads;
+    private final RateLimiter warnings = RateLimiter.create(WARNINGS_PER_SECOND);
     private final Map<TierBlock, CompletableFuture<List<JournalBatch>>> fetching = new ConcurrentHashMap<>();
     private final Cache<TierBlock, List<JournalBatch>> cache = CacheBuilder.newBuilder()
             .concurrencyLevel(1)
-            .maximumWeight(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR)
+            .maximumWeight(CACHE_BYTES_MAX)
             .<TierBlock, List<JournalBatch>>weigher(
                     (block, batches) -> block.size() + BATCH_OVERHEAD_BYTES * batches.size())
             .build();
@@ -92,7 +97,9 @@ public final class TierReader {
             fetching.remove(block);
             result.complete(batches);
         } catch (IOException | RuntimeException e) {
-            LOG.warn("cannot read tiered records: {}", e.toString());
+            if (warnings.tryAcquire()) {
+                LOG.warn("cannot read tiered records: {}", e.toString());
+            }
             fetching.remove(block);
             result.completeExceptionally(ProposeFailure.unknown("tiered records cannot be read: " + e.getMessage()));
         }
