@@ -76,7 +76,7 @@ public final class EachInTurn {
     /** Hands every lead of the node that leads this queue to another one; both go on running. */
     public void leadElsewhere(String queueUrl) {
         NodeProcess from = cluster.leaderOf(queueUrl);
-        NodeProcess to = cluster.otherThan(from);
+
         List<TabletStatus> led = cluster.tablets().stream()
                 .filter(tablet -> tablet.getLeaderNodeId().equals(from.id()))
                 .toList();
@@ -84,9 +84,14 @@ public final class EachInTurn {
             throw new IllegalStateException(from + " leads " + queueUrl + ", and no tablet");
         }
         for (TabletStatus tablet : led) {
+            String to = tablet.getReplicasList().stream()
+                    .map(replica -> replica.getNodeId())
+                    .filter(id -> !id.equals(from.id()) && cluster.node(id).isAlive())
+                    .findFirst()
+                    .orElseThrow();
             TransferLeaderRequest request = TransferLeaderRequest.newBuilder()
                     .setTabletId(tablet.getTabletId())
-                    .setNodeId(to.id())
+                    .setNodeId(to)
                     .build();
             // Refused for a moment while nobody knows who leads, or a follower has not confirmed the end of the log.
             var unused = again(endpoint -> endpoint.admin().transferLeader(request), failure -> true);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.ClusterPlan;
+import io.sluice.cluster.harness.Commands;
 import io.sluice.cluster.harness.Metrics;
 import io.sluice.cluster.harness.MixedLoad;
 import io.sluice.cluster.harness.NodeProcess;
@@ -63,7 +64,7 @@ final class MoveFaultsTest {
     }
 
     private void moveAndKill(String step, Party party) throws IOException {
-        NodeProcess leader = cluster.node(cluster.tablets().get(1).getLeaderNodeId());
+        NodeProcess leader = leaderOf(1);
         NodeProcess from = placements.holders(1).stream()
                 .filter(node -> node != leader)
                 .findFirst()
@@ -97,25 +98,43 @@ final class MoveFaultsTest {
     void movesThereAndBackLeakNothing() throws Exception {
         NodeProcess one = placements.holders(2).get(0);
         NodeProcess other = placements.outsiders(2).get(0);
-        List<Metrics> rounds = new ArrayList<>();
+        List<Map<String, Double>> rounds = new ArrayList<>();
         for (int round = 0; round < 10; round++) {
             placements.beginMove(2, one, other);
             operator.awaitSettled();
             placements.beginMove(2, other, one);
             operator.awaitSettled();
-            rounds.add(Metrics.of(cluster));
+            Metrics metrics = Metrics.of(cluster);
+            rounds.add(Map.of(
+                    "threads",
+                    metrics.sum("jvm_threads_live_threads"),
+                    "files",
+                    (double) openFilesButTables(),
+                    "buffer bytes",
+                    metrics.sum("jvm_buffer_memory_used_bytes")));
         }
         // Less than what each of 16 moves would leave behind.
-        Map.of("jvm_threads_live_threads", 32, "process_files_open_files", 16, "jvm_buffer_memory_used_bytes", 48 << 20)
-                .forEach((name, slack) -> {
-                    System.out.println(name + ": "
-                            + rounds.stream()
-                                    .map(round -> (long) round.sum(name))
-                                    .toList());
-                    assertThat(rounds.get(9).sum(name))
-                            .as(name)
-                            .isPositive()
-                            .isLessThan(rounds.get(1).sum(name) + slack);
-                });
+        Map.of("threads", 32, "files", 16, "buffer bytes", 48 << 20).forEach((name, slack) -> {
+            List<Double> values =
+                    rounds.stream().map(round -> round.getOrDefault(name, 0.0)).toList();
+            System.out.println(name + ": " + values);
+            assertThat(values.get(9)).as(name).isPositive().isLessThan(values.get(1) + slack);
+        });
+    }
+
+    /** Leaders are being balanced after a node's return. */
+    private NodeProcess leaderOf(int tablet) {
+        return cluster.node(await().atMost(Cluster.HEALTHY_WITHIN)
+                .until(() -> cluster.tablets().get(tablet).getLeaderNodeId(), id -> !id.isEmpty()));
+    }
+
+    /** Each flush of RocksDB adds table files. Those that are deleted but still open do count. */
+    private long openFilesButTables() {
+        return cluster.nodes().stream()
+                .flatMap(node -> Commands.attempt("ls", "-l", "/proc/" + node.pid() + "/fd")
+                        .output()
+                        .lines())
+                .filter(line -> !line.endsWith(".sst"))
+                .count();
     }
 }
