@@ -3,6 +3,7 @@ package io.sluice.cluster.harness;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
@@ -109,7 +110,9 @@ public final class S3Server implements AutoCloseable {
         close();
         for (int status : statuses) {
             HttpServer refusing = HttpServer.create(
-                    new InetSocketAddress("127.0.0.1", URI.create(url).getPort()), 0);
+                    new InetSocketAddress(
+                            InetAddress.getLoopbackAddress(), URI.create(url).getPort()),
+                    0);
             refusing.createContext("/", exchange -> {
                 try (exchange) {
                     exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
