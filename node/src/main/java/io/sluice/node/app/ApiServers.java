@@ -116,10 +116,10 @@ final class ApiServers {
         QueueEndpoint queues = queues(parts, edge, running, NodeSettings.pauses(config.edge(), access.mode()));
         ProviderClients providers = ProviderSetup.open(config.topics(), running.members(), tasks);
         shutdown.add("providers", providers::close);
-        TopicEndpoint topics = new TopicEndpoint(
-                parts,
-                deliveries(parts, edge, running, access, providers, http),
-                config.edge().showAddedAttributes());
+        DeliveryParts deliveries = deliveries(parts, edge, running, access, providers, http);
+        prepareWhenIdle(deliveries.signer(), tasks);
+        TopicEndpoint topics =
+                new TopicEndpoint(parts, deliveries, config.edge().showAddedAttributes());
         StreamEndpoint streams =
                 streams(parts, running, tier(config.tier(), running, meters, tasks, shutdown), meters, tasks, shutdown);
         GroupEndpoint groups = streams.groups(running.members().self(), QueueRouting.POLICIES, meters);
@@ -240,6 +240,16 @@ final class ApiServers {
                 parts.clockMillis(),
                 parts.memory(),
                 running.cipher()));
+    }
+
+    /** A node that takes over a topic under load should have its key already. */
+    private static void prepareWhenIdle(EnvelopeSigner signer, PeriodicTasks tasks) {
+        Processors processors = new Processors();
+        tasks.every(TimeUnit.MINUTES.toMillis(1), "envelope-key", () -> {
+            if (processors.haveRoom()) {
+                signer.prepare();
+            }
+        });
     }
 
     /** Lets the deliveries of topics begin. */

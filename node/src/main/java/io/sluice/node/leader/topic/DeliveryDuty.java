@@ -74,6 +74,9 @@ final class DeliveryDuty implements Duty {
 
     private synchronized void wake(ResourceId topic) {
         if (!failed.contains(topic) && waiting.add(topic)) {
+            if (!ended && !running.contains(topic)) {
+                throttles.begin(topic);
+            }
             startRounds();
         }
     }
@@ -102,8 +105,10 @@ final class DeliveryDuty implements Duty {
     private synchronized void finished(ResourceId topic, boolean more, @Nullable Throwable thrown) {
         running.remove(topic);
         TopicDelivery delivery = deliveries.get(topic);
-        if (more && !ended && delivery != null && delivery.next() > 0) {
-            throttles.deliveredBefore(topic, delivery.next());
+        if (more && !ended && delivery != null) {
+            if (delivery.next() > 0) {
+                throttles.deliveredBefore(topic, delivery.next());
+            }
         } else {
             throttles.remove(topic);
         }

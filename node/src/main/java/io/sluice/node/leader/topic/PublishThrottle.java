@@ -24,7 +24,7 @@ final class PublishThrottle {
 
     private record Waiting(int messages, long sinceTick, Runnable publish) {}
 
-    /** Begins with the first message that is not delivered. */
+    /** Begins with the first message that is not delivered; with 0, the lag counts from the next one published. */
     PublishThrottle(long next) {
         delivered = next;
     }
@@ -37,11 +37,14 @@ final class PublishThrottle {
 
     synchronized void published(long number) {
         published = Math.max(published, number);
+        if (delivered == 0) {
+            delivered = number;
+        }
     }
 
     synchronized void deliveredBefore(long next) {
         if (next > delivered) {
-            credit = (next - delivered + 1) / 2;
+            credit = delivered == 0 ? 0 : (next - delivered + 1) / 2;
             delivered = next;
             release();
         }

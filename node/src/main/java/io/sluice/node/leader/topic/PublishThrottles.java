@@ -51,6 +51,11 @@ final class PublishThrottles {
         });
     }
 
+    /** A topic's first round may be its slowest. */
+    void begin(ResourceId topic) {
+        throttles.computeIfAbsent(topic, any -> new PublishThrottle(0));
+    }
+
     void deliveredBefore(ResourceId topic, long next) {
         throttles.computeIfAbsent(topic, any -> new PublishThrottle(next)).deliveredBefore(next);
     }

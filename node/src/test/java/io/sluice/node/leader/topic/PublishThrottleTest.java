@@ -32,6 +32,17 @@ final class PublishThrottleTest {
     }
 
     @Test
+    void theLagCountsBeforeTheFirstRoundHasEnded() {
+        PublishThrottle fresh = new PublishThrottle(0);
+        fresh.published(1_000_000);
+        fresh.submit(1, () -> passed.add(1));
+        fresh.published(1_000_000 + PublishThrottle.LAG_MAX);
+        fresh.submit(1, () -> passed.add(2));
+
+        assertThat(passed).containsExactly(1);
+    }
+
+    @Test
     void stalledDeliveriesDoNotBlockAPublish() {
         throttle.published(1_000_000);
         submit(1);

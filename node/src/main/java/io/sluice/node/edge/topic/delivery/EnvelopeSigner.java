@@ -47,6 +47,11 @@ public final class EnvelopeSigner {
         return key().map(known -> known.certificate().get());
     }
 
+    /** Derives the key unless that is done. It takes a second of CPU, for which the first deliveries would wait. */
+    public void prepare() {
+        var unused = key();
+    }
+
     /** Changes with the key, because validators cache certificates by their URL. */
     String certificatePath() {
         return knownKey().path();
