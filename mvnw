@@ -40,6 +40,12 @@ report() {
     echo "Node starts: $starts"
 }
 
+# Huge pages, as the launcher takes them, save the compiler and the tests a tenth of their CPU on a virtual machine.
+if grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then
+    export MAVEN_OPTS="-XX:+UseTransparentHugePages ${MAVEN_OPTS:-}"
+    set -- -Dtest.pages=-XX:+UseTransparentHugePages "$@"
+fi
+
 readonly node_starts=cluster-tests/target/node-starts.txt
 began=$(mktemp)
 trap 'rm -f "$began"' EXIT

@@ -102,6 +102,8 @@
     <!-- Most test code runs too briefly to repay the optimizing compiler, which would take half of the CPU.
          For thousands of seeds, give -Dtest.jvm= to get it back. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC</test.jvm>
+    <!-- mvnw asks for huge pages here, where the kernel has them. -->
+    <test.pages/>
   </properties>
 
   <dependencyManagement>
@@ -435,7 +437,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.6</version>
           <configuration>
-            <argLine>-Xmx${test.heap} ${test.jvm} -XX:+EnableDynamicAgentLoading ${test.newer.jdk}</argLine>
+            <argLine>-Xmx${test.heap} ${test.jvm} ${test.pages} -XX:+EnableDynamicAgentLoading ${test.newer.jdk}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <sim.percent>${sim.percent}</sim.percent>

@@ -2,6 +2,7 @@ package io.sluice.cluster.harness;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,9 @@ public final class NodeProcess {
     /** As the launcher starts a node, but without the time that it takes to touch the heap. */
     private static final List<String> JVM =
             List.of("@" + Path.of("../deploy/launcher/node.options").toAbsolutePath(), "-XX:-AlwaysPreTouch");
+
+    /** Nodes get this option if the test's JVM has it: not every system knows it. */
+    private static final String HUGE_PAGES = "-XX:+UseTransparentHugePages";
 
     private final Member member;
     private final Path directory;
@@ -73,6 +77,9 @@ public final class NodeProcess {
         words.add("-Xmx" + plan.heapMegabytes() + "m");
         words.addAll(JVM);
         words.addAll(C1_ONLY);
+        if (ManagementFactory.getRuntimeMXBean().getInputArguments().contains(HUGE_PAGES)) {
+            words.add(HUGE_PAGES);
+        }
         if (program.isEmpty()) {
             words.addAll(archiveOptions); // they name an archive of this build's classes
         }
