@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -87,21 +88,28 @@ final class DemoCommand implements Callable<Integer> {
         FanoutOptions load = new FanoutOptions(SENDERS, BATCH, MESSAGE_BYTES, rate, 0, seconds, drainSeconds, true);
         TopicTarget.Shape shape = new TopicTarget.Shape(2, SENDERS, TopicTarget.Delivery.RAW, false);
         return cluster.call(CALL, (client, out) -> {
+            Map<String, FanoutTarget> targets = new LinkedHashMap<>();
             Map<String, FanoutLoad> beside = new LinkedHashMap<>();
             try {
-                start("topic", () -> new TopicTarget(client, shape), load, beside);
-                start("stream", () -> new StreamTarget(client, SHARDS, 2, POLL), load, beside);
-                return report(out, new Demo(client, options, cluster.err()::println).run(), beside);
+                create("topic", () -> new TopicTarget(client, shape), targets);
+                create("stream", () -> new StreamTarget(client, SHARDS, 2, POLL), targets);
+                DemoResult queue = new Demo(client, options, cluster.err()::println).run(() -> {
+                    for (String kind : List.copyOf(targets.keySet())) {
+                        beside.put(kind, FanoutLoad.start(Objects.requireNonNull(targets.remove(kind)), load));
+                    }
+                });
+                return report(out, queue, beside);
             } finally {
                 beside.values().forEach(FanoutLoad::close);
+                targets.values().forEach(FanoutTarget::close);
             }
         });
     }
 
     /** An older cluster, or an access key for queues only, still gets the demo of a queue. */
-    private void start(String kind, Supplier<FanoutTarget> target, FanoutOptions load, Map<String, FanoutLoad> loads) {
+    private void create(String kind, Supplier<FanoutTarget> target, Map<String, FanoutTarget> targets) {
         try {
-            loads.put(kind, FanoutLoad.start(target.get(), load));
+            targets.put(kind, target.get());
             cluster.err().println("a " + kind + " with two readers runs beside the queue");
         } catch (SluiceException.Rejected rejected) {
             if (!Set.of("UNIMPLEMENTED", "AccessDeniedException").contains(rejected.code())) {

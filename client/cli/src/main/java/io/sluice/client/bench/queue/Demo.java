@@ -57,18 +57,29 @@ public final class Demo {
      * @throws SluiceException when the queue cannot be created
      */
     public DemoResult run() throws InterruptedException {
+        return run(() -> {});
+    }
+
+    /**
+     * Also starts other loads, so that they span the same time. That begins when the clients are open: their own start
+     * is no stall of the cluster.
+     */
+    public DemoResult run(Runnable startOtherLoads) throws InterruptedException {
         client.queues().createQueue(queue);
         progress.accept("queue " + queue + ", " + options.ratePerSecond() + " messages/s for " + options.seconds()
                 + " s, one producer, one consumer");
-        long nowNanos = System.nanoTime();
-        Window window = new Window(nowNanos, nowNanos + options.seconds() * SECOND_NANOS);
-        Gap acknowledgements = new Gap(window);
-        Gap deliveries = new Gap(window);
+        CompletableFuture<Gap> deliveries = new CompletableFuture<>();
+        long stallNanos;
         ConsumerSettings settings = ConsumerSettings.of(CONSUMER_THREADS);
         Optional<String> trouble = Optional.empty();
         try (QueueSender sender = QueueSender.open(client.queues(), queue, QueueSender.Limits.defaults());
                 QueueConsumer consumer = QueueConsumer.start(
-                        client.queues(), queue, settings, message -> received(message, deliveries))) {
+                        client.queues(), queue, settings, message -> received(message, deliveries.join()))) {
+            long nowNanos = System.nanoTime();
+            Window window = new Window(nowNanos, nowNanos + options.seconds() * SECOND_NANOS);
+            Gap acknowledgements = new Gap(window);
+            deliveries.complete(new Gap(window));
+            startOtherLoads.run();
             Thread producer = new Thread(() -> produce(sender, window, acknowledgements), "sluice-demo-producer");
             producer.setDaemon(true);
             producer.start();
@@ -80,6 +91,9 @@ public final class Demo {
                 trouble = kill.awaitTrouble();
             }
             consumer.close();
+            stallNanos = Math.max(
+                    acknowledgements.longestNanos(window.toNanos()),
+                    deliveries.join().longestNanos(window.toNanos()));
         }
         DemoResult result = new DemoResult(
                 sent.sum(),
@@ -87,8 +101,7 @@ public final class Demo {
                 ledger.received(),
                 ledger.lost(),
                 ledger.duplicated(),
-                Math.max(acknowledgements.longestNanos(window.toNanos()), deliveries.longestNanos(window.toNanos()))
-                        / 1e6,
+                stallNanos / 1e6,
                 trouble);
         client.queues().deleteQueue(queue);
         return result;
