@@ -41,6 +41,16 @@ final class DemoTest {
     }
 
     @Test
+    void startsOtherLoadsOnceWhenItsQueueExists() throws Exception {
+        try (FakeCluster cluster = FakeCluster.start(1);
+                SluiceClient client = SluiceClient.builder(cluster.addresses()).build()) {
+            new Demo(client, new DemoOptions(1, 200, "", "", 10), progress::add).run(() -> progress.add("other loads"));
+        }
+
+        assertThat(progress).hasSize(2).endsWith("other loads");
+    }
+
+    @Test
     void findsTheNumberOfANode() throws Exception {
         assertThat(LeaderKill.number("n2")).isEqualTo("2");
         assertThat(LeaderKill.number("node-12")).isEqualTo("12");
