@@ -87,15 +87,15 @@
     <buf.classifier>linux-x86_64</buf.classifier>
     <errorprone.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.sluice -XepOpt:NullAway:UnannotatedClasses=org.apache.ratis.server.raftlog.segmented.LogSegment -XepOpt:NullAway:CheckOptionalEmptiness=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand,picocli.CommandLine.Mixin,picocli.CommandLine.Spec -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:InlineMeSuggester:OFF</errorprone.plugin>
 
-    <!-- The level of `./mvnw verify`; the profiles ci and release raise it. node/docs/contributing.md explains them. -->
-    <cluster.excluded>ci,release,soak</cluster.excluded>
+    <!-- The tests of `./mvnw verify`, as an expression of JUnit's tags. node/docs/contributing.md explains them. -->
+    <test.suites>faults | chaos | operations | storage | tools | soak</test.suites>
+    <test.tags>!(ci | ${test.suites})</test.tags>
     <sim.percent>10</sim.percent>
-    <!-- The compiler's argument must not be empty: this one repeats a default. -->
-    <errorprone.for.tests>-implicit:class</errorprone.for.tests>
+    <!-- Whether the cluster tests start enough nodes to repay an archive of the node's classes. -->
+    <test.class.archive>false</test.class.archive>
 
-    <!-- Set by the profiles below, for -Dquick and for the JDK that runs the build. -->
+    <!-- Set by the profiles below, for -Pci and for the JDK that runs the build. -->
     <classes.prefix></classes.prefix>
-    <test.classes.prefix></test.classes.prefix>
     <lint.newer.jdk></lint.newer.jdk>
     <test.newer.jdk></test.newer.jdk>
     <test.heap>1g</test.heap>
@@ -401,7 +401,7 @@
 
   <build>
     <outputDirectory>${project.build.directory}/${classes.prefix}classes</outputDirectory>
-    <testOutputDirectory>${project.build.directory}/${classes.prefix}${test.classes.prefix}test-classes</testOutputDirectory>
+    <testOutputDirectory>${project.build.directory}/${classes.prefix}test-classes</testOutputDirectory>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -438,6 +438,7 @@
           <version>3.5.6</version>
           <configuration>
             <argLine>-Xmx${test.heap} ${test.jvm} ${test.pages} -XX:+EnableDynamicAgentLoading ${test.newer.jdk}</argLine>
+            <groups>${test.tags}</groups>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <sim.percent>${sim.percent}</sim.percent>
@@ -513,9 +514,9 @@
   </build>
 
   <profiles>
-    <!-- Everything a reviewer expects. Leave it out while iterating with -Dquick. -->
+    <!-- Checks the graph of dependencies, unless -Dquick is given. -->
     <profile>
-      <id>checked</id>
+      <id>dependency-check</id>
       <activation>
         <property>
           <name>!quick</name>
@@ -569,6 +570,21 @@
               </execution>
             </executions>
           </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- Adds the formatter, the compiler's checks, and the tests that are tagged ci. -->
+    <profile>
+      <id>ci</id>
+      <properties>
+        <test.tags>ci | !(${test.suites})</test.tags>
+        <test.class.archive>true</test.class.archive>
+        <!-- Unchecked classes never pass for checked ones: they live apart. -->
+        <classes.prefix>checked-</classes.prefix>
+      </properties>
+      <build>
+        <plugins>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
@@ -598,6 +614,7 @@
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                  <arg>${errorprone.plugin}</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>
@@ -612,62 +629,24 @@
                   </path>
                 </annotationProcessorPaths>
               </configuration>
-              <executions>
-                <execution>
-                  <id>default-compile</id>
-                  <configuration>
-                    <compilerArgs combine.children="append">
-                      <arg>${errorprone.plugin}</arg>
-                    </compilerArgs>
-                  </configuration>
-                </execution>
-                <execution>
-                  <id>default-testCompile</id>
-                  <configuration>
-                    <compilerArgs combine.children="append">
-                      <arg>${errorprone.for.tests}</arg>
-                    </compilerArgs>
-                  </configuration>
-                </execution>
-              </executions>
             </plugin>
           </plugins>
         </pluginManagement>
       </build>
     </profile>
 
-    <!-- Unchecked classes never pass for checked ones: they live apart. -->
+    <!-- -Dsuite=TAGS runs only the tests with these tags, with all seeds. .ci/run installs what they need. -->
     <profile>
-      <id>quick</id>
+      <id>suite</id>
       <activation>
         <property>
-          <name>quick</name>
+          <name>suite</name>
         </property>
       </activation>
       <properties>
-        <classes.prefix>quick-</classes.prefix>
-      </properties>
-    </profile>
-
-    <!-- Also checks of test code, all seeds, faults, foreign clients, the upgrade and the install. -->
-    <profile>
-      <id>ci</id>
-      <properties>
-        <cluster.excluded>release,soak</cluster.excluded>
+        <test.tags>${suite}</test.tags>
+        <test.class.archive>true</test.class.archive>
         <sim.percent>100</sim.percent>
-        <errorprone.for.tests>${errorprone.plugin}</errorprone.for.tests>
-        <test.classes.prefix>checked-</test.classes.prefix>
-      </properties>
-    </profile>
-
-    <!-- Also the guide, the KCL, backlogs, idle polls and chaos. -->
-    <profile>
-      <id>release</id>
-      <properties>
-        <cluster.excluded>soak</cluster.excluded>
-        <sim.percent>100</sim.percent>
-        <errorprone.for.tests>${errorprone.plugin}</errorprone.for.tests>
-        <test.classes.prefix>checked-</test.classes.prefix>
       </properties>
     </profile>
 
@@ -680,7 +659,7 @@
         </property>
       </activation>
       <properties>
-        <cluster.excluded>none</cluster.excluded>
+        <test.tags>any() | none()</test.tags>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
     </profile>

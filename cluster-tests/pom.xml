@@ -174,9 +174,8 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- node/docs/contributing.md explains the tags. -->
-          <excludedGroups>${cluster.excluded}</excludedGroups>
           <systemPropertyVariables>
+            <sluice.class.archive>${test.class.archive}</sluice.class.archive>
             <sluice.node.jar>${project.basedir}/../node/target/sluice-node.jar</sluice.node.jar>
             <sluice.cli.jar>${project.basedir}/../client/cli/target/sluice-cli.jar</sluice.cli.jar>
           </systemPropertyVariables>

@@ -31,7 +31,7 @@
   </dependencies>
 
   <build>
-    <!-- Generated code is never checked, so -Dquick shares these classes. -->
+    <!-- Generated code is never checked, so -Pci shares these classes. -->
     <outputDirectory>${project.build.directory}/classes</outputDirectory>
     <plugins>
       <plugin>

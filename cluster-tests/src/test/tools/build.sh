@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs other people's tools for the tests of the release profile, in cluster-tests/target/tools: about 3 GB.
+# Installs other people's tools for the suite tools, in cluster-tests/target/tools: about 3 GB.
 set -euo pipefail
 cd "$(dirname "$0")"
 

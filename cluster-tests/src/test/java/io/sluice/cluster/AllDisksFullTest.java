@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Messages fill the disks of all nodes; then the queues can be emptied, and sends succeed again by themselves. */
-@Tag("ci")
+@Tag("faults")
 final class AllDisksFullTest {
     private static final int DISK_MEGABYTES = 768;
     private static final String BODY = "x".repeat(100_000);

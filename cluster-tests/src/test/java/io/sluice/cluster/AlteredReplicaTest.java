@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A replica that has lost one row, and by every index looks as good as the others, is found. */
-@Tag("ci")
+@Tag("faults")
 @Order(ClustersInTurn.DAMAGES_CLUSTER)
 final class AlteredReplicaTest {
     private static final int MESSAGES = 20;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Whatever a message goes through may go through another node at every step. */
-@Tag("cluster")
+@Tag("api")
 final class AnyNodeTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.shared();

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Backups of a cluster under load, restored into clusters of other names and sizes. */
-@Tag("ci")
+@Tag("operations")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class BackupTest {
     @RegisterExtension
@@ -53,6 +53,7 @@ final class BackupTest {
     @Test
     @Order(ClustersInTurn.KILLS_NODES)
     @Timeout(600)
+    @Tag("ci")
     void aQueueThatWasDeletedComesBackAsItWasJustBefore() throws Exception {
         Operator operator = new Operator(cluster);
         Path backups = cluster.directory().resolve("backups");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What is in a queue every node shows alike, page by page, before a change of leader and after it. */
-@Tag("cluster")
+@Tag("api")
 final class BrowseTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.shared();

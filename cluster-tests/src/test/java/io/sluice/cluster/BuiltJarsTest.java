@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The jars that the cluster tests run as processes are built before them and are whole. */
+@Tag("verify")
 final class BuiltJarsTest {
     @Test
     void nodeAndCommandLineJarsExistBesideTheirLibraries() {

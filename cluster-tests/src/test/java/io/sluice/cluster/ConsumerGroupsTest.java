@@ -53,7 +53,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Consumer groups and pipes on a healthy cluster. */
-@Tag("cluster")
+@Tag("api")
+@Tag("ci")
 final class ConsumerGroupsTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.shared();
@@ -82,7 +83,6 @@ final class ConsumerGroupsTest {
     }
 
     @Test
-    @Tag("ci")
     void anOwnerThatDoesNotHandOverIsFenced() {
         new NumberedRecords(client, stream, 2).put();
         try (ManualMember slow = member(0, GROUP)) {
@@ -260,7 +260,6 @@ final class ConsumerGroupsTest {
     }
 
     @Test
-    @Tag("ci")
     void idleGroupsWriteNothingToTheLog() {
         client.streams().createStream(stream, 1);
         List<ManualMember> members = new ArrayList<>();

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * The fourteen operations of daily use do their main thing on a real cluster. What any operation refuses is for {@code
  * ContractErrorsTest}.
  */
-@Tag("cluster")
+@Tag("api")
 final class ContractSmokeTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.shared();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A leader whose disk is full gives way to the others, and is whole again when there is space. */
-@Tag("ci")
+@Tag("faults")
 final class DiskFullTest {
     private static final int DISK_MEGABYTES = 768;
 

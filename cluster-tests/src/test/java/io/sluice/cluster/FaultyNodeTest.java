@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A real cluster behind a liar is a broken build, and the whole course of a test catches it. */
-@Tag("cluster")
+@Tag("ci")
 final class FaultyNodeTest {
     private static final int LIES_PERIOD = 15;
     private static final int FIFO_LIES_PERIOD = 2;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** {@link LauncherTest} does the same for the README. */
-@Tag("release")
+@Tag("tools")
 final class GuideTest {
     @Test
     @Timeout(1_200)

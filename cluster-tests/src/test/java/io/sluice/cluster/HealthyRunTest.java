@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Without faults the same rules hold, and every message is seen when it is due. */
-@Tag("cluster")
+@Tag("ci")
 final class HealthyRunTest {
     /** Load, nodes and checkers share one machine, so a message may wait for its turn behind some others. */
     private static final Duration SLACK = Duration.ofSeconds(2);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A first start goes on where the one before it was killed. */
-@Tag("ci")
+@Tag("faults")
 final class InterruptedStartTest {
     /** What appears one after the other while a node founds its cluster; {@code 0} ends the name of the catalog. */
     private static final List<String> STEPS = List.of(

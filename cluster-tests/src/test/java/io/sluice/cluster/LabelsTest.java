@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tags and permissions are the same at every node, and what is repeated under the next leader changes nothing. */
-@Tag("cluster")
+@Tag("api")
 final class LabelsTest {
     private static final String ARN = Requests.arn("labelled");
     private static final String POLICY = "Policy";

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A follower that was away for longer than the log reaches back gets the state, and is equal again. */
-@Tag("ci")
+@Tag("faults")
 @Order(ClustersInTurn.KILLS_NODES)
 final class LaggingFollowerTest {
     private static final Duration PURGED_WITHIN = Duration.ofSeconds(90);

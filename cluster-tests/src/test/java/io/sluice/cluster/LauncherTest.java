@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The launcher does what its verbs say, to its own cluster, though the environment names another one. */
-@Tag("ci")
+@Tag("tools")
 final class LauncherTest {
     private static final int NODES = 3;
     private static final Duration WITHIN = Duration.ofSeconds(20);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Messages of a consumer that is a session go to others when its process dies, or stands still. */
-@Tag("ci")
+@Tag("faults")
 @Order(ClustersInTurn.KILLS_NODES)
 final class LeaseSessionTest {
     private static final int MESSAGES = 20;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A long poll at any node is woken by a send through any other. */
-@Tag("cluster")
+@Tag("api")
 final class LongPollTest {
 
     @RegisterExtension

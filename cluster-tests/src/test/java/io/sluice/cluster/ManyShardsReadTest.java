@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** One GetRecords for several shards, and the Java reader that waits with such calls. */
-@Tag("cluster")
+@Tag("api")
 final class ManyShardsReadTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.shared();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The life of a cluster's members under load. {@code chaos.NetworkChaosTest} adds kills and partitions. */
-@Tag("ci")
+@Tag("operations")
 final class MembersTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.of(ClusterPlan::ofOne);

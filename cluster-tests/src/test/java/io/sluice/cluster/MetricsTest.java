@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What nodes measure is there under the names that alerts and dashboards ask for, and is right. */
-@Tag("cluster")
+@Tag("ci")
 final class MetricsTest {
     private static final Path DEPLOY = Path.of("..", "deploy");
     /** Dashboards of users ask for these; the list may grow and never shrinks. */

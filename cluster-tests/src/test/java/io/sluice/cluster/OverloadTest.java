@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Far more large calls than fit into the heaps of three nodes. {@code -Doverload.seed} makes other runs. */
-@Tag("ci")
+@Tag("faults")
 @Order(ClustersInTurn.DAMAGES_CLUSTER)
 final class OverloadTest {
     @RegisterExtension
@@ -41,7 +41,6 @@ final class OverloadTest {
     }
 
     @Test
-    @Tag("release")
     @Timeout(3600)
     void theSameHoldsForMinutes() throws Exception {
         overload("long-overload", 300, Duration.ofSeconds(Integer.getInteger("overload.seconds", 120)));

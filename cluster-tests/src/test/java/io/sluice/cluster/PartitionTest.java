@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Links between hosts break, in both directions or in one, or lose packets: nothing is lost and service goes on. */
-@Tag("ci")
+@Tag("faults")
 @ExtendWith(NetworkExtension.class)
 final class PartitionTest {
     /** TCP repeats what was not confirmed after 12.6 s in all, and then not before 25.4 s. */
@@ -48,6 +48,7 @@ final class PartitionTest {
     private static final int SOME = 10;
 
     @Test
+    @Tag("ci")
     void aLeaderThatWasCutOffFromTheOthersRefusesCallsAndIsBackAtOnce(Cluster cluster, TestNetwork network)
             throws Exception {
         FaultRun run = new FaultRun(cluster, "partition.fifo", WorkloadPlan.fifo(21));

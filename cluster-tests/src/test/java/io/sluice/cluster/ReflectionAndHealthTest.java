@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tools that know nothing of Sluice can look at a node: reflection, health, metrics. */
-@Tag("cluster")
+@Tag("api")
 final class ReflectionAndHealthTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.shared();

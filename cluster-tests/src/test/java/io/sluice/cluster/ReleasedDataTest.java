@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  *
  * <p>For a new {@link Release}, {@code -Dgolden.rewrite=true} records both; that needs libfaketime.
  */
-@Tag("cluster")
+@Tag("verify")
 final class ReleasedDataTest {
     private static final Path RELEASED = Path.of("src/test/resources/released");
     private static final Path CLUSTERS = Path.of("target", "clusters");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A call that is repeated with its request id acts once and gets the first answer. */
-@Tag("cluster")
+@Tag("api")
 final class RequestIdTest {
 
     @RegisterExtension

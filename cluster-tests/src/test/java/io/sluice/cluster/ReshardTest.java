@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Writers with numbered keys and a reader go on while shards split and merge, and leaders die and freeze. */
-@Tag("ci")
+@Tag("faults")
 @Order(ClustersInTurn.KILLS_NODES)
 final class ReshardTest {
     @RegisterExtension

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The files of a stream on real nodes: a follower that was away, damage, and deletion. */
-@Tag("ci")
+@Tag("faults")
 final class SegmentFilesTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.shared(SharedCluster.SHORT_LOGS);

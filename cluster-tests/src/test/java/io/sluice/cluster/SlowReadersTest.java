@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Readers of a stream that do not take their responses. */
-@Tag("cluster")
+@Tag("api")
 final class SlowReadersTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.shared();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A move is known to every node, goes on under the next leader, and is stopped once, whoever says so how often. */
-@Tag("cluster")
+@Tag("api")
 final class StoppedMoveTest {
     /** At one a second more than a test takes. */
     private static final int MESSAGES = 100;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An orderly stop leaves no caller without an answer. */
-@Tag("ci")
+@Tag("faults")
 @Order(ClustersInTurn.KILLS_NODES)
 final class StoppingNodeTest {
     @RegisterExtension

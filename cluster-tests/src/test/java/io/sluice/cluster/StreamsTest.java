@@ -49,7 +49,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Streams through the Java client on three nodes. */
-@Tag("cluster")
+@Tag("api")
 final class StreamsTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.shared();

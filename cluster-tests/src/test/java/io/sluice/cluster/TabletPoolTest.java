@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The pool of tablets grows while the cluster runs, and leads go where they shall be. */
-@Tag("ci")
+@Tag("operations")
 final class TabletPoolTest {
     private static final int ADDED = 2;
 

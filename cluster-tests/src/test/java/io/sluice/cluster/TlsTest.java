@@ -39,7 +39,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
 /** A cluster that speaks nothing but TLS: it works, it turns strangers away, and it takes up new certificates. */
-@Tag("ci")
+@Tag("operations")
 final class TlsTest {
     private static final int MESSAGES = 200;
     private static final Duration TIME_MAX = Duration.ofSeconds(60);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Archives, replays, streams as subscribers, and the reasons that a subscription gives. */
-@Tag("cluster")
+@Tag("api")
 final class TopicArchiveTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.shared();

@@ -49,7 +49,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Topics through the Java client on three nodes. */
-@Tag("cluster")
+@Tag("api")
 final class TopicsTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.shared();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A node whose log ends in the middle of an entry starts, drops that end, and gets it from the others. */
-@Tag("ci")
+@Tag("faults")
 @Order(ClustersInTurn.DAMAGES_CLUSTER)
 final class TornTailTest {
     @RegisterExtension

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What befell a message every node tells alike, whoever leads, and there is no more of it than was done. */
-@Tag("cluster")
+@Tag("api")
 final class TracesTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.shared();

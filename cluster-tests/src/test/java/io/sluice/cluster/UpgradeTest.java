@@ -46,7 +46,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A cluster of the first release is upgraded node by node under load. Each run ends with the comparison of all
  * replicas, whoever leads them and whatever its release.
  */
-@Tag("ci")
+@Tag("operations")
 final class UpgradeTest {
     private static final int FIRST = 1;
 

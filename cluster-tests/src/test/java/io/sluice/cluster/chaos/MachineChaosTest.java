@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Faults of processes, disks and clocks. A backup follows the cluster through all of them, and is restored at the end.
  */
-@Tag("release")
+@Tag("chaos")
 @Timeout(value = 13, unit = TimeUnit.HOURS)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.MethodName.class)
@@ -99,6 +99,7 @@ final class MachineChaosTest {
     }
 
     @Test
+    @Tag("ci")
     void fault02PowerLoss() throws Exception {
         run("power", load -> {
             for (int count = 1; count <= 3; count++) {

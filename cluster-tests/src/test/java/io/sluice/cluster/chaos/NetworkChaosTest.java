@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Partitions, bad links and changes of members, with every node on a host of its own. */
-@Tag("release")
+@Tag("chaos")
 @ExtendWith(NetworkExtension.class)
 @Timeout(1800)
 @TestMethodOrder(MethodOrderer.MethodName.class)

@@ -4,9 +4,11 @@ import static io.sluice.cluster.check.HandMadeHistory.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Asking again under one attempt id brings the same batch until something of it has changed. */
+@Tag("verify")
 final class AttemptRuleTest {
     private final HandMadeHistory given = new HandMadeHistory();
 

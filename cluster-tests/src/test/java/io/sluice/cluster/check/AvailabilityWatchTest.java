@@ -7,9 +7,11 @@ import io.sluice.cluster.check.Operation.Receive;
 import io.sluice.cluster.check.Operation.Send;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Stalls are measured between successes, and what is stuck or stays broken is caught. */
+@Tag("verify")
 final class AvailabilityWatchTest {
     private static final List<Class<? extends Operation>> KINDS = List.of(Send.class, Receive.class);
 

@@ -4,9 +4,11 @@ import static io.sluice.cluster.check.HandMadeHistory.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is given back of a batch is there again at once, all of it and in order. */
+@Tag("verify")
 final class BatchRuleTest {
     private final HandMadeHistory given = new HandMadeHistory();
 

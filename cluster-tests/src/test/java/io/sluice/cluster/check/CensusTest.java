@@ -3,9 +3,11 @@ package io.sluice.cluster.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A census passes what may be, and catches what is in two queues, in none, or out of order. */
+@Tag("verify")
 final class CensusTest {
     private final Census census = new Census();
 

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sluice.client.ShardLease;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The checker of consumer groups catches planted faults. */
+@Tag("verify")
 final class GroupHistoryTest {
     @ParameterizedTest
     @CsvSource({

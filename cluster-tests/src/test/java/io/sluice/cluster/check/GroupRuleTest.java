@@ -4,9 +4,11 @@ import static io.sluice.cluster.check.HandMadeHistory.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The rules of FIFO queues pass what may be, and catch the history that breaks them. */
+@Tag("verify")
 final class GroupRuleTest {
     private final HandMadeHistory given = new HandMadeHistory();
 

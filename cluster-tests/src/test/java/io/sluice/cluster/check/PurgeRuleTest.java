@@ -3,9 +3,11 @@ package io.sluice.cluster.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A purge takes what was there before it and nothing that came after it; what ran beside it may be either. */
+@Tag("verify")
 final class PurgeRuleTest {
     private final HandMadeHistory given = new HandMadeHistory();
 

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every rule passes what a correct queue may do, and catches the history that breaks it. */
+@Tag("verify")
 final class QueueCheckerTest {
     private final HandMadeHistory given = new HandMadeHistory();
 

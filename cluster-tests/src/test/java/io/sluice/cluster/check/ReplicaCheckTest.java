@@ -8,9 +8,11 @@ import io.sluice.api.v1.ReplicaStatus;
 import io.sluice.api.v1.ReplicaVerdict;
 import io.sluice.api.v1.TabletStatus;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replicas at rest are alike, and every way of being otherwise is caught. */
+@Tag("verify")
 final class ReplicaCheckTest {
     private final ReplicaCheck check = new ReplicaCheck(2);
 

@@ -20,7 +20,7 @@ import software.amazon.awssdk.services.sqs.model.ReceiptHandleIsInvalidException
 import software.amazon.awssdk.services.sqs.model.SqsException;
 
 /** AWS's SDK for Java against a healthy cluster. */
-@Tag("cluster")
+@Tag("api")
 final class AwsSdkTest {
 
     @RegisterExtension

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Stock clients lose nothing while the first node, which leads every tablet, dies and comes back. */
-@Tag("ci")
+@Tag("tools")
 @Order(ClustersInTurn.KILLS_NODES)
 final class ClientFailoverTest {
     @RegisterExtension

@@ -3,8 +3,10 @@ package io.sluice.cluster.clients;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("verify")
 final class DeliveriesTest {
     @Test
     void aLossADuplicateAndAWrongOrderAreCaught() {

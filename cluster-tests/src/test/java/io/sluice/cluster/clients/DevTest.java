@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code sluice dev} under the JUnit extension, and resource files. */
-@Tag("ci")
+@Tag("tools")
 final class DevTest {
     private static final Path SHOP = Tools.EXAMPLES.resolve("shop.yaml");
 

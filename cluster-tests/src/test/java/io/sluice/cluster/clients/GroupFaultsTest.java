@@ -36,7 +36,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Members in Java, Python and JavaScript share a stream while they and nodes fail, and shards split and merge. A pipe
  * runs beside them.
  */
-@Tag("ci")
+@Tag("tools")
 @Order(ClustersInTurn.KILLS_NODES)
 final class GroupFaultsTest {
     @RegisterExtension

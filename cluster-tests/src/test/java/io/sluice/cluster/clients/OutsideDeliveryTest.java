@@ -37,7 +37,7 @@ import org.opentest4j.TestAbortedException;
 import software.amazon.awssdk.services.sns.SnsClient;
 
 /** Topics deliver to real servers of each protocol. Delivery is at least once, so what arrives is compared as a set. */
-@Tag("ci")
+@Tag("tools")
 @Timeout(600)
 final class OutsideDeliveryTest {
     private static final Supplier<OutsideServers> OUTSIDE = Suppliers.memoize(OutsideDeliveryTest::startServers);

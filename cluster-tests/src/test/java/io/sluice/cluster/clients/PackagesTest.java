@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Builds the packages and runs them outside the checkout. {@code InstallTest} does that for the tar. */
-@Tag("release")
+@Tag("tools")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 final class PackagesTest {
     @Test

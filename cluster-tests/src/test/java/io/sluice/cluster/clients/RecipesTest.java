@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The recipes of the manual, with the files of {@code deploy/examples}. */
-@Tag("release")
+@Tag("tools")
 @Order(ClustersInTurn.KILLS_NODES)
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 final class RecipesTest {

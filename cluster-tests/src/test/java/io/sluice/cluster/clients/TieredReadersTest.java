@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Every kind of reader gets records that are only in SeaweedFS, which at first throttles and is full. */
-@Tag("release")
+@Tag("storage")
 final class TieredReadersTest {
     private static final Path ROOT =
             Path.of("target", "clusters", "tiered-readers").toAbsolutePath();

@@ -20,7 +20,7 @@ final class Tools {
 
     static Path path(String name) {
         Path path = ForeignClient.root().resolve("target/tools").resolve(name);
-        Prerequisites.require(Files.exists(path), name, ".ci/install -Prelease");
+        Prerequisites.require(Files.exists(path), name, ".ci/install tools");
         return path;
     }
 

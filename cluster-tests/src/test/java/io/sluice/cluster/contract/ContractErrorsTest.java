@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * All {@link ErrorCases} on a real cluster. Each error is told by gRPC, by JSON and by the query protocol, each time
  * by another node: code, status, fault, and text where the contract has words.
  */
-@Tag("cluster")
+@Tag("api")
 final class ContractErrorsTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.shared();

@@ -7,9 +7,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever SQS's model says that an operation may tell is provoked, or it is said why it cannot be. */
+@Tag("verify")
 final class ErrorCasesTest {
     private final SqsModel model = SqsModel.read();
     private final Set<String> provoked =

@@ -13,11 +13,13 @@ import io.sluice.cluster.harness.WorkloadPlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Load, history and checkers together pass a good queue through a death and catch every liar. */
+@Tag("ci")
 final class PipelineTest {
     private static final WorkloadPlan UNRULY = new WorkloadPlan(2, 2, 60, 5_000, 200, 1, 20, 5, 7);
     private static final int LIES_MIN = 5;

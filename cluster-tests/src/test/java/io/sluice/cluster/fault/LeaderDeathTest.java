@@ -9,14 +9,24 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The node that leads every tablet is killed. Nothing is lost, and no operation fails for five seconds. */
-@Tag("cluster")
+/** The node that leads every tablet is killed. Nothing is lost. */
 @Order(ClustersInTurn.KILLS_NODES)
 final class LeaderDeathTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.shared();
 
     @TestFactory
+    @Tag("verify")
+    Stream<DynamicTest> underOneLoadOfEachKind() throws InterruptedException {
+        return new Scenario(CLUSTER.get(), "leader-killed-once", Fault.KILL_LEADER, 1)
+                .with(Load.STANDARD, Load.FIFO, Load.TOPIC, Load.STREAM)
+                .withoutStallLimit()
+                .run();
+    }
+
+    /** No operation fails for five seconds. */
+    @TestFactory
+    @Tag("ci")
     Stream<DynamicTest> underAllLoads() throws InterruptedException {
         return new Scenario(CLUSTER.get(), "leader-killed", Fault.KILL_LEADER, 2)
                 .with(Load.values())
@@ -24,7 +34,7 @@ final class LeaderDeathTest {
     }
 
     @TestFactory
-    @Tag("ci")
+    @Tag("faults")
     Stream<DynamicTest> whileWorkIsUnderWay() throws InterruptedException {
         return new Scenario(CLUSTER.get(), "leader-lost", Fault.KILL_LEADER, 1)
                 .with("the Java client's sender and consumer go on", ClientLibraryCheck::run)

@@ -10,13 +10,14 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The other kills, stops and pauses of nodes under load. Nothing is lost. */
-@Tag("ci")
+@Tag("faults")
 @Order(ClustersInTurn.KILLS_NODES)
 final class NodeFaultsTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.shared();
 
     @TestFactory
+    @Tag("ci")
     Stream<DynamicTest> leaderIsPaused() throws InterruptedException {
         return new Scenario(CLUSTER.get(), "leader-paused", Fault.PAUSE_LEADER, 1)
                 .with(Load.STANDARD, Load.FIFO, Load.ATTEMPTS, Load.BATCHES, Load.PURGE, Load.FIFO_PURGE)
@@ -48,6 +49,7 @@ final class NodeFaultsTest {
     }
 
     @TestFactory
+    @Tag("ci")
     Stream<DynamicTest> allNodesAreKilled() throws InterruptedException {
         return new Scenario(CLUSTER.get(), "all-killed", Fault.KILL_ALL, 2)
                 .with(Load.STANDARD, Load.TOPIC, Load.FIFO_TOPIC, Load.STREAM)

@@ -43,9 +43,7 @@ final class QueueLoads {
                 assertThat(outage.cluster().leaderOf(load.queueUrl())).isNotSameAs(outage.victim());
             }
         });
-        outage.fault()
-                .stallMax()
-                .ifPresent(limit -> assertThat(report.longestStall()).isLessThan(limit));
+        outage.stallMax().ifPresent(limit -> assertThat(report.longestStall()).isLessThan(limit));
     }
 
     static void attempts(Outage outage) throws Exception {

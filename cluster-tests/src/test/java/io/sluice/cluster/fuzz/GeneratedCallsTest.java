@@ -36,7 +36,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Every operation on every protocol, with legal and illegal values. Those reach the parsers of policies, filters,
  * expressions and schedules too. {@code -Dfuzz.seed} and {@code -Dfuzz.rounds} make other runs.
  */
-@Tag("ci")
+@Tag("faults")
 final class GeneratedCallsTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.ofThree();

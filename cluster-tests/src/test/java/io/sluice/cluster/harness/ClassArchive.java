@@ -14,12 +14,13 @@ import java.util.Objects;
 
 /**
  * An archive of the classes that a node loads, as the launcher makes it. With it a node starts with a third of the
- * work. The first cluster of the default plan writes it.
+ * work. A cluster of its own writes it, before the first cluster of a run.
  */
 final class ClassArchive {
     private static final Path ARCHIVE = Path.of("target", "node-classes.jsa").toAbsolutePath();
     private static final Path UNFINISHED = ARCHIVE.resolveSibling("node-classes.jsa.new");
     private static final String NAME = "class-archive";
+    private static final Path DIRECTORY = Path.of("target", "clusters", NAME);
 
     private ClassArchive() {}
 
@@ -28,13 +29,18 @@ final class ClassArchive {
         return isStale() ? List.of() : quiet("-XX:SharedArchiveFile=" + ARCHIVE);
     }
 
-    /** A test that is run by its name starts too few nodes to repay the writing. */
-    static boolean isWanted(ClusterPlan plan) {
-        return isStale() && plan.equals(SharedCluster.DEFAULT.plan()) && System.getProperty("test") == null;
+    /** Writes the archive unless it is current, or the run starts too few nodes to repay that. */
+    static synchronized void writeIfWanted() throws IOException {
+        if (Boolean.getBoolean("sluice.class.archive") && isStale()) {
+            try (Cluster cluster = Cluster.prepare(ClusterPlan.ofThree(), DIRECTORY, "n")) {
+                startAndWrite(cluster);
+            }
+            Directories.delete(DIRECTORY);
+        }
     }
 
     /** Starts the nodes and gives them some work. Then the first one stops, which writes the archive. */
-    static void startAndWrite(Cluster cluster) throws IOException {
+    private static void startAndWrite(Cluster cluster) throws IOException {
         Files.deleteIfExists(UNFINISHED);
         NodeProcess writer = cluster.node(1);
         writer.start(quiet("-XX:ArchiveClassesAtExit=" + UNFINISHED));

@@ -61,15 +61,13 @@ public final class Cluster implements AutoCloseable {
 
     /** Starts new nodes, in a directory that is emptied before, and waits until every tablet has a leader. */
     public static Cluster start(ClusterPlan plan, Path directory) throws IOException {
+        ClassArchive.writeIfWanted();
         Cluster cluster = prepare(plan, directory, "n");
         try {
-            if (ClassArchive.isWanted(plan)) {
-                ClassArchive.startAndWrite(cluster);
-            }
             cluster.nodes.forEach(NodeProcess::start);
             cluster.awaitLed();
             return cluster;
-        } catch (IOException | RuntimeException e) {
+        } catch (RuntimeException e) {
             cluster.close();
             throw new IllegalStateException("the cluster did not start; see the logs in " + cluster.directory, e);
         }

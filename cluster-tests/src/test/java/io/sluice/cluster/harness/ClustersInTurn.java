@@ -6,13 +6,12 @@ import org.junit.jupiter.api.ClassDescriptor;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.ClassOrdererContext;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * Orders the test classes: those without a cluster, those of each shared cluster, those with their own, and those that
- * start nodes by themselves. So a shared cluster starts once. Among its classes {@link Order} decides.
+ * Orders the test classes: those of each shared cluster, those with their own, and those that start nodes by themselves
+ * or need none. So a shared cluster starts once. Among its classes {@link Order} decides.
  */
 public final class ClustersInTurn implements ClassOrderer {
     /** The {@link Order} of classes that kill nodes: after those that harm none, which find the nodes warm. */
@@ -39,7 +38,7 @@ public final class ClustersInTurn implements ClassOrderer {
                 .map(extension ->
                         extension.sharedCluster().map(ClustersInTurn::turn).orElse(own))
                 .findFirst()
-                .orElse(test.isAnnotated(Tag.class) ? own + 1 : -1);
+                .orElse(own + 1);
     }
 
     private static int turn(SharedCluster cluster) {

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What JVMs say of their heaps, word for word, and the kernel of mappings. */
+@Tag("verify")
 final class FootprintTest {
     private static final String OBJECTS = """
              num     #instances         #bytes  class name (module)

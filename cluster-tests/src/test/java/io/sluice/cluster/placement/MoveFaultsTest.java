@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Kills each party of a move at each of its steps, under load. */
-@Tag("release")
+@Tag("operations")
 final class MoveFaultsTest {
     /** What the nodes log as a move goes on. The first stands for the moment when it is recorded. */
     private static final List<String> STEPS =

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The life of a new cluster of five nodes. */
-@Tag("ci")
+@Tag("operations")
 final class PlacementTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER =

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Every kind of writer sends a marker, which is then sought in the data directories, a backup and the tier. */
-@Tag("ci")
+@Tag("storage")
 final class EncryptionAtRestTest {
     private static final Path SHARED = Path.of("target", "encryption").toAbsolutePath();
     private static final Path KEYS = SHARED.resolve("keys");

@@ -6,11 +6,13 @@ import io.sluice.node.app.RawConnection.Answer;
 import io.sluice.node.edge.wire.MemoryWire;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A connection of HTTP/1.1 serves call after call, whatever the answers, until nobody can tell where a call ends. */
+@Tag("ci")
 final class KeepAliveTest {
     private static final int CALLS = 200;
     private static final String HOST = " HTTP/1.1\r\nHost: h\r\n";

@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 
 /** Dependencies go down the floors of the house and never round in a circle (ADR 0002). There is no exceptions list. */
+@Tag("ci")
 @TestInstance(Lifecycle.PER_CLASS) // read once for all tests
 final class FloorsTest {
     private final Floors node = new Floors(HouseClasses.NODE, HouseClasses.node());

@@ -2,6 +2,7 @@ package io.sluice.node.arch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -9,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every replica computes the same: the lower four floors have no clock, chance, thread, file or library. */
+@Tag("ci")
 @TestInstance(Lifecycle.PER_CLASS) // read once for all tests
 final class PurityTest {
     private final Purity node = new Purity(HouseClasses.NODE, HouseClasses.node());

@@ -11,11 +11,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A log does not run away from its rows, for Ratis keeps in the heap what is between them. */
+@Tag("ci")
 @Timeout(120)
 class AppendThrottleTest {
     private static final int ENTRIES = 600;

@@ -20,11 +20,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The log that follows a checkpoint is there when the checkpoint has arrived, however much is written meanwhile. */
+@Tag("ci")
 @Timeout(120)
 class CheckpointTravelTest {
     private static final int ENTRY_BYTES = 900_000;

@@ -20,11 +20,13 @@ import java.util.stream.Stream;
 import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What leaves a replica useless without Ratis minding is fatal to its node: the others go on, and a restart mends. */
+@Tag("ci")
 @Timeout(60)
 class FailFastTest {
     /** More entries than a cluster that does nothing writes between the spoiling of its log and the next segment. */

@@ -8,10 +8,12 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.node.model.NodeId;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A replica that was away learns all that was committed, though nothing new is proposed. */
+@Tag("ci")
 class IdleTabletTest {
     @TempDir
     private Path folder;

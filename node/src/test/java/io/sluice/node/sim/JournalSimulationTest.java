@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Seeded simulations of topics and streams; {@code -Dsim.journals=N} runs more seeds. */
+@Tag("seeded")
 final class JournalSimulationTest {
     static LongStream seeds() {
         return LongStream.of(Seeds.first("sim.journals", 16));
@@ -69,6 +71,7 @@ final class JournalSimulationTest {
     }
 
     @Test
+    @Tag("ci")
     void rocksDbEndsAsMemoryDoes(@TempDir Path directory) {
         AtomicInteger directories = new AtomicInteger();
         try (StoreEngine engine = new StoreEngine(StoreConfig.defaults())) {

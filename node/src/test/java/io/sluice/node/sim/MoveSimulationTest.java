@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.sim.MoveSimulation.Result;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Dead letters and moves across two tablets; {@code -Dsim.moves=N} runs so many seeds. */
+@Tag("seeded")
 final class MoveSimulationTest {
     private static final int SEEDS = 25;
     private static final int SEEDS_MAX = 25;
@@ -69,6 +71,7 @@ final class MoveSimulationTest {
     }
 
     @Test
+    @Tag("ci")
     void theSameSeedHasTheSameEnd() {
         assertThat(new MoveSimulation(7, Machines::create).run(MILLIS))
                 .isEqualTo(new MoveSimulation(7, Machines::create).run(MILLIS));

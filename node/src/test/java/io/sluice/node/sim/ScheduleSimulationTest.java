@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.sim.ScheduleSimulation.Result;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Schedules under faults; {@code -Dsim.schedules=N} runs so many seeds. */
+@Tag("seeded")
 final class ScheduleSimulationTest {
     private static final int SEEDS = 15;
     private static final int SEEDS_MAX = 15;
@@ -38,6 +40,7 @@ final class ScheduleSimulationTest {
     }
 
     @Test
+    @Tag("ci")
     void theSameSeedHasTheSameEnd() {
         assertThat(new ScheduleSimulation(7, Machines::create).run(MILLIS))
                 .isEqualTo(new ScheduleSimulation(7, Machines::create).run(MILLIS));

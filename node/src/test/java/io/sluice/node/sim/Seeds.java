@@ -11,7 +11,7 @@ import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 
 /** Chooses the seeds of simulations. */
-final class Seeds {
+public final class Seeds {
     /** The seed that catches each planted bug, unless that is the first. */
     private static final Properties PINNED = pinned();
 
@@ -24,10 +24,15 @@ final class Seeds {
         return PERCENT == 100;
     }
 
-    /** The seeds from 1: as many as the property says, or else {@code sim.percent} of {@code all}. */
-    static long[] first(String property, int all) {
-        int part = (all * PERCENT + 99) / 100;
-        return LongStream.rangeClosed(1, Integer.getInteger(property, part)).toArray();
+    /**
+     * The seeds from 1: as many as the property says, or else {@code sim.percent} of {@code all}. With
+     * {@code -Dsim.start=N} a quarter as many follow that count from N, so that a run can try new histories.
+     */
+    public static long[] first(String property, int all) {
+        int count = Integer.getInteger(property, (all * PERCENT + 99) / 100);
+        Long start = Long.getLong("sim.start");
+        LongStream further = start == null ? LongStream.empty() : LongStream.range(start, start + (count + 3) / 4);
+        return LongStream.concat(LongStream.rangeClosed(1, count), further).toArray();
     }
 
     /** Fails unless a seed catches the planted bug. Tries its pinned seed, and searches only if that misses. */

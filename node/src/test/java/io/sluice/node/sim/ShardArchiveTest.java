@@ -35,9 +35,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A permanent stream with more shards than its map holds. */
+@Tag("ci")
 final class ShardArchiveTest {
     private static final ResourceId STREAM = new ResourceId(1);
     private static final int RESHARDS = 16;

@@ -10,6 +10,7 @@ import io.sluice.node.storage.StoreEngine;
 import io.sluice.node.storage.rocks.StoreConfig;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Every seed is a history of its own, judged as it happens. {@code -Dsim.seed=N} runs one,
  * {@code -Dsim.seeds=N} runs so many.
  */
+@Tag("seeded")
 final class SimulationTest {
     private static final int SEEDS = 200;
     private static final int BACKLOG_SEEDS = 3;
@@ -62,6 +64,7 @@ final class SimulationTest {
     }
 
     @Test
+    @Tag("ci")
     void theSameHoldsOnRocks() {
         StoreConfig config = StoreConfig.defaults();
         AtomicInteger directories = new AtomicInteger();
@@ -80,6 +83,7 @@ final class SimulationTest {
     }
 
     @Test
+    @Tag("ci")
     void theSameSeedHasTheSameHistory() {
         Result one = onMemory(42);
         Result other = onMemory(42);

@@ -8,6 +8,7 @@ import static io.sluice.node.storage.Samples.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.node.fixture.MemoryStore;
+import io.sluice.node.sim.Seeds;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.Tx;
@@ -21,19 +22,25 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The same seeded entries on both stores give the same answers, whatever spills and reopens between. */
+@Tag("seeded")
 class DifferentialTest {
     private static final int ENTRIES = 3_000;
 
     @TempDir
     Path dir;
 
+    static long[] seeds() {
+        return Seeds.first("sim.stores", 4);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @MethodSource("seeds")
     void bothStoresAgree(long seed) {
         StoreConfig config = Samples.small().withOverlayBytesMax(seed % 2 == 0 ? 4 << 10 : 64 << 10);
         try (StoreEngine engine = new StoreEngine(config)) {

@@ -9,11 +9,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process killed while it writes leaves whole entries, and all that it said was flushed. */
+@Tag("ci")
 class KillTest {
     private static final int ROUNDS = 8;
     private static final int LINES_MAX = 50;

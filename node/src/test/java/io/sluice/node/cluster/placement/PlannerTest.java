@@ -9,12 +9,14 @@ import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.model.catalog.ReplicaSet;
+import io.sluice.node.sim.Seeds;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class PlannerTest {
@@ -89,8 +91,9 @@ final class PlannerTest {
     }
 
     @Test
+    @Tag("seeded")
     void everySeededHistoryOfFailuresEndsSettled() {
-        for (int seed = 0; seed < 150; seed++) {
+        for (long seed : Seeds.first("sim.placements", 150)) {
             Random random = new Random(seed);
             int zoneCount = random.nextInt(5);
             Supplier<String> zone = () -> zoneCount == 0 ? "" : "z" + random.nextInt(zoneCount);

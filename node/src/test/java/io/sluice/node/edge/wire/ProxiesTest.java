@@ -12,6 +12,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ import software.amazon.awssdk.http.auth.spi.signer.SignRequest;
 import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
 
 /** Queue URLs and signatures behind a proxy; this test is the proxy. */
+@Tag("ci")
 final class ProxiesTest {
     private static final String CREATE = "/?Action=CreateQueue&QueueName=jobs";
     private static final Proxies LOOPBACK = new Proxies(List.of("10.0.0.0/8", "127.0.0.0/8"));

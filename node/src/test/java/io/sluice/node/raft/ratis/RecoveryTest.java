@@ -23,9 +23,11 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("ci")
 public class RecoveryTest {
     private static final Query COUNT = new QueueQuery.Peek(new ResourceId(1));
 

@@ -6,10 +6,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The verification of topics and streams catches each planted fault. */
+@Tag("ci")
 final class FanoutLoadTest {
     @ParameterizedTest
     @ValueSource(strings = {"none", "lost", "duplicated", "reordered", "corrupted"})

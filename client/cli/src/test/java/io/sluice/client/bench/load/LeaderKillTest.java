@@ -13,11 +13,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Only a leader that was missed, and that is seen again, was killed and came back. */
+@Tag("ci")
 @Timeout(60)
 final class LeaderKillTest {
     private static final LeaderKill.Pace FAST = new LeaderKill.Pace(Duration.ZERO, Duration.ofMillis(500));

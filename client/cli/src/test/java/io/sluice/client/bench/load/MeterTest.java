@@ -2,8 +2,10 @@ package io.sluice.client.bench.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 final class MeterTest {
     @Test
     void aLoadThatIsBehindByMoreThanItsWindowStillHasALatency() {

@@ -7,9 +7,11 @@ import io.sluice.client.bench.queue.BenchResult.Books;
 import io.sluice.client.bench.queue.BenchResult.Order;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever speaks against a queue makes a run unsound. */
+@Tag("ci")
 final class BenchResultTest {
     private static final Books GOOD = new Books(0, 0, 0);
     private static final Order KEPT = new Order(0, 0, 5);

@@ -13,10 +13,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The bench measures a sound queue as sound, and its verification sees each flaw. */
+@Tag("ci")
 @Timeout(120)
 final class BenchTest {
     private final List<String> progress = Collections.synchronizedList(new ArrayList<>());

@@ -17,10 +17,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Another client's messages are counted, and accounted for, as our own's are. */
+@Tag("ci")
 @Timeout(120)
 final class ForeignBenchTest {
     @Test

@@ -8,9 +8,11 @@ import io.sluice.client.fake.Flaw;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+@Tag("ci")
 @Timeout(60)
 final class ScheduleBenchTest {
     private static final int WATCHED = 120;

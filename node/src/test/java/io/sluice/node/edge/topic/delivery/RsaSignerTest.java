@@ -6,9 +6,11 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("ci")
 final class RsaSignerTest {
     @ParameterizedTest
     @ValueSource(strings = {"SHA1withRSA", "SHA256withRSA"})

@@ -11,9 +11,11 @@ import java.util.Arrays;
 import java.util.Random;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Forms and XML of all models, mutilated and odd. */
+@Tag("ci")
 final class FormFuzzTest {
     private final Random random = new Random(5);
 
