@@ -55,7 +55,6 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "sluice",
         mixinStandardHelpOptions = true,
-        version = "sluice 0.1.0",
         description = "Runs a Sluice cluster on this machine, and uses and administers any cluster.",
         footerHeading = "%nEnvironment:%n",
         footer = {
@@ -178,6 +177,7 @@ public final class Main implements Runnable {
                 .toList();
         CommandLine commandLine = new CommandLine(new Main());
         (named.isEmpty() ? COMMANDS : named).forEach(commandLine::addSubcommand);
+        new JarVersion().addTo(commandLine);
         return commandLine.setDefaultValueProvider(new EnvironmentDefaults(environment));
     }
 
