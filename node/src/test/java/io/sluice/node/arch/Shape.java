@@ -31,11 +31,15 @@ final class Shape {
 
     private Shape() {}
 
-    static List<String> of(List<Source> sources) {
+    static JavacTask parser(List<Source> sources) {
         List<JavaFileObject> files =
                 sources.stream().filter(Source::isJava).map(Shape::inMemory).toList();
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        JavacTask task = (JavacTask) compiler.getTask(null, null, null, List.of("-proc:none"), null, files);
+        return (JavacTask) compiler.getTask(null, null, null, List.of("-proc:none"), null, files);
+    }
+
+    static List<String> of(List<Source> sources) {
+        JavacTask task = parser(sources);
         SourcePositions positions = Trees.instance(task).getSourcePositions();
         List<String> found = new ArrayList<>();
         try {
