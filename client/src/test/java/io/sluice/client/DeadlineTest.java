@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 final class DeadlineTest {
     @Test
+    @Tag("ci")
     void givesUpAtTheDeadlineWhenNothingAnswers() throws IOException {
         try (ServerSocket blackHole = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 SluiceClient client = SluiceClient.builder(address(blackHole))
@@ -44,6 +46,7 @@ final class DeadlineTest {
     }
 
     @Test
+    @Tag("ci")
     void leavesABlackHoleForALiveNode() throws IOException {
         try (ServerSocket blackHole = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 FakeCluster cluster = FakeCluster.start(1);
