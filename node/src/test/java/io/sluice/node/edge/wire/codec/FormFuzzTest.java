@@ -1,6 +1,7 @@
 package io.sluice.node.edge.wire.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.node.edge.wire.shape.ServiceModel;
 import io.sluice.node.edge.wire.shape.StructureShape;
@@ -9,6 +10,8 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Tag;
@@ -42,7 +45,7 @@ final class FormFuzzTest {
     }
 
     @Test
-    void aBombOfNamesIsRefusedBeforeItIsATree() {
+    void aBombOfNamesIsRefusedBeforeItIsATree() throws MalformedInputException {
         String deep = "a.".repeat(100) + "a=1";
         String wide = "a.1=&".repeat(3) + "x".repeat(100_000) + "=1";
         byte[] many = new byte[40_000];
@@ -52,9 +55,19 @@ final class FormFuzzTest {
         ServiceModel model = TestModels.all().get(0);
         StructureShape shape = model.operations().values().iterator().next().input();
 
-        tryToRead(shape, deep.getBytes(StandardCharsets.US_ASCII));
+        assertThatThrownBy(() -> FormReader.read(shape, Form.parse(deep, new byte[0])))
+                .isInstanceOf(MalformedInputException.class)
+                .hasMessageContaining("more than 16 names");
+        assertThat(Form.parse(names(10_000), new byte[0]).parameters()).hasSize(10_000);
+        assertThatThrownBy(() -> Form.parse(names(10_001), new byte[0]))
+                .isInstanceOf(MalformedInputException.class)
+                .hasMessageContaining("more than 10000 parameters");
         tryToRead(shape, wide.getBytes(StandardCharsets.US_ASCII));
         tryToRead(shape, Arrays.copyOf(many, many.length));
+    }
+
+    private static String names(int count) {
+        return IntStream.range(0, count).mapToObj(i -> "a." + i).collect(Collectors.joining("&"));
     }
 
     @Test
