@@ -52,7 +52,7 @@ final class MetricsTest {
     private static final Pattern NAME = Pattern.compile("\\b[a-z]\\w*\\b(?! ?\\()");
 
     /** Words of the language; and what Prometheus itself adds about every node that it asks. */
-    private static final Set<String> OTHERS = Set.of("or", "and", "sum", "max", "up", "group_right");
+    private static final Set<String> OTHERS = Set.of("or", "and", "unless", "sum", "max", "up", "group_right");
 
     /** There are such series only where there are certificates; see TlsTest. */
     private static final String WITH_TLS_ONLY = "sluice_tls_";
@@ -132,6 +132,13 @@ final class MetricsTest {
 
         assertThat(Requests.receiveNow(any, url)).hasSize(1);
         useATopicAndAStream(cluster, "metrics-released");
+        if (Boolean.getBoolean("golden.rewrite")) {
+            Set<String> all = new TreeSet<>(Files.readAllLines(RELEASED));
+            Metrics.of(cluster).names().stream()
+                    .filter(name -> name.startsWith("sluice_"))
+                    .forEach(all::add);
+            Files.write(RELEASED, all);
+        }
 
         await().atMost(Cluster.HEALTHY_WITHIN)
                 .untilAsserted(() -> assertThat(Metrics.of(cluster).names()).containsAll(Files.readAllLines(RELEASED)));

@@ -8,16 +8,33 @@ import java.util.List;
 
 /** A released version of the node. Its data must open, and its clusters must upgrade, for ever. */
 public enum Release {
-    FORMAT_1("ed3c5bc148adf16981cd12b5decab22e96e84226"),
-    FORMAT_4("e34965bc24846bb0a41778e5ae4b746f9c86b84e");
+    FORMAT_1(1, "ed3c5bc148adf16981cd12b5decab22e96e84226"),
+    FORMAT_4(4, "e34965bc24846bb0a41778e5ae4b746f9c86b84e"),
+    FORMAT_8(8, "36da8ca1da01f8be9fc872663114a1e8856d880a");
 
     private static final Duration BUILD_MAX = Duration.ofMinutes(10);
     private static final int NO_SUCH_COMMIT = 3;
 
+    private final int format;
     private final String commit;
 
-    Release(String commit) {
+    Release(int format, String commit) {
+        this.format = format;
         this.commit = commit;
+    }
+
+    public static Release newest() {
+        return values()[values().length - 1];
+    }
+
+    /** The newest format that it understands. */
+    public int format() {
+        return format;
+    }
+
+    /** Whether it has placement, tiered storage and encryption at rest. */
+    public boolean hasPlacement() {
+        return format >= FORMAT_8.format;
     }
 
     /** Whether it has topics and streams. */

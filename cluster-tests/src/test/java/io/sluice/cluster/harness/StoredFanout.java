@@ -67,11 +67,16 @@ public final class StoredFanout {
 
     /** Publishes and puts, and waits until the subscription and the pipe have passed on what their filters match. */
     public void write(String text) {
+        write(text, LARGE_BYTES);
+    }
+
+    /** The same with another size of the largest record. */
+    public void write(String text, int largeBytes) {
         for (String n : List.of("1", "2")) {
             client.topics().publish(TOPIC, TopicMessage.of(text).withAttribute("n", MessageAttribute.number(n)));
             client.streams().put(STREAM, OutgoingRecord.of("key-" + n, "{\"n\":%s,\"at\":\"%s\"}".formatted(n, text)));
         }
-        client.streams().put(STREAM, OutgoingRecord.of(text, "x".repeat(LARGE_BYTES - text.length())));
+        client.streams().put(STREAM, OutgoingRecord.of(text, "x".repeat(largeBytes - text.length())));
         Topics.awaitDelivered(client, TOPIC);
         awaitNoLag("pipe:p");
     }
