@@ -49,6 +49,7 @@ public final class StoredThings {
     private final List<String> traced = new ArrayList<>();
     private String receipt = "";
     private String keyedId = "";
+    private String orderedBody = "first";
     private String orderedAnswer = "";
 
     /** Nothing yet. */
@@ -135,7 +136,7 @@ public final class StoredThings {
     }
 
     private void storeGroups() {
-        orderedAnswer = sendInOrder("first");
+        orderedAnswer = sendInOrder(orderedBody);
         var unused = sendInOrder("second");
         call(queues -> queues.setGroupPolicy(SetGroupPolicyRequest.newBuilder()
                 .setQueueUrl(FIFO)
@@ -205,6 +206,12 @@ public final class StoredThings {
         SendMessageRequest request =
                 message(STANDARD, "once only").setIdempotencyKey("order-7").build();
         return nodes.ask(queues -> queues.sendMessage(request));
+    }
+
+    /** Sends a new FIFO message for {@link #assertRemembered}, because deduplication lasts only five minutes. */
+    public void renewDeduplication() {
+        orderedBody = "renewed";
+        orderedAnswer = sendInOrder(orderedBody);
     }
 
     /** Returns the whole answer in one line. */
@@ -280,7 +287,7 @@ public final class StoredThings {
         SendMessageResponse again = sendWithKey();
         assertThat(again.getReplayed()).isTrue();
         assertThat(again.getMessageId()).isEqualTo(keyedId);
-        assertThat(sendInOrder("first")).isEqualTo(orderedAnswer);
+        assertThat(sendInOrder(orderedBody)).isEqualTo(orderedAnswer);
         List<Long> before = nodes.counters(STANDARD);
         new Worker(nodes, STANDARD, "worker-2").delete(receipt);
         assertThat(nodes.counters(STANDARD)).containsExactly(before.get(0), before.get(1) - 1, before.get(2));
