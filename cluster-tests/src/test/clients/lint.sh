@@ -1,10 +1,12 @@
 #!/usr/bin/env bash
-# Checks the types and the style of the clients, and that Go's generated code is current. Needs build.sh.
+# Checks the types and the style of the clients, that programs for their released APIs still compile, and that Go's
+# generated code is current. Needs build.sh.
 set -euo pipefail
 cd "$(dirname "$0")/../../../.."
 readonly target=$PWD/cluster-tests/target
 
-(cd client/python && PYTHONPATH=$target/python python3 -m mypy --cache-dir "$target/mypy" sluice/*.py)
+(cd client/python && PYTHONPATH=$target/python python3 -m mypy --cache-dir "$target/mypy" sluice/*.py \
+    ../../cluster-tests/src/test/releases/released_api.py)
 npm run --silent --prefix client/typescript lint
 for module in client/go cluster-tests/src/test/go; do
     diff <(gofmt -l $module/*.go) /dev/null
