@@ -7,7 +7,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} is down; the cluster still works, but may not survive another failure"
+          summary: "{{ $labels.instance }} is down; its tablets may not survive another failure"
           runbook: deploy/runbooks/SluiceNodeDown.md
 
       - alert: SluiceMajorityLost
@@ -17,6 +17,17 @@ groups:
         annotations:
           summary: "the majority of nodes is lost; messages cannot be sent or received"
           runbook: deploy/runbooks/SluiceMajorityLost.md
+
+      # Looks back a day for the tablets, because one whose nodes are all down has no current series.
+      - alert: SluiceTabletWithoutLeader
+        expr: >-
+          max by (tablet) (max_over_time(sluice_tablet_leading{job="sluice"}[1d]))
+          unless max by (tablet) (sluice_tablet_leading{job="sluice"}) == 1
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "tablet {{ $labels.tablet }} has no leader; its queues, topics and shards are unavailable"
+          runbook: deploy/runbooks/SluiceTabletWithoutLeader.md
 
       - alert: SluiceNodeNotReady
         expr: sluice_node_ready == 0
