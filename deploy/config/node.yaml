@@ -27,9 +27,10 @@ dataDir: data
 stopTimeout: 15s
 
 cluster:
-  # The nodes that found the cluster, 1 to 9; the same list on each. Three nodes tolerate the loss of one, five nodes
-  # the loss of two. After the first 'sluice node' command the cluster knows its members itself; the list then gives
-  # this node's own address, and where else to look for the others.
+  # The nodes that found the cluster, 1 to 9; the same list on each. A tablet has three replicas by default, so
+  # three nodes or more tolerate one loss at a time. Two at once need five nodes and 'sluice cluster replicas 5'.
+  # After the first 'sluice node' command the cluster knows its members itself; the list then gives this node's own
+  # address, and where else to look for the others.
   members:
     # Id of the node: 1 to 40 letters, digits and hyphens.
     - id: n1
