@@ -75,7 +75,10 @@ final class ReflectionAndHealthTest {
     void everyNodeTellsTheSameOfAllNodes() {
         Cluster cluster = CLUSTER.get();
 
-        assertThat(cluster.nodeStatuses()).extracting(NodeStatus::getNodeId).containsExactly("n1", "n2", "n3");
+        assertThat(cluster.nodeStatuses())
+                .extracting(NodeStatus::getNodeId)
+                .containsExactlyElementsOf(
+                        cluster.nodes().stream().map(NodeProcess::id).toList());
         assertThat(cluster.nodeStatuses())
                 .extracting(NodeStatus::getGrpcAddress)
                 .containsExactlyElementsOf(
