@@ -30,6 +30,7 @@ import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class MessagesTest {
@@ -366,6 +367,7 @@ final class MessagesTest {
     }
 
     @Test
+    @Tag("ci")
     void givesUpWhenTheCallerDoes() {
         api.queues
                 .withDeadlineAfter(3, TimeUnit.SECONDS)
