@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedMap;
 
 /**
@@ -35,7 +36,7 @@ record RecordedRelease(Release release) {
     private static final int ENCRYPTED_RECORD_BYTES = 4_000;
 
     Path directory() {
-        return Path.of("target", "clusters", "format-" + release.format()).toAbsolutePath();
+        return Path.of("target", "clusters", name()).toAbsolutePath();
     }
 
     Path backups() {
@@ -51,7 +52,12 @@ record RecordedRelease(Release release) {
     }
 
     private Path file(String suffix) {
-        return Path.of("src/test/resources/released/format-" + release.format() + suffix);
+        return Path.of("src/test/resources/released", name() + suffix);
+    }
+
+    /** Named after the constant, because two releases may have one format. */
+    private String name() {
+        return release.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** Returns nodes of this build that have the recorded files, and are not started. */

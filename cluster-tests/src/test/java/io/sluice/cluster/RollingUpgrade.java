@@ -86,6 +86,7 @@ final class RollingUpgrade {
         await("the newest format on every tablet")
                 .atMost(Cluster.HEALTHY_WITHIN)
                 .until(() -> formats(first).equals(Set.of(newest)));
+        assertThat(cluster.nodeStatuses()).map(NodeStatus::getFormat).containsOnly(newest);
         assertNothingIsLost();
         things.assertRemembered();
         assertATopicReachesAnOldQueue();
