@@ -141,8 +141,8 @@ raft:
   logBytesForFollowers: 1GB
 
   # With less free disk than this, 1MB to 1024GB, the node transfers its leaderships to other nodes. If no majority of
-  # nodes has more, the cluster rejects sends and reserves the rest for receives, deletes and purges. A node that cannot
-  # write its log stops.
+  # a tablet's nodes has more, that tablet rejects sends and reserves the rest for receives, deletes and purges. A node
+  # that cannot write its log stops.
   freeBytesMin: 256MB
 
   # Threads that deliver replies, 1 to 64. Use about one per core.
