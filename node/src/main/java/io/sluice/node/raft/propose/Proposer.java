@@ -62,8 +62,8 @@ public final class Proposer {
     private final AtomicBoolean lingering = new AtomicBoolean();
     private final Queue<Batch> flying = new ConcurrentLinkedQueue<>();
 
-    /** Set when an entry got no answer in time; cleared when one does. */
-    private volatile boolean stuck;
+    /** The last entry that got no response in time. Commands are refused for as long as it is in flight. */
+    private volatile @Nullable Batch overdue;
 
     public Proposer(ProposalTarget polls, RaftLimits limits, LogClock clock, Executor channel, TabletMeters meters) {
         this.polls = polls;
@@ -115,8 +115,16 @@ public final class Proposer {
         release(batch);
     }
 
-    /** Proposes waiting commands, or fails them all if this node can no longer propose. */
+    /** Fails all commands if this node no longer leads, so that its next term begins with no entry in flight. */
     public void leadershipChanged() {
+        if (polls.refusal() != null) {
+            for (Batch batch : flying) {
+                if (!batch.isApplied()) {
+                    batch.fail(ProposeFailure.unknown("the lead was lost"));
+                    release(batch);
+                }
+            }
+        }
         drain();
     }
 
@@ -124,9 +132,10 @@ public final class Proposer {
     public void expire(long nowNanos) {
         Batch oldest = flying.peek();
         if (oldest == null || !isLate(oldest, nowNanos)) {
+            overdue = null;
             return;
         }
-        stuck = true;
+        overdue = oldest;
         for (Batch batch : flying) {
             if (isLate(batch, nowNanos)) {
                 channel.execute(() -> batch.fail(ProposeFailure.unknown("the log gave no answer in time")));
@@ -175,10 +184,13 @@ public final class Proposer {
     }
 
     private @Nullable ProposeFailure refusal() {
-        if (stuck) {
-            return ProposeFailure.overloaded("the log does not move");
+        // Leadership comes first: callers go to another node after NOT_LEADER, but stay after OVERLOADED.
+        ProposeFailure notLeader = polls.refusal();
+        Batch late = overdue;
+        if (notLeader != null || late == null || !flying.contains(late)) {
+            return notLeader;
         }
-        return polls.refusal();
+        return ProposeFailure.overloaded("the log does not move");
     }
 
     private void failWaiting(ProposeFailure refusal) {
@@ -303,7 +315,7 @@ public final class Proposer {
 
     private void release(Batch batch) {
         if (batch.finish()) {
-            stuck = false;
+
             flying.remove(batch);
             inFlight.decrementAndGet();
             drain();
