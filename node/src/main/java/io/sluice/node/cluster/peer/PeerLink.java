@@ -122,6 +122,13 @@ public final class PeerLink implements AutoCloseable {
                 .setTimeoutMillis(millisLeft(deadlineNanos)));
     }
 
+    /** gRPC sets no timeout on a handshake, which never ends if the peer vanishes in the middle of it. */
+    void restartIfConnecting() {
+        if (channel.getState(false) == ConnectivityState.CONNECTING) {
+            channel.enterIdle();
+        }
+    }
+
     NodeAddress address() {
         return address;
     }

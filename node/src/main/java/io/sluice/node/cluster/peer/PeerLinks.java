@@ -30,6 +30,13 @@ public final class PeerLinks implements AutoCloseable {
         return new PeerLink(address, tls);
     }
 
+    /** Closes a link that leads to another node than it should, so that the next one looks the host name up again. */
+    void discard(NodeId node, PeerLink link) {
+        if (links.remove(node, link)) {
+            link.close();
+        }
+    }
+
     /** Closes the links to former members and former addresses. */
     public void closeOutdated() {
         links.forEach((node, link) -> {

@@ -58,13 +58,19 @@ public final class Reachability implements AutoCloseable {
         StatusRequest request = StatusRequest.newBuilder()
                 .setMember(MembershipCodec.toRecord(members.address(members.self())))
                 .build();
-        var unused = clocks.observe(node, () -> links.to(node).status(request, SILENT_MILLIS))
+        PeerLink link = links.to(node);
+        var unused = clocks.observe(node, () -> link.status(request, SILENT_MILLIS))
                 .whenComplete((status, failure) -> {
                     asking.remove(node);
                     if (failure == null && listener.test(node, status)) {
                         statuses.put(node, status);
                         tablets.heard(node, status);
                         answered(node);
+                    } else if (failure == null
+                            && (status.getFormed() || !status.getNodeId().equals(node.value()))) {
+                        links.discard(node, link);
+                    } else {
+                        link.restartIfConnecting();
                     }
                 });
     }
