@@ -20,6 +20,9 @@ public final class DiskStatus {
     /** A replica has 4 MB of direct memory for its log, and as much again must remain for the network. */
     private static final long REPLICA_DIRECT_BYTES = 8L << 20;
 
+    /** At a start and while a follower catches up, a replica has up to two log files of 8 MB on the heap. */
+    private static final long REPLICA_HEAP_BYTES = 16L << 20;
+
     private final String zone;
     private final Consumer<StatusResponse.Builder> keys;
     private final Path dataDir;
@@ -71,7 +74,9 @@ public final class DiskStatus {
     void addTo(StatusResponse.Builder status) {
         status.setDiskFreeBytes(freeBytes).setDiskBytes(bytes).setLastBackupMillis(lastBackup.millis());
         keys.accept(status);
-        status.setZone(zone).setReplicasMax((int)
-                Math.min(Limits.TABLETS_MAX, PlatformDependent.maxDirectMemory() / REPLICA_DIRECT_BYTES));
+        long replicasMax = Math.min(
+                PlatformDependent.maxDirectMemory() / REPLICA_DIRECT_BYTES,
+                Runtime.getRuntime().maxMemory() / REPLICA_HEAP_BYTES);
+        status.setZone(zone).setReplicasMax((int) Math.min(Limits.TABLETS_MAX, replicasMax));
     }
 }

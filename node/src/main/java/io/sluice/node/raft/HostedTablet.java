@@ -19,9 +19,7 @@ import io.sluice.node.raft.api.RaftConfig;
 import io.sluice.node.raft.api.RaftParts;
 import io.sluice.node.raft.api.TabletStore;
 import io.sluice.node.raft.api.Tablets;
-import io.sluice.node.raft.log.LogEviction;
 import io.sluice.node.raft.log.LogRetention;
-import io.sluice.node.raft.log.LogStall;
 import io.sluice.node.raft.propose.Batch;
 import io.sluice.node.raft.propose.Failures;
 import io.sluice.node.raft.propose.LogClock;
@@ -44,15 +42,11 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A replica on this node with all its components. */
 public final class HostedTablet implements Proposer.ProposalTarget, TabletStateMachine.Hooks {
-    private static final Logger LOG = LoggerFactory.getLogger(HostedTablet.class);
 
     private final TabletId tablet;
     private final RaftGroupId group;
@@ -66,8 +60,7 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
     private final ReplicaStore store;
     private final Installer installer;
     private final LogRetention retention;
-    private final LogEviction eviction = new LogEviction();
-    private final LogStall logStall = new LogStall();
+    private final ReplicaProgress progress;
     private final Standstill standstill = new Standstill();
     private final TabletNotifier notifier;
     private final TabletStateMachine stateMachine;
@@ -92,6 +85,7 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
         this.submit = submit;
         this.channel = callbacks;
         this.scans = scans;
+        this.progress = new ReplicaProgress(tablet, submit);
         this.guard = new DiskGuard(space, this::votingNodes, this::queryStale, this::answered);
         this.clock = new LogClock(parts.clockMillis(), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         this.machine = parts.machines().apply(tablet);
@@ -361,20 +355,14 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
                 () -> new ReplicaRebuild(tablet, parts, stateMachine, store, installer, retention.readers()).run(from));
     }
 
-    void evictEntries(RaftServer.Division division) {
-        eviction.run(division, stateMachine.applied().index());
-    }
-
     /** Checks whether a running replica makes progress. */
     void checkForStandstill(RaftServer.Division division) throws IOException {
         standstill.check(division, stateMachine.applied().index(), installer.isInstalling());
-        RaftLog log = division.getRaftLog();
-        if (logStall.check(log.getNextIndex() - 1, log.getFlushIndex())
-                && division.getInfo().isLeader()
-                && division.getRaftConf().getCurrentPeers().size() > 2) {
-            LOG.warn("the disk takes no writes, giving up the leadership tablet={}", tablet);
-            submit.stepDown(division);
-        }
+        progress.check(division, votingNodes());
+    }
+
+    boolean isStuckWith(NodeId node) {
+        return isRunning() && progress.isStuckWith(node);
     }
 
     /**

@@ -148,7 +148,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
             host.peersChanged();
             host.server.start();
             host.space.check();
-            host.watchdog.start();
+            host.watchdog.start(() -> host.lifecycle.reopenClosed(host::mayLoseVote));
             return host;
         } catch (IOException | RuntimeException e) {
             host.close();
@@ -302,13 +302,21 @@ public final class RaftHost implements Tablets, AutoCloseable {
         RaftPeers peers = config.peers().get();
         return peers.leaving()
                 || placedVoters.find(tablet).isPresent()
-                || (!tablet.equals(TabletId.CATALOG) && peers.addresses().size() > Placement.REPLICAS_DEFAULT);
+                || !peers.voters().contains(peers.self())
+                || peers.addresses().size() > Placement.REPLICAS_DEFAULT;
     }
 
-    /** Shortest time since any tablet led by this node heard from a follower; empty if this node leads none. */
-    private OptionalLong silentMillis(NodeId follower) {
+    /**
+     * For how long a node has been silent in Raft: towards all tablets that this node leads, beyond the election
+     * timeout with which Ratis begins that count. Unlimited if a single replica is stuck with it.
+     */
+    private OptionalLong silentMillis(NodeId node) {
+        if (hosted.values().stream().anyMatch(tablet -> tablet.isStuckWith(node))) {
+            return OptionalLong.of(Long.MAX_VALUE);
+        }
         return hosted.values().stream()
-                .flatMapToLong(tablet -> tablet.silentMillis(follower).stream())
+                .flatMapToLong(tablet -> tablet.silentMillis(node).stream())
+                .map(millis -> millis - config.electionMax().toMillis())
                 .min();
     }
 
@@ -322,6 +330,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
         if (!closed.compareAndSet(false, true)) {
             return;
         }
+        lifecycle.stop();
         watchdog.stop();
         handOver();
         scans.close();
@@ -377,9 +386,8 @@ public final class RaftHost implements Tablets, AutoCloseable {
     }
 
     private Optional<TabletStateMachine> stateMachineOf(RaftGroupId group) {
-        return hosted.values().stream()
+        return hosted(GroupIds.numberOf(group))
                 .filter(each -> each.group().equals(group))
-                .findFirst()
                 .map(HostedTablet::stateMachine);
     }
 

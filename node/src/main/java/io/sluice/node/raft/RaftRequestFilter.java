@@ -1,8 +1,11 @@
 package io.sluice.node.raft;
 
 import io.sluice.node.model.PeerId;
+import io.sluice.node.raft.ratis.Elections;
 import io.sluice.node.raft.ratis.GroupIds;
+import io.sluice.node.raft.ratis.ResponseFilter;
 import io.sluice.node.raft.ratis.VotersRecord;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -10,15 +13,18 @@ import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.jspecify.annotations.Nullable;
 
@@ -29,10 +35,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Also refuses requests that are addressed to another peer, and removes a configuration that the replica has already
  * from each request to install a snapshot. Ratis 3.3.0 would drop it and set it again, and a replica whose election
- * timer fires in between finds itself no voter and closes.
+ * timer fires in between finds itself no voter and closes. Requests for votes pass {@link Elections} first.
  */
 final class RaftRequestFilter implements ServerInterceptor {
     private final ByteString self;
+    private final Elections elections = new Elections();
     private final Function<RaftGroupId, Optional<TabletStateMachine>> replicas;
     private final Predicate<RaftGroupId> opening;
 
@@ -58,6 +65,10 @@ final class RaftRequestFilter implements ServerInterceptor {
                 .isPresent();
     }
 
+    private Optional<RaftServer.Division> division(RaftGroupId group) {
+        return replicas.apply(group).map(TabletStateMachine::division);
+    }
+
     private static RaftGroupId group(RaftRpcRequestProto header) {
         return RaftGroupId.valueOf(header.getRaftGroupId().getId());
     }
@@ -65,7 +76,7 @@ final class RaftRequestFilter implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        return new Limited<>(call, next.startCall(call, headers));
+        return new Limited<>(call, next.startCall(new ResponseFilter<>(call, this::division), headers));
     }
 
     private final class Limited<Q, R> extends SimpleForwardingServerCallListener<Q> {
@@ -93,8 +104,29 @@ final class RaftRequestFilter implements ServerInterceptor {
                 refuse(header, "the replica is being created");
             } else if (message instanceof AppendEntriesRequestProto append && isTooMuch(append)) {
                 refuse(append.getServerRequest(), "the replica has too many entries to apply");
+            } else if (message instanceof RequestVoteRequestProto vote) {
+                vote(vote, message);
             } else {
                 super.onMessage(withoutKnownConfiguration(message));
+            }
+        }
+
+        @SuppressWarnings("unchecked") // the call is one for a vote
+        private void vote(RequestVoteRequestProto request, Q message) {
+            try {
+                Optional<RaftServer.Division> replica = division(group(request.getServerRequest()));
+                Optional<RequestVoteReplyProto> response =
+                        replica.isEmpty() ? Optional.empty() : elections.vote(replica.get(), request);
+                if (response.isEmpty()) {
+                    super.onMessage(message);
+                    return;
+                }
+                refused = true;
+                call.sendHeaders(new Metadata());
+                call.sendMessage((R) response.get());
+                call.close(Status.OK, new Metadata());
+            } catch (IOException e) {
+                refuse(request.getServerRequest(), "cannot store the vote: " + e.getCause());
             }
         }
 

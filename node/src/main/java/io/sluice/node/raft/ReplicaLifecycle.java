@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.exceptions.AlreadyExistsException;
@@ -23,7 +24,7 @@ import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates, reopens and deletes the replicas of a running node. For one thread at a time. */
+/** Creates, reopens and deletes the replicas of a running node. Thread-safe. */
 public final class ReplicaLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaLifecycle.class);
 
@@ -33,6 +34,7 @@ public final class ReplicaLifecycle {
     private final LogSubmit submit;
     private final Map<TabletId, HostedTablet> hosted;
     private final Set<RaftGroupId> creating;
+    private boolean stopped;
 
     ReplicaLifecycle(
             RaftConfig config,
@@ -48,7 +50,10 @@ public final class ReplicaLifecycle {
         this.creating = creating;
     }
 
-    CompletableFuture<Void> create(TabletId tablet, List<NodeId> members) {
+    synchronized CompletableFuture<Void> create(TabletId tablet, List<NodeId> members) {
+        if (stopped) {
+            return CompletableFuture.failedFuture(ProposeFailure.unknown("this node is stopping"));
+        }
         RaftPeers peers = config.peers().get();
         try {
             ReplicaFolders.restoreVote(config, tablet);
@@ -71,22 +76,36 @@ public final class ReplicaLifecycle {
         }
     }
 
-    /** Ratis closes a replica that finds itself without a vote, also one that is about to get it. */
-    public boolean isClosed(TabletId tablet) {
-        HostedTablet replica = hosted.get(tablet);
-        return replica != null
-                && replica.isClosed()
-                && server.getLifeCycleState().isRunning();
+    /**
+     * Reopens the replicas that Ratis has closed because they found themselves without a vote. One that is joining or
+     * leaving may still be needed for an election, also that of the catalog, so this asks nobody. Blocks.
+     */
+    synchronized void reopenClosed(Predicate<TabletId> mayLoseVote) {
+        for (HostedTablet replica : hosted.values()) {
+            if (!stopped
+                    && replica.isClosed()
+                    && !replica.isRetired()
+                    && mayLoseVote.test(replica.tablet())
+                    && server.getLifeCycleState().isRunning()) {
+                LOG.info("reopening the replica of {}, which has closed itself", replica.tablet());
+                reopen(replica.tablet());
+            }
+        }
+    }
+
+    /** Waits for a running change, and opens no replica afterwards. */
+    synchronized void stop() {
+        stopped = true;
     }
 
     /** Blocks. */
-    public void reopen(TabletId tablet) {
+    synchronized void reopen(TabletId tablet) {
         close(tablet);
         create(tablet, List.of()).join();
     }
 
     /** Blocks. The replica counts as held until {@code freed} has run. */
-    public void delete(TabletId tablet, Runnable freed) throws IOException {
+    public synchronized void delete(TabletId tablet, Runnable freed) throws IOException {
         close(tablet);
         ReplicaFolders.delete(config, tablet);
         freed.run();

@@ -1,9 +1,12 @@
 package io.sluice.node.raft;
 
 import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.log.LogEviction;
+import io.sluice.node.raft.ratis.Elections;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -27,6 +30,7 @@ final class ReplicaWatchdog {
     private static final long OFFER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final RaftServer server;
+    private final Elections elections = new Elections();
     private final Collection<HostedTablet> tablets;
     private final Predicate<TabletId> mayLoseVote;
     private final Map<HostedTablet, SnapshotScheduler> duties = new ConcurrentHashMap<>();
@@ -36,7 +40,7 @@ final class ReplicaWatchdog {
     private final Duration standstillMax;
     private final Consumer<HostedTablet> giveAway;
     private final Consumer<Throwable> fatal;
-    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(task -> {
+    private final ScheduledExecutorService clock = Executors.newScheduledThreadPool(2, task -> {
         Thread made = new Thread(task, "raft-watch");
         made.setDaemon(true);
         return made;
@@ -61,9 +65,12 @@ final class ReplicaWatchdog {
         this.fatal = fatal;
     }
 
-    void start() {
-        ScheduledFuture<?> unused =
-                clock.scheduleWithFixedDelay(this::guardedCheck, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+    /** @param upkeep runs as often as the checks, and may block without delaying them */
+    void start(ReplicaStore.Action upkeep) {
+        for (ReplicaStore.Action task : List.<ReplicaStore.Action>of(() -> check(System.nanoTime()), upkeep)) {
+            ScheduledFuture<?> unused = clock.scheduleWithFixedDelay(
+                    () -> guarded(task), PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        }
     }
 
     void stop() {
@@ -75,9 +82,9 @@ final class ReplicaWatchdog {
         }
     }
 
-    private void guardedCheck() {
+    private void guarded(ReplicaStore.Action task) {
         try {
-            check(System.nanoTime());
+            task.run();
         } catch (Throwable thrown) {
             if (!clock.isShutdown()) {
                 fatal.accept(new IllegalStateException("the replica watchdog failed", thrown));
@@ -124,8 +131,11 @@ final class ReplicaWatchdog {
         hosted.installer().installIfUnclaimed(division, nowNanos);
         if (state == LifeCycle.State.RUNNING) {
             hosted.checkForStandstill(division);
-            hosted.evictEntries(division);
         }
+        if (state == LifeCycle.State.RUNNING || elections.isWaiting(division)) {
+            LogEviction.run(division, hosted.stateMachine().applied().index());
+        }
+        elections.startIfVoter(division);
         if (hosted.standstill().checks() * PERIOD_MILLIS >= standstillMax.toMillis()) {
             report("the replica of " + hosted.tablet() + " has applied nothing for " + standstillMax.toSeconds()
                     + " s, although there are entries to apply after "

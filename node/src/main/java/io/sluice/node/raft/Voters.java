@@ -57,7 +57,7 @@ final class Voters {
 
     /**
      * Whether this replica's own log on disk has made it a voter. The others can commit that without it; until it
-     * knows, it casts no vote and closes itself if its leader dies.
+     * knows, it is no candidate.
      */
     boolean hasJoined(RaftServer.Division replica) {
         if (!joined) {

@@ -42,7 +42,6 @@ public final class ReplicaKeeper {
         RECORD_VOTERS,
         CREATE,
         DELETE,
-        REOPEN,
         REPORT_LOSS
     }
 
@@ -115,7 +114,7 @@ public final class ReplicaKeeper {
         if (wanted && !held && !reportedLost.contains(tablet)) {
             return Step.REPORT_LOSS;
         }
-        return host.lifecycle().isClosed(tablet) ? Step.REOPEN : Step.NONE;
+        return Step.NONE;
     }
 
     private void take(Step step, TabletId tablet, CatalogReply.Cluster cluster) throws IOException {
@@ -132,10 +131,7 @@ public final class ReplicaKeeper {
                 host.lifecycle().delete(tablet, disk::measure);
                 LOG.info("deleted the replica of {}", tablet);
             }
-            case REOPEN -> {
-                LOG.info("reopening the replica of {}, which has closed itself", tablet);
-                host.lifecycle().reopen(tablet);
-            }
+
             case REPORT_LOSS -> {
                 reportedLost.add(tablet);
                 LOG.error("this node has lost its replicas of [{}]: {}", tablet, LostData.REMEDY);

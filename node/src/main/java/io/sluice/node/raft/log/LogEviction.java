@@ -1,26 +1,28 @@
 package io.sluice.node.raft.log;
 
-import java.util.Collection;
-import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.segmented.CachedEntries;
 
 /**
- * Removes the entries from the heap that this replica has applied and all others have. Ratis would keep up to two log
- * files of them, which each garbage collection copies. For one thread only.
+ * Removes applied entries from the heap. Ratis would keep up to two log files of them for each tablet, which each
+ * garbage collection copies. A leader keeps only what a responsive follower lacks: one that was away is served from
+ * the disk.
  */
 public final class LogEviction {
-    private long next;
+    /** A follower that is silent for so long beyond an election timeout is not waited for. */
+    private static final long SILENT_MILLIS = 1_000;
 
-    public void run(RaftServer.Division division, long applied) {
-        Collection<CommitInfoProto> replicas = division.getCommitInfos();
-        if (replicas.size() < division.getRaftConf().getAllPeers().size()) {
-            return;
-        }
+    private LogEviction() {}
+
+    public static void run(RaftServer.Division division, long applied) {
         RaftLog log = division.getRaftLog();
-        long end = replicas.stream().mapToLong(CommitInfoProto::getCommitIndex).reduce(applied, Math::min);
-        CachedEntries.evict(log, Math.max(next, log.getStartIndex()), end);
-        next = Math.max(next, end);
+        long silentMillisMax = division.properties().maxRpcTimeoutMs() + SILENT_MILLIS;
+        long end = Follower.of(division.getInfo()).stream()
+                .filter(follower ->
+                        follower.silentMillis() < silentMillisMax && follower.match() >= log.getStartIndex())
+                .mapToLong(Follower::match)
+                .reduce(applied, Math::min);
+        CachedEntries.evictThrough(log, end);
     }
 }

@@ -3,6 +3,7 @@ package io.sluice.node.raft.ratis;
 import java.util.function.ToLongFunction;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Resumes appends to a follower whose snapshot ends right before the first entry of the leader's log. Ratis 3.3.0 asks
  * such a follower to install a snapshot, is told that none is needed, and asks again without end. Also sends each
- * {@link CommitNotice}, and applies {@link AppendBackoff} and {@link NewVoterFirst}.
+ * {@link CommitNotice}, and applies {@link AppendBackoff}, {@link LostAcknowledgement} and {@link LeavingVoterLast}.
+ * A silent follower gets only heartbeats, so that no entries are kept or read for it.
  */
 final class FollowerAppender extends GrpcLogAppender {
     private static final long HOLDING_POLL_MILLIS = 5;
@@ -21,10 +23,12 @@ final class FollowerAppender extends GrpcLogAppender {
     /** Ratis would ask a follower that fetches a snapshot again and again, without a pause. */
     private static final long SNAPSHOT_POLL_MILLIS = 100;
 
-    private final NewVoterFirst order;
+    private final LeavingVoterLast order;
+    private final LostAcknowledgement acknowledgement;
     private final CommitNotice notice;
     private final AppendBackoff backoff;
     private volatile boolean awaitsSnapshot;
+    private boolean holding;
 
     FollowerAppender(
             RaftServer.Division server,
@@ -32,7 +36,9 @@ final class FollowerAppender extends GrpcLogAppender {
             FollowerInfo follower,
             ToLongFunction<RaftPeerId> matchIndexes) {
         super(server, leader, follower);
-        this.order = new NewVoterFirst(matchIndexes, System::nanoTime);
+        this.order = new LeavingVoterLast(peer ->
+                peer.equals(server.getId()) ? server.getRaftLog().getFlushIndex() : matchIndexes.applyAsLong(peer));
+        this.acknowledgement = new LostAcknowledgement(follower);
         this.notice = new CommitNotice(follower);
         this.backoff = new AppendBackoff(follower.getErrorState());
     }
@@ -42,7 +48,7 @@ final class FollowerAppender extends GrpcLogAppender {
         if (awaitsSnapshot) {
             return SNAPSHOT_POLL_MILLIS;
         }
-        return order.isHolding()
+        return holding
                 ? HOLDING_POLL_MILLIS
                 : Math.min(super.getWaitTimeMs(), notice.waitMillis(getRaftLog().getLastCommittedIndex()));
     }
@@ -59,13 +65,28 @@ final class FollowerAppender extends GrpcLogAppender {
     public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
             throws RaftLogIOException {
         backoff.observe(getFollower().getLastRpcResponseTime().elapsedTimeMs());
+        holding = false;
+        if (isSilent()) {
+            return shouldSendAppendEntries() ? super.newAppendEntriesRequest(callId, true) : null;
+        }
+        acknowledgement.recover(
+                getRaftLog().getNextIndex() - 1,
+                getRaftLog().getLastCommittedIndex(),
+                hasPendingDataRequests(),
+                System.nanoTime());
         AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
         if (request == null && notice.isDue(getRaftLog().getLastCommittedIndex())) {
             request = super.newAppendEntriesRequest(callId, true);
         }
         if (request != null) {
-            request = order.filter(request);
-            if (order.isHolding() && request.getEntriesCount() == 0) {
+            int entries = request.getEntriesCount();
+            request = order.filter(
+                    request,
+                    getServer().getRaftConf().getCurrentPeers().stream()
+                            .map(RaftPeer::getId)
+                            .toList());
+            holding = request.getEntriesCount() < entries;
+            if (holding && request.getEntriesCount() == 0) {
                 return null;
             }
             notice.sent(request);
@@ -75,8 +96,19 @@ final class FollowerAppender extends GrpcLogAppender {
 
     @Override
     public boolean shouldInstallSnapshot(boolean hasSnapshot) {
-        awaitsSnapshot = super.shouldInstallSnapshot(hasSnapshot) && !continuesSnapshot(getFollower());
+        awaitsSnapshot = !isSilent() && super.shouldInstallSnapshot(hasSnapshot) && !continuesSnapshot(getFollower());
         return awaitsSnapshot;
+    }
+
+    @Override
+    public boolean hasAppendEntries() {
+        return !isSilent() && super.hasAppendEntries();
+    }
+
+    /** Ratis begins a term as if each follower had been silent for one election timeout. */
+    private boolean isSilent() {
+        return getFollower().getLastRpcResponseTime().elapsedTimeMs()
+                > getServer().properties().maxRpcTimeoutMs() + AppendBackoff.OUTAGE_MILLIS;
     }
 
     private boolean continuesSnapshot(FollowerInfo follower) {

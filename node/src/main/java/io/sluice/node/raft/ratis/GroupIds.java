@@ -50,6 +50,11 @@ public final class GroupIds {
         return new TabletId((int) number);
     }
 
+    /** The tablet's number in a group id of any cluster. */
+    public static TabletId numberOf(RaftGroupId group) {
+        return new TabletId((int) group.getUuid().getLeastSignificantBits() & Integer.MAX_VALUE);
+    }
+
     /** The group with these voters. */
     public RaftGroup group(TabletId tablet, List<PeerId> voters, RaftPeers known) {
         return RaftGroup.valueOf(

@@ -177,9 +177,7 @@ public final class PeerConnections implements AutoCloseable {
 
                 private long matchIndex(RaftPeerId peer, RaftGroupId group) {
                     FollowerInfo follower = followers.get(RaftGroupMemberId.valueOf(peer, group));
-                    return follower == null
-                            ? Long.MAX_VALUE
-                            : follower.getMatchIndex(); // the leader itself is no follower
+                    return follower == null ? -1 : follower.getMatchIndex();
                 }
 
                 @Override

@@ -28,7 +28,7 @@ final class LogEvictionTest {
     private Path folder;
 
     @Test
-    void anEntryLeavesTheHeapOnceAllReplicasHaveItAndIsThenReadFromTheOpenFile() throws IOException {
+    void anEntryLeavesTheHeapWhileAReplicaIsDownAndIsReadFromTheOpenFileAtItsReturn() throws IOException {
         try (TestCluster cluster = new TestCluster(folder).startAll(LIMITS)) {
             cluster.proposeAnywhere();
             NodeId away = cluster.followers().get(0);
@@ -41,11 +41,14 @@ final class LogEvictionTest {
             for (NodeId node : cluster.hosts.keySet()) {
                 await().atMost(WITHIN).until(() -> cluster.appliedIndex(node) > index);
                 cached.put(node, new WeakReference<>(entry(cluster, node, index)));
-                new LogEviction().run(division(cluster, node), cluster.appliedIndex(node));
             }
-            assertThat(countCached(cluster, cached, index)).isEqualTo(2);
-
+            await().atMost(WITHIN).until(() -> countCached(cluster, cached, index) == 0);
             cluster.start(away, LIMITS);
+            await().atMost(WITHIN).until(() -> cluster.appliedIndex(away) > index);
+            // Reading an entry has cached its file again.
+            for (NodeId node : cluster.hosts.keySet()) {
+                cached.put(node, new WeakReference<>(entry(cluster, node, index)));
+            }
 
             // Collections come last: in a JVM with a full heap, their pauses keep the cluster from electing a leader.
             await().atMost(WITHIN).until(() -> countCached(cluster, cached, index) == 0);

@@ -6,13 +6,20 @@ import org.apache.ratis.server.raftlog.RaftLog;
 public final class CachedEntries {
     private CachedEntries() {}
 
-    /** Evicts a range, without its end. The entries must be on disk, where Ratis reads them if it needs them again. */
-    public static void evict(RaftLog raftLog, long from, long to) {
-        SegmentedRaftLog log = (SegmentedRaftLog) raftLog;
-        for (long index = from; index < to; index++) {
-            LogSegment file = log.getRaftLogCache().getSegment(index);
-            LogSegment.LogRecord record = file == null ? null : file.getLogRecord(index);
-            if (file != null && record != null) {
+    /**
+     * Evicts the entries up to an index. They must be on disk, where Ratis reads them if it needs them again. It then
+     * caches their whole file, so the cached entries of a file are always its last ones.
+     */
+    public static void evictThrough(RaftLog raftLog, long last) {
+        SegmentedRaftLogCache files = ((SegmentedRaftLog) raftLog).getRaftLogCache();
+        for (LogSegment file = files.getSegment(last);
+                file != null;
+                file = files.getSegment(file.getStartIndex() - 1)) {
+            for (long index = Math.min(last, file.getEndIndex()); index >= file.getStartIndex(); index--) {
+                LogSegment.LogRecord record = file.getLogRecord(index);
+                if (record == null || file.getEntryFromCache(record.getTermIndex()) == null) {
+                    break;
+                }
                 file.removeEntryCache(record.getTermIndex(), LogSegment.Op.REMOVE_CACHE);
             }
         }

@@ -1,0 +1,114 @@
+package io.sluice.node.raft.ratis;
+
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.util.LifeCycle;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets a running majority elect a leader during and after a change of voters. In Raft a replica votes by term and log
+ * alone, and the candidate counts by its own configuration. Ratis 3.3.0 also requires that the voter's configuration
+ * has both of them, which is not so if it missed a change, or is joining or leaving. This class casts those votes.
+ * Thread-safe.
+ */
+public final class Elections {
+    private static final Logger LOG = LoggerFactory.getLogger(Elections.class);
+
+    private final ElectionState state = new ElectionState();
+
+    /** Responds to a request that Ratis would refuse because of its configuration; empty to leave it to Ratis. */
+    public Optional<RequestVoteReplyProto> vote(RaftServer.Division replica, RequestVoteRequestProto request)
+            throws IOException {
+        RaftRpcRequestProto header = request.getServerRequest();
+        RaftPeerId candidate = RaftPeerId.valueOf(header.getRequestorId());
+        synchronized (replica) {
+            if (!isBarredByConfiguration(replica, candidate) || hasLeader(replica)) {
+                return Optional.empty();
+            }
+            boolean granted = request.getCandidateTerm() >= replica.getInfo().getCurrentTerm()
+                    && isUpToDate(TermIndex.valueOf(request.getCandidateLastEntry()), replica)
+                    && (request.getPreVote() || state.vote(replica, request.getCandidateTerm(), candidate));
+            if (granted && !request.getPreVote()) {
+                LOG.info("voted during a change of voters replica={} candidate={}", replica.getMemberId(), candidate);
+            }
+            return Optional.of(RequestVoteReplyProto.newBuilder()
+                    .setServerReply(RaftRpcReplyProto.newBuilder()
+                            .setRequestorId(header.getRequestorId())
+                            .setReplyId(header.getReplyId())
+                            .setRaftGroupId(header.getRaftGroupId())
+                            .setCallId(header.getCallId())
+                            .setSuccess(granted))
+                    .setTerm(replica.getInfo().getCurrentTerm())
+                    .build());
+        }
+    }
+
+    /** Lets a new voter become a candidate. Ratis waits for a leader to allow that, but it may have the longest log. */
+    public void startIfVoter(RaftServer.Division replica) throws IOException {
+        if (isWaiting(replica)) {
+            synchronized (replica) {
+                if (isWaiting(replica) && isVoter(replica, replica.getId())) {
+                    state.startElectionTimer(replica);
+                }
+            }
+        }
+    }
+
+    /** Whether the replica is open, and waits for a leader to make it a voter. */
+    public boolean isWaiting(RaftServer.Division replica) {
+        return state.isLoaded(replica) && replica.getInfo().getLifeCycleState() == LifeCycle.State.STARTING;
+    }
+
+    private boolean isBarredByConfiguration(RaftServer.Division replica, RaftPeerId candidate) {
+        return isWaiting(replica)
+                || (replica.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING
+                        && !(isVoter(replica, candidate) && isVoter(replica, replica.getId())));
+    }
+
+    /** A leader's lease relies on followers that cast no vote for one election timeout. */
+    private boolean hasLeader(RaftServer.Division replica) {
+        DivisionInfo info = replica.getInfo();
+        return info.isLeader()
+                || (info.isFollower()
+                        && info.getLeaderId() != null
+                        && !isWaiting(replica)
+                        && info.getRoleInfoProto()
+                                        .getFollowerInfo()
+                                        .getLeaderInfo()
+                                        .getLastRpcElapsedTimeMs()
+                                < replica.properties().minRpcTimeoutMs());
+    }
+
+    /**
+     * An empty replica votes only if it is a founder. Any other may succeed one that was deleted here, and a candidate
+     * of that time would count its vote. It begins with a snapshot, which is newer than that deletion.
+     */
+    private static boolean isUpToDate(TermIndex candidate, RaftServer.Division replica) {
+        return Stream.concat(
+                        Stream.ofNullable(replica.getRaftLog().getLastEntryTermIndex()),
+                        Stream.ofNullable(replica.getStateMachine().getLatestSnapshot())
+                                .map(SnapshotInfo::getTermIndex))
+                .max(Comparator.naturalOrder())
+                // The state machine reports an installed snapshot later than the log does.
+                .map(own -> candidate.compareTo(own) >= 0
+                        && candidate.getIndex() >= replica.getRaftLog().getLastCommittedIndex())
+                .orElseGet(() -> replica.getRaftConf().getLogEntryIndex() < 0 && isVoter(replica, replica.getId()));
+    }
+
+    private static boolean isVoter(RaftServer.Division replica, RaftPeerId peer) {
+        return replica.getRaftConf().getCurrentPeers().stream()
+                .anyMatch(voter -> voter.getId().equals(peer));
+    }
+}

@@ -1,0 +1,57 @@
+package io.sluice.node.raft.ratis;
+
+import java.util.Optional;
+import java.util.function.Function;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+
+/** Corrects two kinds of response of Ratis 3.3.0 before they leave this node. */
+public final class ResponseFilter<Q, R> extends SimpleForwardingServerCall<Q, R> {
+    private final Function<RaftGroupId, Optional<RaftServer.Division>> replicas;
+
+    public ResponseFilter(ServerCall<Q, R> call, Function<RaftGroupId, Optional<RaftServer.Division>> replicas) {
+        super(call);
+        this.replicas = replicas;
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // each copy has the type of the message
+    public void sendMessage(R message) {
+        if (message instanceof AppendEntriesReplyProto append && isPremature(append)) {
+            super.sendMessage((R)
+                    append.toBuilder().setMatchIndex(RaftLog.INVALID_LOG_INDEX).build());
+        } else if (message instanceof RequestVoteReplyProto vote && isFromEmptyFounder(vote)) {
+            super.sendMessage((R) vote.toBuilder().clearLastEntry().build());
+        } else {
+            super.sendMessage(message);
+        }
+    }
+
+    /** Ratis acknowledges a repeated entry at once, even if its first copy still waits for the fsync. */
+    private boolean isPremature(AppendEntriesReplyProto append) {
+        return append.getMatchIndex() >= 0
+                && replica(append.getServerReply())
+                        .filter(replica -> replica.getRaftLog().getFlushIndex() >= append.getMatchIndex())
+                        .isEmpty();
+    }
+
+    /**
+     * Candidates ignore a vote that shows an empty log, in case its disk was wiped. Here a wiped disk never votes, so
+     * this is a founder that has been away since before the first entry.
+     */
+    private boolean isFromEmptyFounder(RequestVoteReplyProto vote) {
+        return replica(vote.getServerReply())
+                .filter(replica -> replica.getRaftConf().getLogEntryIndex() < 0)
+                .isPresent();
+    }
+
+    private Optional<RaftServer.Division> replica(RaftRpcReplyProto header) {
+        return replicas.apply(RaftGroupId.valueOf(header.getRaftGroupId().getId()));
+    }
+}
