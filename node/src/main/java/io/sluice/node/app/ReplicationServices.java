@@ -120,8 +120,6 @@ final class ReplicationServices {
     /** As often as the statuses arrive that tell of new members. */
     private static final long DISCOVERY_MILLIS = 500;
 
-    private static final long REPAIR_MILLIS = 500;
-
     private final NodeConfig config;
     private final Members members;
     private final FormerMembers formerMembers;
@@ -245,10 +243,11 @@ final class ReplicationServices {
         catalogLater.complete(catalog);
         tabletsLater.complete(host);
         joinCatalog(formation, host, members);
+        repair.start(host, reachability, shutdown);
         ReplicaDigests digests = new ReplicaDigests((tablet, wanted) -> digest(host, tablet, wanted));
         shutdown.add("replica-digests", digests::close);
         SpareTablets spares = new SpareTablets(leadership);
-        peers.join(host, spares, host.copies()::withCheckpoint, segments, repair, digests);
+        peers.join(host, spares, host.copies(), segments, repair, digests);
         Router router = new TabletRouter(members, host, spares, links, catalog, reachability, timer);
         routerLater.complete(router);
 
@@ -284,9 +283,7 @@ final class ReplicationServices {
                         meters,
                         cause -> fatal.broken("replication failed", cause)));
         shutdown.add("raft", host::close);
-        PeriodicTasks tasks = new PeriodicTasks(LOG);
-        shutdown.add("segment-repair", tasks::close);
-        tasks.every(REPAIR_MILLIS, "segment-repair", () -> repair.round(host.copies()));
+
         return host;
     }
 
@@ -461,7 +458,7 @@ final class ReplicationServices {
             host.create(TabletId.CATALOG, members.peer().incarnation().isEmpty() ? members.voters() : List.of())
                     .join();
             formation.noteJoined();
-        } else if (!host.held().contains(TabletId.CATALOG)) {
+        } else if (!host.lifecycle().exists(TabletId.CATALOG)) {
             throw new StartException(
                     ExitCode.UNAVAILABLE, "this node has lost its replica of the catalog: " + LostData.REMEDY, null);
         }

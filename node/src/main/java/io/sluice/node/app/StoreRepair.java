@@ -1,8 +1,11 @@
 package io.sluice.node.app;
 
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.node.cluster.peer.PeerReplicas;
+import io.sluice.node.cluster.peer.Reachability;
+import io.sluice.node.cluster.replica.DamagedReplicas;
 import io.sluice.node.cluster.replica.Repairs;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamQuery;
@@ -10,6 +13,7 @@ import io.sluice.node.command.StreamReply;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.RaftHost;
 import io.sluice.node.raft.ReplicaCopies;
 import io.sluice.node.state.Keys;
 import io.sluice.node.storage.RocksStore;
@@ -37,6 +41,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StoreRepair implements Repairs {
     private static final Logger LOG = LoggerFactory.getLogger(StoreRepair.class);
+    private static final long ROUND_MILLIS = 500;
     private static final int HELD_BYTES_MAX = 4 << 20;
 
     private static final long REBUILD_PAUSE_SECONDS = 10;
@@ -67,7 +72,27 @@ final class StoreRepair implements Repairs {
         stores.remove(store);
     }
 
-    void round(ReplicaCopies copies) {
+    /** Starts the scrubs and repairs, on threads of their own because a copy may take hours. */
+    void start(RaftHost host, Reachability reachability, ShutdownSequence shutdown) {
+        PeriodicTasks tasks = new PeriodicTasks(LOG);
+        shutdown.add("repair", tasks::close);
+        tasks.every(ROUND_MILLIS, "scrub", () -> round(host.copies()));
+        tasks.every(
+                ROUND_MILLIS,
+                "damaged-replicas",
+                new DamagedReplicas(
+                        host,
+                        peers.links(),
+                        reachability,
+                        done -> rebuildCounter(done ? "repaired" : "failed").increment())::round);
+        Gauge.builder(
+                        "sluice.replicas.damaged",
+                        () -> host.lifecycle().damaged().size())
+                .description("replicas that are closed until they are copied from another node")
+                .register(meters);
+    }
+
+    private void round(ReplicaCopies copies) {
         stores.forEach((store, tablet) -> {
             if (!rebuilding.contains(tablet)) {
                 store.scrubRocksFiles(System.nanoTime())
@@ -128,7 +153,7 @@ final class StoreRepair implements Repairs {
     private Counter rebuildCounter(String outcome) {
         return Counter.builder("sluice.replica.rebuilds")
                 .tag("outcome", outcome)
-                .description("replicas that were copied from another node because a file of RocksDB was damaged")
+                .description("replicas that were copied from another node because a file was damaged")
                 .register(meters);
     }
 

@@ -10,7 +10,6 @@ import io.sluice.node.cluster.peer.PeerContexts;
 import io.sluice.node.cluster.peer.Reachability;
 import io.sluice.node.cluster.replica.CheckpointSender;
 import io.sluice.node.cluster.replica.CheckpointTransfers;
-import io.sluice.node.cluster.replica.Checkpoints;
 import io.sluice.node.cluster.replica.Repairs;
 import io.sluice.node.cluster.replica.ReplicaDigests;
 import io.sluice.node.cluster.routing.ForwardedCalls;
@@ -20,6 +19,7 @@ import io.sluice.node.model.Format;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.Membership;
+import io.sluice.node.raft.ReplicaCopies;
 import io.sluice.node.raft.api.PeerTls;
 import io.sluice.node.raft.api.Tablets;
 import io.sluice.node.state.Keys;
@@ -60,6 +60,7 @@ public final class PeerServer implements AutoCloseable {
     private final PeerService service;
     private final Server server;
     private final CheckpointTransfers checkpointTransfers = new CheckpointTransfers();
+    private final CheckpointTransfers throttledTransfers = new CheckpointTransfers();
     private volatile @Nullable Tablets replicas;
 
     /**
@@ -102,7 +103,7 @@ public final class PeerServer implements AutoCloseable {
     public void join(
             Tablets tablets,
             LocalTablets local,
-            Checkpoints checkpoints,
+            ReplicaCopies copies,
             SegmentTransfer segments,
             Repairs repairs,
             ReplicaDigests digests) {
@@ -110,6 +111,11 @@ public final class PeerServer implements AutoCloseable {
             @Override
             public StreamObserver<ForwardRequest> forward(ServerCallStreamObserver<ForwardResponse> responses) {
                 return new ForwardedCalls(local, responses);
+            }
+
+            @Override
+            public ReplicaCopies copies() {
+                return copies;
             }
 
             @Override
@@ -137,10 +143,11 @@ public final class PeerServer implements AutoCloseable {
                         throw e;
                     }
                 };
-                checkpointTransfers.ship(
+                CheckpointTransfers transfers = request.getThrottled() ? throttledTransfers : checkpointTransfers;
+                transfers.ship(
                         tablet,
                         responses,
-                        checkpoints,
+                        copies::withCheckpoint,
                         new CheckpointSender.Request(
                                 members.peer().toString(),
                                 Set.copyOf(request.getDownloadedList()),
@@ -198,6 +205,7 @@ public final class PeerServer implements AutoCloseable {
     @Override
     public void close() {
         checkpointTransfers.close();
+        throttledTransfers.close();
         server.shutdown();
         try {
             if (!server.awaitTermination(1, TimeUnit.SECONDS)) {

@@ -14,6 +14,7 @@ import io.sluice.node.command.codec.QueryCodec;
 import io.sluice.node.command.codec.ReplyCodec;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.ReplicaCopies;
 import io.sluice.node.raft.api.Tablets;
 import io.sluice.peer.v1.DigestReplicaRequest;
 import io.sluice.peer.v1.DigestReplicaResponse;
@@ -26,10 +27,13 @@ import io.sluice.peer.v1.ForwardResponse;
 import io.sluice.peer.v1.PeerServiceGrpc;
 import io.sluice.peer.v1.QueryReplicaRequest;
 import io.sluice.peer.v1.QueryReplicaResponse;
+import io.sluice.peer.v1.ReadConfigurationRequest;
+import io.sluice.peer.v1.ReadConfigurationResponse;
 import io.sluice.peer.v1.StatusRequest;
 import io.sluice.peer.v1.StatusResponse;
 import io.sluice.peer.v1.TransferLeadRequest;
 import io.sluice.peer.v1.TransferLeadResponse;
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -50,6 +54,11 @@ final class PeerService extends PeerServiceGrpc.PeerServiceImplBase {
         Joined NOT_YET = new Joined() {
             @Override
             public StreamObserver<ForwardRequest> forward(ServerCallStreamObserver<ForwardResponse> responses) {
+                throw notYet();
+            }
+
+            @Override
+            public ReplicaCopies copies() {
                 throw notYet();
             }
 
@@ -81,6 +90,8 @@ final class PeerService extends PeerServiceGrpc.PeerServiceImplBase {
 
         /** The replicas of this node. */
         Tablets tablets();
+
+        ReplicaCopies copies();
 
         /** Sends a checkpoint without blocking the caller. */
         void sendCheckpoint(
@@ -173,5 +184,19 @@ final class PeerService extends PeerServiceGrpc.PeerServiceImplBase {
                 .setReply(UnsafeByteOperations.unsafeWrap(ReplyCodec.encode(reply)))
                 .build());
         responses.onCompleted();
+    }
+
+    @Override
+    public void readConfiguration(
+            ReadConfigurationRequest request, StreamObserver<ReadConfigurationResponse> responses) {
+        try {
+            byte[] entry = joined.copies().configuration(new TabletId(request.getTablet()));
+            responses.onNext(ReadConfigurationResponse.newBuilder()
+                    .setEntry(UnsafeByteOperations.unsafeWrap(entry))
+                    .build());
+            responses.onCompleted();
+        } catch (IOException e) {
+            responses.onError(Status.UNAVAILABLE.withDescription(e.toString()).asRuntimeException());
+        }
     }
 }

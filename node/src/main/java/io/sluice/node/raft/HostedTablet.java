@@ -51,6 +51,7 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
     private final TabletId tablet;
     private final RaftGroupId group;
     private final RaftParts parts;
+    private final ReplicaFailures failures;
     private final LogSubmit submit;
     private final CallbackThread channel;
     private final ScanExecutor scans;
@@ -81,7 +82,8 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
             FreeSpace space) {
         this.tablet = tablet;
         this.group = group;
-        this.parts = parts;
+        this.failures = new ReplicaFailures(tablet, config, parts.fatal());
+        this.parts = parts.withFatal(failures);
         this.submit = submit;
         this.channel = callbacks;
         this.scans = scans;
@@ -90,11 +92,11 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
         this.clock = new LogClock(parts.clockMillis(), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         this.machine = parts.machines().apply(tablet);
         this.store = new ReplicaStore(tablet, parts.stores());
-        this.installer = new Installer(tablet, parts, fetching);
+        this.installer = new Installer(tablet, this.parts, fetching);
         this.retention = new LogRetention(config.limits(), space::isLow);
         this.notifier = new TabletNotifier(tablet, parts.listener(), callbacks);
-        this.stateMachine = new TabletStateMachine(
-                tablet, machine, store, clock, installer, retention, notifier, parts.fatal(), this);
+        this.stateMachine =
+                new TabletStateMachine(tablet, machine, store, clock, installer, retention, notifier, failures, this);
         this.meters = new TabletMeters(parts.meters(), config.node(), tablet);
         this.proposer = new Proposer(this, config.limits(), clock, callbacks, meters);
         this.voters = new Voters(stateMachine, config, submit);
@@ -153,12 +155,16 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
 
     boolean isClosed() {
         RaftServer.Division division = stateMachine.division();
-        return retired
+        return isRetired()
                 || (division != null && division.getInfo().getLifeCycleState().isClosingOrClosed());
     }
 
     boolean isRetired() {
-        return retired;
+        return retired || failures.isDamaged();
+    }
+
+    ReplicaFailures failures() {
+        return failures;
     }
 
     List<NodeId> votingNodes() {
@@ -264,17 +270,22 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
         return guarded(() -> store.readIfOpen(view -> machine.query(view, query, clock.millis())));
     }
 
-    private Optional<Reply> guarded(Supplier<Optional<Reply>> asking) {
+    private <R> Optional<R> guarded(Supplier<Optional<R>> asking) {
         try {
-            return asking.get();
+            // The rows of a damaged replica no longer follow its log.
+            return asking.get().filter(answer -> !failures.isDamaged());
         } catch (RuntimeException e) {
-            parts.fatal().accept(new IllegalStateException("tablet " + tablet + ": cannot answer a query", e));
+            failures.accept(new IllegalStateException("tablet " + tablet + ": cannot answer a query", e));
+            if (failures.isDamaged()) {
+                return Optional.empty();
+            }
             throw ProposeFailure.unknown("the query failed");
         }
     }
 
     boolean answered(RequestId requestId) {
-        return store.readIfOpen(view -> machine.answered(requestId)).orElse(false);
+        return guarded(() -> store.readIfOpen(view -> machine.answered(requestId)))
+                .orElse(false);
     }
 
     /** Current log time, epoch milliseconds: the stamp that an entry would get now. */
@@ -284,11 +295,11 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
 
     List<Effect> hints() {
         List<Effect> hints = new ArrayList<>();
-        store.readIfOpen(view -> {
-            machine.hints(view, clock.millis(), hints::add);
-            return true;
-        });
-        return hints;
+        return guarded(() -> store.readIfOpen(view -> {
+                    machine.hints(view, clock.millis(), hints::add);
+                    return hints;
+                }))
+                .orElse(List.of());
     }
 
     Optional<NodeId> leader() {

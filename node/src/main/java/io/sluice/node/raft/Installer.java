@@ -9,6 +9,7 @@ import io.sluice.node.raft.api.CheckpointSource;
 import io.sluice.node.raft.api.LogPosition;
 import io.sluice.node.raft.api.RaftParts;
 import io.sluice.node.raft.api.TabletStore;
+import io.sluice.node.storage.file.StoreFailure;
 import io.sluice.node.storage.file.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -98,6 +99,7 @@ final class Installer {
         } catch (IOException e) {
             throw new CompletionException(e);
         } catch (RuntimeException e) {
+
             // Every further checkpoint would have that format, too.
             LaterFormatException.in(e)
                     .ifPresent(later -> parts.fatal()
@@ -239,10 +241,22 @@ final class Installer {
         Path directory = opened().newOutgoing(outgoing.incrementAndGet());
         try {
             LogPosition atLeast = applied.get();
-            replicaStore.checkpoint(directory);
+            checkpoint(replicaStore, directory);
             return use.use(directory, atLeast);
         } finally {
             StoreFiles.delete(directory);
+        }
+    }
+
+    /** A fetch begins with a checkpoint of the replica's own rows, so their damage would fail every fetch. */
+    private void checkpoint(ReplicaStore replicaStore, Path directory) throws IOException {
+        try {
+            replicaStore.checkpoint(directory);
+        } catch (StoreFailure e) {
+            if (StoreFailure.isDamage(e)) {
+                parts.fatal().accept(e);
+            }
+            throw e;
         }
     }
 

@@ -28,14 +28,17 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -72,8 +75,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
     private final GroupIds groups;
     private final LogSubmit submit = new LogSubmit(ClientId.randomId(), new AtomicLong());
     private final List<CallbackThread> callbackses;
-    /** Fetches checkpoints. Ratis requests one per replica at a time, so at most one task per tablet is queued. */
-    private final ExecutorService fetching = Executors.newSingleThreadExecutor(task -> daemon("raft-fetch", task));
+    private final FetchThreads fetching = new FetchThreads();
 
     /**
      * Flushes rows. A {@link SnapshotScheduler} starts no flush before its previous one has ended, so at most one task
@@ -95,7 +97,12 @@ public final class RaftHost implements Tablets, AutoCloseable {
     private final ReplicaLifecycle lifecycle;
     private final PlacedVoters placedVoters;
 
-    private RaftHost(RaftConfig config, RaftParts parts, PlacedVoters placedVoters) throws IOException {
+    private RaftHost(
+            RaftConfig config,
+            RaftParts parts,
+            PlacedVoters placedVoters,
+            Map<TabletId, ReplicaFailures.Damage> damaged)
+            throws IOException {
         this.placedVoters = placedVoters;
         this.config = config;
         this.parts = parts;
@@ -118,7 +125,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setStateMachineRegistry(this::newStateMachine)
                 .build();
-        this.lifecycle = new ReplicaLifecycle(config, server, submit, hosted, creating);
+        this.lifecycle = new ReplicaLifecycle(config, server, submit, hosted, creating, damaged);
         this.watchdog = new ReplicaWatchdog(
                 server,
                 hosted.values(),
@@ -133,7 +140,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
     /**
      * Starts the server and all replicas found on disk.
      *
-     * @throws IOException if the port is in use or a replica is damaged; the message says which
+     * @throws IOException if the port is in use or a single node's replica is damaged; the message says which
      */
     public static RaftHost start(RaftConfig config, RaftParts parts) throws IOException {
         RatisReplacements.requireLoadedBy(RaftServer.class.getClassLoader());
@@ -141,17 +148,34 @@ public final class RaftHost implements Tablets, AutoCloseable {
         checkPort(config);
         PlacedVoters placedVoters = new PlacedVoters(config.directory());
         ReplicaFolders.repairAll(config, placedVoters);
-        RaftHost host = new RaftHost(config, parts, placedVoters);
+        return start(config, parts, placedVoters, new TreeMap<>());
+    }
+
+    /** Ratis starts all replicas or none, so after a failure this starts again without the damaged ones. */
+    private static RaftHost start(
+            RaftConfig config,
+            RaftParts parts,
+            PlacedVoters placedVoters,
+            Map<TabletId, ReplicaFailures.Damage> damaged)
+            throws IOException {
+        RaftHost host = new RaftHost(config, parts, placedVoters, damaged);
         RatisMeters.inUse().attach(parts.meters());
         try {
             NameResolverRegistry.getDefaultRegistry().register(host.resolver);
             host.peersChanged();
             host.server.start();
             host.space.check();
-            host.watchdog.start(() -> host.lifecycle.reopenClosed(host::mayLoseVote));
+            host.watchdog.start(() -> {
+                host.lifecycle.closeDamaged();
+                host.lifecycle.reopenClosed(host::mayLoseVote);
+            });
             return host;
         } catch (IOException | RuntimeException e) {
             host.close();
+            Map<TabletId, ReplicaFailures.Damage> found = host.lifecycle.setAsideAfterFailedStart();
+            if (found.size() > damaged.size()) {
+                return start(config, parts, placedVoters, found);
+            }
             throw new IOException("cannot start the replicas: " + root(e).getMessage(), e);
         }
     }
@@ -267,6 +291,10 @@ public final class RaftHost implements Tablets, AutoCloseable {
         return lifecycle;
     }
 
+    public ReplicaReplacement replacement() {
+        return new ReplicaReplacement(config, parts, lifecycle);
+    }
+
     public PlacedVoters placedVoters() {
         return placedVoters;
     }
@@ -343,7 +371,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
         NameResolverRegistry.getDefaultRegistry().deregister(resolver);
         hosted.values().forEach(HostedTablet::close);
         callbackses.forEach(CallbackThread::close);
-        fetching.shutdownNow();
+        fetching.close();
         flushing.shutdownNow();
         RatisMeters.inUse().detach(parts.meters());
     }
@@ -394,13 +422,19 @@ public final class RaftHost implements Tablets, AutoCloseable {
     private StateMachine newStateMachine(RaftGroupId group) {
         TabletId tablet = groups.tabletOf(group);
         CallbackThread callbacks = callbackses.get(tablet.value() % callbackses.size());
-        HostedTablet made = new HostedTablet(tablet, group, config, parts, submit, callbacks, fetching, scans, space);
+        Executor fetches = fetching.of(
+                tablet,
+                () -> placedVoters
+                        .find(tablet)
+                        .filter(voters -> !voters.contains(config.peers().get().self()))
+                        .isPresent());
+        HostedTablet made = new HostedTablet(tablet, group, config, parts, submit, callbacks, fetches, scans, space);
         hosted.put(tablet, made);
         return made.stateMachine();
     }
 
     private SnapshotScheduler newDuty(HostedTablet of) {
-        return new SnapshotScheduler(of, config, parts, submit, flushing, System.nanoTime());
+        return new SnapshotScheduler(of, config, parts.withFatal(of.failures()), submit, flushing, System.nanoTime());
     }
 
     private <T> CompletableFuture<T> notHeld(TabletId tablet) {

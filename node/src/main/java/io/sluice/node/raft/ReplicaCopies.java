@@ -5,8 +5,10 @@ import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.api.CheckpointSource;
 import io.sluice.node.raft.api.CopyReader;
 import io.sluice.node.raft.log.LoggedEntry;
+import io.sluice.node.raft.ratis.VotersRecord;
 import io.sluice.node.storage.file.StoreFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +25,7 @@ import org.apache.ratis.server.RaftServer;
  */
 public final class ReplicaCopies {
     /** Checkpoints served to followers at the same time; each keeps old files on disk. */
-    private static final int CHECKPOINTS_MAX = 2;
+    private static final int CHECKPOINTS_MAX = 4;
 
     private static final int READ_BYTES = 1 << 20;
     private static final int READ_ENTRIES_MAX = 10_000;
@@ -101,6 +103,19 @@ public final class ReplicaCopies {
             bytes += entry.getSerializedSize();
         }
         return Optional.of(entries);
+    }
+
+    /** The last configuration that a replica has applied, as Ratis stores it. */
+    public byte[] configuration(TabletId tablet) throws IOException {
+        RaftServer.Division division = find(tablet).stateMachine().division();
+        if (division == null) {
+            throw new IOException("the replica of " + tablet + " is not running");
+        }
+        return Files.readAllBytes(division.getRaftStorage()
+                .getStorageDir()
+                .getCurrentDir()
+                .toPath()
+                .resolve(VotersRecord.FILE));
     }
 
     /** Replaces the rows of a replica with a copy of another node's while it serves. Does not block. */

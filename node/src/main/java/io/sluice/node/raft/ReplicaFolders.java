@@ -1,5 +1,6 @@
 package io.sluice.node.raft;
 
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.api.RaftConfig;
@@ -32,6 +33,11 @@ final class ReplicaFolders {
     /** Repairs all replicas of a node. Must be called before the RaftServer starts. */
     static void repairAll(RaftConfig config, PlacedVoters placed) throws IOException {
         StoreFiles.delete(trash(config));
+        // Each start tries a damaged replica again: it may be the last one, or an operator has mended it.
+        for (int number = 0; number < Limits.TABLETS_MAX; number++) {
+            bringBack(config, new TabletId(number));
+            StoreFiles.delete(replacement(config, new TabletId(number)));
+        }
         GroupIds groups = new GroupIds(config.clusterId());
         RaftPeers peers = config.peers().get();
         List<Path> folders;
@@ -54,6 +60,33 @@ final class ReplicaFolders {
         }
     }
 
+    /** Hides a closed replica from Ratis. Its files stay until a copy has replaced them. */
+    static void setAside(RaftConfig config, TabletId tablet) throws IOException {
+        move(folder(config, tablet), damaged(config, tablet));
+    }
+
+    /** Undoes {@link #setAside}, unless the replica has been replaced. */
+    static void bringBack(RaftConfig config, TabletId tablet) throws IOException {
+        if (Files.exists(damaged(config, tablet)) && !Files.exists(folder(config, tablet))) {
+            move(damaged(config, tablet), folder(config, tablet));
+        }
+        StoreFiles.delete(damaged(config, tablet));
+    }
+
+    static void move(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        SmallFile.syncFolderOf(to);
+    }
+
+    static Path damaged(RaftConfig config, TabletId tablet) {
+        return config.directory().resolve(tablet + ".damaged");
+    }
+
+    /** Where the copy that replaces a damaged replica is put together. */
+    static Path replacement(RaftConfig config, TabletId tablet) {
+        return config.directory().resolve(tablet + ".replacement");
+    }
+
     /** Fsyncs the folder of a new replica, so that a replica recorded in the catalog survives a power failure. */
     static void sync(RaftConfig config, TabletId tablet) throws IOException {
         Path folder = folder(config, tablet);
@@ -64,6 +97,8 @@ final class ReplicaFolders {
 
     /** Deletes a closed replica but for its term and vote, without which the next one would follow a deposed leader. */
     static void delete(RaftConfig config, TabletId tablet) throws IOException {
+        bringBack(config, tablet);
+        StoreFiles.delete(replacement(config, tablet));
         Path vote = folder(config, tablet).resolve(LOG).resolve(VoteRecord.FILE);
         if (Files.exists(vote)) {
             VoteRecord.repair(folder(config, tablet).resolve(LOG));

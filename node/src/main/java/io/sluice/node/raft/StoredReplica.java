@@ -4,16 +4,14 @@ import io.sluice.node.model.Limits;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.api.LogPosition;
 import io.sluice.node.raft.log.LoggedEntry;
+import io.sluice.node.raft.log.StoredLog;
 import io.sluice.node.raft.ratis.GroupIds;
 import io.sluice.node.raft.ratis.RaftSettings;
 import io.sluice.node.raft.ratis.VoteRecord;
-import io.sluice.node.storage.file.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
@@ -55,12 +53,7 @@ public final class StoredReplica {
 
     /** Reads all entries in order, committed or not. */
     public void readLog(Consumer<LoggedEntry> consumer) throws IOException {
-        List<LogSegmentPath> segments = StoreFiles.list(log()).stream()
-                .map(LogSegmentPath::matchLogSegment)
-                .filter(Objects::nonNull)
-                .sorted(Comparator.comparing(LogSegmentPath::getStartEnd))
-                .toList();
-        for (LogSegmentPath segment : segments) {
+        for (LogSegmentPath segment : new StoredLog(log()).files()) {
             LogSegment.readSegmentFile(
                     segment.getPath().toFile(),
                     segment.getStartEnd(),

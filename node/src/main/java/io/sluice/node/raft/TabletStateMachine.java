@@ -7,6 +7,7 @@ import io.sluice.node.machine.ApplyResult;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.model.LaterFormatException;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.api.DamagedLogException;
 import io.sluice.node.raft.api.LogPosition;
 import io.sluice.node.raft.log.EntrySlice;
 import io.sluice.node.raft.log.LogFile;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -49,7 +49,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Connects a tablet's {@link Machine} to Ratis. Entries are applied one by one on Ratis's updater thread, and are
  * applied when the call returns; replies are sent on the tablet's callback thread. Every exception here is fatal,
- * because Ratis itself would continue with a replica that no longer applies entries.
+ * because Ratis itself would continue with a replica that no longer applies entries. A damaged replica drops its entries
+ * and throws nothing until it is closed, because Ratis cannot close one whose updater throws meanwhile.
  */
 public final class TabletStateMachine extends BaseStateMachine {
     private final TabletId tablet;
@@ -59,7 +60,7 @@ public final class TabletStateMachine extends BaseStateMachine {
     private final Installer installer;
     private final LogRetention retention;
     private final TabletNotifier notifier;
-    private final Consumer<Throwable> fatal;
+    private final ReplicaFailures failures;
     private final Hooks hooks;
 
     /** Position up to which the rows are on disk, as reported to Ratis. Read on every append and vote. */
@@ -83,7 +84,7 @@ public final class TabletStateMachine extends BaseStateMachine {
             Installer installer,
             LogRetention retention,
             TabletNotifier notifier,
-            Consumer<Throwable> fatal,
+            ReplicaFailures failures,
             Hooks hooks) {
         this.tablet = tablet;
         this.machine = machine;
@@ -92,7 +93,7 @@ public final class TabletStateMachine extends BaseStateMachine {
         this.installer = installer;
         this.retention = retention;
         this.notifier = notifier;
-        this.fatal = fatal;
+        this.failures = failures;
         this.hooks = hooks;
     }
 
@@ -108,6 +109,16 @@ public final class TabletStateMachine extends BaseStateMachine {
     @Override
     public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage storage) throws IOException {
         super.initialize(server, groupId, storage);
+        try {
+            open(storage);
+        } catch (IOException | RuntimeException e) {
+            failures.recordDamage(e);
+            store.close();
+            throw e;
+        }
+    }
+
+    private void open(RaftStorage storage) throws IOException {
         getLifeCycle().startAndTransition(() -> {
             StateDirectory folder = installer.openFolder(
                     storage.getStorageDir().getRoot().toPath().resolve("state"));
@@ -151,6 +162,10 @@ public final class TabletStateMachine extends BaseStateMachine {
 
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+        if (failures.isDamaged()) {
+            throttle.release();
+            return CompletableFuture.completedFuture(Message.EMPTY);
+        }
         LogEntryProto log = transaction.getLogEntry();
         try {
             ByteString data = log.getStateMachineLogEntry().getLogData();
@@ -168,10 +183,10 @@ public final class TabletStateMachine extends BaseStateMachine {
             }
             appliedBytes.addAndGet(data.size());
             throttle.applied(log.getIndex());
-            return CompletableFuture.completedFuture(Message.EMPTY);
         } catch (Throwable thrown) {
-            throw stop("cannot apply entry " + log.getTerm() + ":" + log.getIndex(), thrown);
+            fail("cannot apply entry " + log.getTerm() + ":" + log.getIndex(), thrown);
         }
+        return CompletableFuture.completedFuture(Message.EMPTY);
     }
 
     private static Entry decode(ByteString data) throws IOException {
@@ -205,6 +220,9 @@ public final class TabletStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
+        if (failures.isDamaged()) {
+            return;
+        }
         try {
             store.write(Optional.empty(), tx -> {
                 machine.skip(tx, term, index);
@@ -214,7 +232,7 @@ public final class TabletStateMachine extends BaseStateMachine {
             updateLastAppliedTermIndex(term, index);
             throttle.applied(index);
         } catch (Throwable thrown) {
-            throw stop("cannot skip entry " + term + ":" + index, thrown);
+            fail("cannot skip entry " + term + ":" + index, thrown);
         }
     }
 
@@ -222,7 +240,7 @@ public final class TabletStateMachine extends BaseStateMachine {
     @Override
     public CompletableFuture<Void> flush(long index) {
         RaftServer.Division division = division();
-        return division == null
+        return division == null || failures.isDamaged()
                 ? CompletableFuture.completedFuture(null)
                 : throttle.awaitApplied(division.getRaftLog().getLastCommittedIndex(), this::appliedIndex);
     }
@@ -252,10 +270,10 @@ public final class TabletStateMachine extends BaseStateMachine {
             if (division != null && log != null) {
                 LogPurge.afterFlush(division, log, retention, flushed.index());
             }
-            return RaftLog.INVALID_LOG_INDEX;
         } catch (Throwable thrown) {
-            throw stop("cannot flush", thrown);
+            fail("cannot flush", thrown);
         }
+        return RaftLog.INVALID_LOG_INDEX;
     }
 
     /** Flushes on the caller's thread so that {@link #takeSnapshot} need not; false if the store is closed. */
@@ -333,7 +351,7 @@ public final class TabletStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
-        throw stop("the log cannot be written", cause);
+        fail(cause instanceof DamagedLogException ? "the log cannot be read" : "the log cannot be written", cause);
     }
 
     @Override
@@ -384,12 +402,20 @@ public final class TabletStateMachine extends BaseStateMachine {
         return appliedBytes.get();
     }
 
+    private void fail(String what, Throwable cause) {
+        IllegalStateException stop = stop(what, cause);
+        if (!failures.isDamaged()) {
+            throw stop;
+        }
+        throttle.release();
+    }
+
     private IllegalStateException stop(String what, Throwable cause) {
         String why = LaterFormatException.in(cause)
                 .map(later -> ": " + later.getMessage())
                 .orElse("");
         IllegalStateException stop = new IllegalStateException("tablet " + tablet + ": " + what + why, cause);
-        fatal.accept(stop);
+        failures.accept(stop);
         return stop;
     }
 

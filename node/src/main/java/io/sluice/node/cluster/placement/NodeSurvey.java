@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** Turns statuses into what the planner sees, and tracks for how long each member has been silent. Thread-safe. */
@@ -22,12 +23,14 @@ public final class NodeSurvey {
 
     private final Members members;
     private final Duration repairAfter;
+    private final CrashLoops crashLoops;
     private final LongSupplier nanoClock;
     private final Map<PeerId, Long> silentSinceNanos = new ConcurrentHashMap<>();
 
     public NodeSurvey(Members members, Duration repairAfter, LongSupplier nanoClock) {
         this.members = members;
         this.repairAfter = repairAfter;
+        this.crashLoops = new CrashLoops(repairAfter);
         this.nanoClock = nanoClock;
     }
 
@@ -57,11 +60,19 @@ public final class NodeSurvey {
         PeerId peer = member.peer();
         boolean leaving = member.state().isOutgoing();
         StatusResponse status = statuses.get(member.node());
+        long nowNanos = nanoClock.getAsLong();
+        long nowMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos);
+        if (status != null) {
+            crashLoops.observe(member.node(), status.getUptimeMillis(), nowMillis);
+        }
+        if (!drained && crashLoops.isLooping(member.node(), nowMillis)) {
+            return NodeView.absent(peer, NodeView.Health.DEAD, leaving);
+        }
         if (status != null && status.getReplicasCount() > 0 && Statuses.isRunning(peer, statuses)) {
             silentSinceNanos.remove(peer);
             return NodeView.running(peer, leaving, status);
         }
-        long nowNanos = nanoClock.getAsLong();
+
         long silentNanos = nowNanos - silentSinceNanos.computeIfAbsent(peer, any -> nowNanos);
         boolean dead = silentNanos >= Math.max(repairAfter.toNanos(), drained ? DRAINED_REPAIR_AFTER.toNanos() : 0);
         return NodeView.absent(peer, dead ? NodeView.Health.DEAD : NodeView.Health.SILENT, leaving);

@@ -93,7 +93,7 @@ public final class ReplicaKeeper {
 
     private Step nextStep(TabletId tablet, CatalogReply.Cluster cluster) {
         Optional<ReplicaSet> set = cluster.placement().find(tablet);
-        boolean held = host.hosted(tablet).isPresent();
+        boolean held = host.lifecycle().exists(tablet);
         boolean wanted = set.map(one -> one.includes(members.peer())).orElse(true);
         boolean created = set.map(one -> one.created().contains(members.peer()))
                 .orElseGet(() -> members.is(MemberState.JOINING)

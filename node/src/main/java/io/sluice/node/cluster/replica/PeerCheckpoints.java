@@ -112,6 +112,7 @@ public final class PeerCheckpoints implements CheckpointSource {
                     .blockingStub(ATTEMPT_MILLIS_MAX)
                     .fetchCheckpoint(FetchCheckpointRequest.newBuilder()
                             .setTablet(tablet.value())
+                            .setThrottled(bytesPerSecond.apply(tablet).isPresent())
                             .addAllHeld(held.stream()
                                     .map(key -> ByteString.copyFrom(Keys.IN_LINE.encode(key)))
                                     .toList())

@@ -32,7 +32,6 @@ public final class CatalogCache {
     private final Map<ResourceId, CatalogReply.IdMasks> idMasks = new ConcurrentHashMap<>();
     private final AtomicLong changes = new AtomicLong();
 
-    private volatile boolean founded;
     private volatile @Nullable Described described;
 
     /** The cluster, as it was read after this entry. */
@@ -90,11 +89,9 @@ public final class CatalogCache {
         if (known != null) {
             return known;
         }
-        if (tablets.format(TabletId.CATALOG) < Format.SIXTH) {
-            founded = founded || cluster().isPresent();
-            if (founded) {
-                return CatalogReply.IdMasks.NONE;
-            }
+        // In this order, because a replica that is being reopened has neither rows nor its format.
+        if (cluster().isPresent() && tablets.format(TabletId.CATALOG) < Format.SIXTH) {
+            return CatalogReply.IdMasks.NONE;
         }
         CatalogReply.IdMasks read = tablets.queryStale(
                         TabletId.CATALOG, new CatalogQuery.GetIdMasks(resource), CatalogReply.IdMasks.class)

@@ -25,4 +25,8 @@ public record RaftParts(
         CheckpointSource checkpoints,
         LongSupplier clockMillis,
         MeterRegistry meters,
-        Consumer<Throwable> fatal) {}
+        Consumer<Throwable> fatal) {
+    public RaftParts withFatal(Consumer<Throwable> other) {
+        return new RaftParts(machines, stores, listener, checkpoints, clockMillis, meters, other);
+    }
+}

@@ -1,8 +1,8 @@
 package io.sluice.node.raft.log;
 
 import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.api.DamagedLogException;
 import io.sluice.node.raft.api.LogPosition;
-import io.sluice.node.raft.api.LostData;
 import io.sluice.node.raft.ratis.RaftSettings;
 import io.sluice.node.storage.file.SmallFile;
 import java.io.IOException;
@@ -43,11 +43,16 @@ public final class LogGuard {
         boolean nothingAppliedSinceInstall =
                 installed.isPresent() && installed.get().equals(applied);
         if (end < applied.index() && !nothingAppliedSinceInstall) {
-            throw new IOException("tablet " + tablet + ": the log on disk ends at index " + end
+            throw new DamagedLogException("tablet " + tablet + ": the log on disk ends at index " + end
                     + ", but the stored rows are at index " + applied.index()
-                    + ": acknowledged entries are lost; " + LostData.REMEDY);
+                    + ": acknowledged entries are lost");
         }
         if (!segments.isEmpty()) {
+            long start = number(START, segments.get(0).getPath());
+            if (start > applied.index() + 1) {
+                throw new DamagedLogException("tablet " + tablet + ": the stored rows are at index " + applied.index()
+                        + ", but the log begins only at index " + start);
+            }
             // Ratis treats what it reads here as durable, but after a killed process it may only be in the page cache.
             // Earlier segments were fsynced when they were closed.
             SmallFile.sync(segments.get(segments.size() - 1).getPath());
@@ -60,7 +65,7 @@ public final class LogGuard {
             Path before = segments.get(i - 1).getPath();
             Path after = segments.get(i).getPath();
             if (number(CLOSED_END, before) + 1 != number(START, after)) {
-                throw new IOException("tablet " + tablet + ": log segments " + before.getFileName() + " and "
+                throw new DamagedLogException("tablet " + tablet + ": log segments " + before.getFileName() + " and "
                         + after.getFileName() + " are not contiguous");
             }
         }

@@ -1,5 +1,6 @@
 package io.sluice.node.raft.ratis;
 
+import io.sluice.node.raft.api.DamagedLogException;
 import java.util.function.ToLongFunction;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -23,12 +24,16 @@ final class FollowerAppender extends GrpcLogAppender {
     /** Ratis would ask a follower that fetches a snapshot again and again, without a pause. */
     private static final long SNAPSHOT_POLL_MILLIS = 100;
 
+    /** About five seconds. A read also fails while its file is being renamed or purged. */
+    private static final int FAILED_READS_MAX = 50;
+
     private final LeavingVoterLast order;
     private final LostAcknowledgement acknowledgement;
     private final CommitNotice notice;
     private final AppendBackoff backoff;
     private volatile boolean awaitsSnapshot;
     private boolean holding;
+    private volatile int failedReads;
 
     FollowerAppender(
             RaftServer.Division server,
@@ -45,7 +50,7 @@ final class FollowerAppender extends GrpcLogAppender {
 
     @Override
     public long getWaitTimeMs() {
-        if (awaitsSnapshot) {
+        if (awaitsSnapshot || failedReads > 0) {
             return SNAPSHOT_POLL_MILLIS;
         }
         return holding
@@ -56,7 +61,7 @@ final class FollowerAppender extends GrpcLogAppender {
     /** Ratis would wake the appender for each reply and each commit, mostly with nothing to send. */
     @Override
     public void notifyLogAppender() {
-        if (!awaitsSnapshot && (!notice.hasTimer() || shouldSendAppendEntries())) {
+        if (!awaitsSnapshot && failedReads == 0 && (!notice.hasTimer() || shouldSendAppendEntries())) {
             super.notifyLogAppender();
         }
     }
@@ -74,7 +79,7 @@ final class FollowerAppender extends GrpcLogAppender {
                 getRaftLog().getLastCommittedIndex(),
                 hasPendingDataRequests(),
                 System.nanoTime());
-        AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+        AppendEntriesRequestProto request = read(callId, heartbeat);
         if (request == null && notice.isDue(getRaftLog().getLastCommittedIndex())) {
             request = super.newAppendEntriesRequest(callId, true);
         }
@@ -92,6 +97,24 @@ final class FollowerAppender extends GrpcLogAppender {
             notice.sent(request);
         }
         return request;
+    }
+
+    /** Ratis would try to read a damaged entry for ever, and the follower would never catch up. */
+    private @Nullable AppendEntriesRequestProto read(long callId, boolean heartbeat) throws RaftLogIOException {
+        try {
+            AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+            if (!hasAppendEntries() || (request != null && request.getEntriesCount() > 0)) {
+                failedReads = 0;
+            }
+            return request;
+        } catch (RaftLogIOException e) {
+            int failures = failedReads + 1;
+            failedReads = failures;
+            if (failures == FAILED_READS_MAX) {
+                getServer().getStateMachine().event().notifyLogFailed(new DamagedLogException(e.toString()), null);
+            }
+            return super.newAppendEntriesRequest(callId, true);
+        }
     }
 
     @Override

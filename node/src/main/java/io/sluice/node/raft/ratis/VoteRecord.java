@@ -53,10 +53,7 @@ public final class VoteRecord {
     }
 
     private static boolean isReadable(Path record) throws IOException {
-        Properties properties = new Properties();
-        try (Reader in = Files.newBufferedReader(record, StandardCharsets.UTF_8)) {
-            properties.load(in);
-        }
+        Properties properties = load(record);
         return properties.getProperty(TERM, "").matches("[0-9]{1,18}") && properties.containsKey("votedFor");
     }
 
@@ -84,5 +81,18 @@ public final class VoteRecord {
 
     public static void write(Path record, long term) throws IOException {
         SmallFile.write(record, TERM + "=" + term + "\nvotedFor=\n");
+    }
+
+    /** The term in the record of a replica's log folder, which must be readable. */
+    public static long term(Path replica) throws IOException {
+        return Long.parseLong(load(replica.resolve(FILE)).getProperty(TERM));
+    }
+
+    private static Properties load(Path record) throws IOException {
+        Properties properties = new Properties();
+        try (Reader in = Files.newBufferedReader(record, StandardCharsets.UTF_8)) {
+            properties.load(in);
+        }
+        return properties;
     }
 }

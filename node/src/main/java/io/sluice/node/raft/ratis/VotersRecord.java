@@ -29,7 +29,7 @@ public final class VotersRecord {
     private static final long BEFORE_ALL_ENTRIES = -2;
 
     private static final Logger LOG = LoggerFactory.getLogger(VotersRecord.class);
-    private static final String FILE = "raft-meta.conf";
+    public static final String FILE = "raft-meta.conf";
 
     private VotersRecord() {}
 
