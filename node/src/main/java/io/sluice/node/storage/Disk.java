@@ -269,6 +269,10 @@ final class Disk implements AutoCloseable {
         segments.suspect(dir.resolve(name));
     }
 
+    long scrubAgeMillis() {
+        return Math.max(scrubber.ageMillis(), segments.scrubber().ageMillis());
+    }
+
     Optional<Path> scrub(long nowNanos) {
         try {
             return scrubber.step(nowNanos);

@@ -1,7 +1,7 @@
 package io.sluice.node.storage;
 
 import io.sluice.node.storage.file.RocksFiles;
-import io.sluice.node.storage.segment.SegmentScrubber;
+import io.sluice.node.storage.file.ScrubSchedule;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -20,10 +20,15 @@ final class RocksScrubber {
     private final RocksDB db;
     private final Set<Path> suspects = ConcurrentHashMap.newKeySet();
     private final Deque<Path> routine = new ArrayDeque<>();
-    private long routineNanos = System.nanoTime() + SegmentScrubber.FIRST_PASS_NANOS;
+    private final ScrubSchedule schedule;
 
     RocksScrubber(RocksDB db) {
         this.db = db;
+        this.schedule = new ScrubSchedule(Path.of(db.getName(), "scrub-tables.txt"), "[0-9]{1,18}");
+    }
+
+    long ageMillis() {
+        return schedule.ageMillis();
     }
 
     void suspect(Path file) {
@@ -32,7 +37,7 @@ final class RocksScrubber {
 
     /** Returns a damaged file, at each step for as long as it is in use. Only one thread may take steps. */
     Optional<Path> step(long nowNanos) throws RocksDBException {
-        if (suspects.isEmpty() && nowNanos - routineNanos >= 0) {
+        if (suspects.isEmpty() && schedule.isDue(nowNanos)) {
             suspectNext(nowNanos);
         }
         for (Path file : List.copyOf(suspects)) {
@@ -47,15 +52,21 @@ final class RocksScrubber {
 
     private void suspectNext(long nowNanos) throws RocksDBException {
         if (routine.isEmpty()) {
-            routine.addAll(RocksFiles.live(db));
+            long checked = schedule.position().isEmpty() ? -1 : Long.parseLong(schedule.position());
+            RocksFiles.live(db).stream().filter(live -> number(live) > checked).forEach(routine::add);
         }
         Path file = routine.poll();
         if (file != null) {
             suspect(file);
-            routineNanos = nowNanos + file.toFile().length() * NANOS_PER_BYTE;
+            schedule.advance(
+                    Long.toString(number(file)), nowNanos + file.toFile().length() * NANOS_PER_BYTE);
         }
         if (routine.isEmpty()) {
-            routineNanos = nowNanos + SegmentScrubber.PASS_INTERVAL_NANOS;
+            schedule.complete(nowNanos);
         }
+    }
+
+    private static long number(Path file) {
+        return Long.parseLong(file.getFileName().toString().replaceAll("\\D", ""));
     }
 }

@@ -211,6 +211,11 @@ public final class RocksStore implements AutoCloseable {
         return held(closeLock.readLock(), () -> disk.scrub(nowNanos));
     }
 
+    /** The time since the scrub last completed a pass over both kinds of file. */
+    public long scrubAgeMillis() {
+        return disk.scrubAgeMillis();
+    }
+
     /** Has the file of this name checked first. */
     public void suspect(String name) {
         disk.suspect(name);

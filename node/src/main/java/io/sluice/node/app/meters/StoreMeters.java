@@ -57,6 +57,11 @@ public final class StoreMeters {
         meters.add(bytes("sst", tablet, store, StoreStats::sstBytes));
         meters.add(bytes("blob", tablet, store, StoreStats::blobBytes));
         meters.add(bytes("segment", tablet, store, StoreStats::segmentBytes));
+        meters.add(Gauge.builder("sluice.tablet.scrub.age", store, of -> of.scrubAgeMillis() / 1000.0)
+                .baseUnit("seconds")
+                .tag("tablet", Integer.toString(tablet.value()))
+                .description("time since the scrub last completed a pass over the files of this replica")
+                .register(registry));
         return meters;
     }
 

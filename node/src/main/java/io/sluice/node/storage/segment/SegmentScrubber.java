@@ -6,14 +6,15 @@ import io.sluice.node.state.Keys;
 import io.sluice.node.storage.buffer.KeyRange;
 import io.sluice.node.storage.buffer.RowIterator;
 import io.sluice.node.storage.buffer.SegmentPointer;
+import io.sluice.node.storage.file.ScrubSchedule;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
 import org.rocksdb.RocksDBException;
@@ -26,8 +27,6 @@ public final class SegmentScrubber {
     private static final int STEP_ROWS_MAX = 100_000;
     private static final int URGENT_STEP_BYTES = 64 << 20;
     private static final int ROUTINE_STEP_BYTES = 1 << 20;
-    public static final long FIRST_PASS_NANOS = TimeUnit.HOURS.toNanos(1);
-    public static final long PASS_INTERVAL_NANOS = TimeUnit.DAYS.toNanos(7);
 
     private final SegmentIndex index;
     private final SegmentFiles files;
@@ -35,12 +34,18 @@ public final class SegmentScrubber {
     private final Map<Long, Keys.InLine> suspects = new ConcurrentHashMap<>();
 
     private long checkedBytes;
-    private Keys.InLine routine = SegmentIndex.FIRST;
-    private long routineNanos = System.nanoTime() + FIRST_PASS_NANOS;
+    private final ScrubSchedule schedule;
 
     SegmentScrubber(SegmentIndex index, SegmentFiles files) {
         this.index = index;
         this.files = files;
+        this.schedule = new ScrubSchedule(
+                files.path(0).resolveSibling("scrub-segments.txt"),
+                "[0-9a-f]{" + 2 * Keys.IN_LINE.encode(SegmentIndex.FIRST).length + "}");
+    }
+
+    public long ageMillis() {
+        return schedule.ageMillis();
     }
 
     void suspect(long file, ResourceId resource) {
@@ -58,16 +63,18 @@ public final class SegmentScrubber {
             checkResource(suspect.getValue(), id -> id == file, (key, id) -> damaged.add(key))
                     .ifPresentOrElse(next -> suspects.put(file, next), () -> suspects.remove(file));
         });
-        if (nowNanos - routineNanos >= 0) {
-            routine = check(
-                            new KeyRange<>(routine, SegmentIndex.END),
+        if (schedule.isDue(nowNanos)) {
+            Keys.InLine from = schedule.position().isEmpty()
+                    ? SegmentIndex.FIRST
+                    : Keys.IN_LINE.decode(HexFormat.of().parseHex(schedule.position()));
+            check(
+                            new KeyRange<>(from, SegmentIndex.END),
                             id -> true,
                             ROUTINE_STEP_BYTES,
                             (key, file) -> suspect(file, key.resource()))
-                    .orElse(SegmentIndex.FIRST);
-            if (routine.equals(SegmentIndex.FIRST)) {
-                routineNanos = nowNanos + PASS_INTERVAL_NANOS;
-            }
+                    .ifPresentOrElse(
+                            next -> schedule.advance(HexFormat.of().formatHex(Keys.IN_LINE.encode(next)), nowNanos),
+                            () -> schedule.complete(nowNanos));
         }
         return damaged;
     }
