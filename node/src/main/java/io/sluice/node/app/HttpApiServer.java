@@ -186,7 +186,7 @@ final class HttpApiServer implements AutoCloseable {
 
     /** Clients of all AWS protocols retry on status 503. */
     private HttpResponse unavailable(ServiceRequestContext context, HttpRequest request) {
-        return rejections.of(HttpStatus.SERVICE_UNAVAILABLE);
+        return rejections.unavailable(request.headers());
     }
 
     /** The port in use; differs from the configured one if that is 0. */

@@ -11,6 +11,7 @@ import com.linecorp.armeria.common.ResponseHeaders;
 import com.linecorp.armeria.server.ServerErrorHandler;
 import com.linecorp.armeria.server.ServiceConfig;
 import com.linecorp.armeria.server.ServiceRequestContext;
+import io.sluice.node.edge.wire.UnavailableResponse;
 import io.sluice.node.edge.wire.WireDates;
 import io.sluice.node.edge.wire.WireIds;
 import java.security.SecureRandom;
@@ -27,6 +28,11 @@ final class HttpRejections implements ServerErrorHandler {
 
     HttpRejections(WireDates dates) {
         this.dates = dates;
+    }
+
+    /** Unlike the others, this one has the form of the caller's protocol. */
+    HttpResponse unavailable(RequestHeaders request) {
+        return UnavailableResponse.to(request, ids.fresh(), dates.now());
     }
 
     HttpResponse of(HttpStatus status) {
