@@ -1,6 +1,7 @@
 package io.sluice.node.app;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.sluice.node.leader.topic.OutboundConnections;
 import java.lang.management.ManagementFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +28,11 @@ record ConnectionBudget(long openFilesMax) {
 
     int grpc(int configured) {
         return limited("edge.connectionsMax", configured, ofClients() * 3 / 8);
+    }
+
+    /** Half of what the clients leave of a high limit, a quarter of what they leave of a low one. */
+    OutboundConnections outbound() {
+        return new OutboundConnections((int) Math.min(Integer.MAX_VALUE, openFilesMax / 8));
     }
 
     /** Half of a low limit, three quarters of a high one. */

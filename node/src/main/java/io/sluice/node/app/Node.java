@@ -112,6 +112,7 @@ final class Node {
         readiness.note(running.disks()::notice);
         readiness.note(formerMembers::notice);
         readiness.note(running.serving()::notice);
+        readiness.note(running.serving()::damageNotice);
         EdgeServer edge = ApiServers.start(config, tls.edge(), dataDir.path(), running, registry, shutdown, http);
         edge.serve();
         readiness.started();

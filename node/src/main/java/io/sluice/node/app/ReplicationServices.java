@@ -189,12 +189,8 @@ final class ReplicationServices {
             ShardWatch shardWatch,
             MemoryBudget memory,
             CompletableFuture<Fanout.Factory> fanouts,
-            PayloadCipher cipher) {
-
-        ServingState serving() {
-            return new ServingState(members, tablets, catalog, router);
-        }
-    }
+            PayloadCipher cipher,
+            ServingState serving) {}
 
     /** What the startup is waiting for, if it waits for other nodes or for an operator. */
     Optional<String> waitsFor() {
@@ -248,12 +244,13 @@ final class ReplicationServices {
         shutdown.add("replica-digests", digests::close);
         SpareTablets spares = new SpareTablets(leadership);
         peers.join(host, spares, host.copies(), segments, repair, digests);
-        Router router = new TabletRouter(members, host, spares, links, catalog, reachability, timer);
+        TabletRouter router = new TabletRouter(members, host, spares, links, catalog, reachability, timer);
         routerLater.complete(router);
 
         shutdown.add("leadership", leadership::close);
         PeriodicTasks tasks = new PeriodicTasks(LOG);
         shutdown.add("rounds", tasks::close);
+        tasks.every(DISCOVERY_MILLIS, "tablet-outages", router::checkLeaders);
         tasks.every(METERS_MILLIS, "queue-meters", new QueueMeters(leadership, host, meters)::measure);
         tasks.every(METERS_MILLIS, "journal-meters", new JournalMeters(host, meters)::measure);
         tasks.every(METERS_MILLIS, "group-lag-meters", new GroupLagMeters(host, router, meters)::measure);
@@ -373,7 +370,8 @@ final class ReplicationServices {
                 shardWatch,
                 memory,
                 fanoutsLater,
-                cipher);
+                cipher,
+                new ServingState(members, on.host, on.catalog, on.router, on.reachability, System.nanoTime()));
     }
 
     private Leadership leadership(Timer timer) {
@@ -388,7 +386,12 @@ final class ReplicationServices {
                 .register(meters);
         List<KindDuties> kinds = List.of(
                 queues,
-                new TopicDuties(fanoutsLater, delivering, DeliveryMeters.of(meters), memory),
+                new TopicDuties(
+                        fanoutsLater,
+                        delivering,
+                        DeliveryMeters.of(meters),
+                        memory,
+                        ConnectionBudget.ofProcess().outbound()),
                 new StreamDuties(shardWatch),
                 ExpiryDuty.ofItemTablet());
         return new Leadership(tabletsLater::join, catalogLater::join, routerLater::join, timer, leading, kinds);

@@ -103,7 +103,7 @@ public final class CatalogDuties {
 
     /** Completes interrupted deletions. If a tablet does not answer, its resources are left to a later round. */
     private void drop(List<CatalogReply.Retired> all) {
-        Set<TabletId> silent = new TreeSet<>();
+        Set<TabletId> silent = new TreeSet<>(router.unavailable());
         for (CatalogReply.Retired retired : all) {
             if (silent.contains(retired.tablet())) {
                 continue;

@@ -71,7 +71,7 @@ public final class FormatDuty {
                                 understoodByAll(members.all(), statusPoll.take().join())));
         for (TabletId tablet : below(understood)) {
             // A tablet that is being created has no leader yet; the next round raises it.
-            if (router.leaderOf(tablet).isPresent()) {
+            if (router.leaderOf(tablet).isPresent() && !router.unavailable().contains(tablet)) {
                 LOG.info(
                         "upgrading the data format tablet={} from={} to={}", tablet, router.format(tablet), understood);
                 raise(tablet, understood);

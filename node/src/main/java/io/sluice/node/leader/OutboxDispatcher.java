@@ -67,6 +67,9 @@ public final class OutboxDispatcher implements Duty {
         }
         List<CompletableFuture<Void>> all = new ArrayList<>();
         for (TabletId to : busy) {
+            if (context.router().get().unavailable().contains(to)) {
+                continue;
+            }
             Waiting one = new Waiting(to, reads, new CompletableFuture<>());
             waiting.add(one);
             all.add(one.taken());

@@ -14,11 +14,10 @@ import java.util.function.BooleanSupplier;
  * for one, and the catalog waits for nothing. Ratis requests one fetch per replica at a time, which bounds the queues.
  */
 final class FetchThreads implements AutoCloseable {
-    private final ExecutorService catalog = pool(1);
-    private final ExecutorService voters = pool(1);
+    private final ExecutorService catalog = thread();
+    private final ExecutorService voters = thread();
 
-    /** The planner gives a node one repair and one other move at most. */
-    private final ExecutorService moves = pool(2);
+    private final ExecutorService moves = thread();
 
     /** Runs the tasks of one replica, one at a time. */
     Executor of(TabletId tablet, BooleanSupplier movesHere) {
@@ -33,7 +32,7 @@ final class FetchThreads implements AutoCloseable {
         List.of(catalog, voters, moves).forEach(ExecutorService::shutdownNow);
     }
 
-    private static ExecutorService pool(int threads) {
-        return Executors.newFixedThreadPool(threads, new DefaultThreadFactory("raft-fetch", true));
+    private static ExecutorService thread() {
+        return Executors.newSingleThreadExecutor(new DefaultThreadFactory("raft-fetch", true));
     }
 }

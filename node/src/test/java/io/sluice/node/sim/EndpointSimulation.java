@@ -18,6 +18,7 @@ import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.edge.resource.Payloads;
 import io.sluice.node.leader.topic.DeliveryMeters;
+import io.sluice.node.leader.topic.OutboundConnections;
 import io.sluice.node.leader.topic.SendingDuty;
 import io.sluice.node.leader.topic.TopicDelivery;
 import io.sluice.node.machine.Effect;
@@ -233,7 +234,11 @@ final class EndpointSimulation {
                 MemoryBudget.ofHeap(),
                 Runnable::run);
         delivery = new TopicDelivery(parts, topic.resource());
-        sending = new SendingDuty(CompletableFuture.completedFuture(parts), router.tasks::nowMillis, Runnable::run);
+        sending = new SendingDuty(
+                CompletableFuture.completedFuture(parts),
+                router.tasks::nowMillis,
+                new OutboundConnections(1_000),
+                Runnable::run);
     }
 
     private void tick() {

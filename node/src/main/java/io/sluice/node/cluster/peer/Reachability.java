@@ -4,6 +4,8 @@ import io.netty.util.Timeout;
 import io.netty.util.Timer;
 import io.sluice.node.command.codec.MembershipCodec;
 import io.sluice.node.model.NodeId;
+import io.sluice.node.model.TabletId;
+import io.sluice.peer.v1.ReplicaReport;
 import io.sluice.peer.v1.StatusRequest;
 import io.sluice.peer.v1.StatusResponse;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /** Which other nodes this node can currently reach, determined by continuous status requests. */
 public final class Reachability implements AutoCloseable {
@@ -97,6 +100,15 @@ public final class Reachability implements AutoCloseable {
         Map<NodeId, StatusResponse> latest = new TreeMap<>(statuses);
         latest.keySet().retainAll(reached());
         return latest;
+    }
+
+    /** The tablets that other reachable nodes lead, and are ready to serve. */
+    public Set<TabletId> ledElsewhere() {
+        return statuses().values().stream()
+                .flatMap(status -> status.getReplicasList().stream())
+                .filter(ReplicaReport::getReady)
+                .map(replica -> new TabletId(replica.getTablet()))
+                .collect(Collectors.toSet());
     }
 
     public ReportedTablets tablets() {

@@ -1,6 +1,7 @@
 package io.sluice.node.cluster.placement;
 
 import io.sluice.node.cluster.peer.Members;
+import io.sluice.node.cluster.peer.Reachability;
 import io.sluice.node.cluster.routing.CatalogCache;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogReply;
@@ -9,13 +10,30 @@ import io.sluice.node.model.catalog.DedicatedTablet;
 import io.sluice.node.model.catalog.KnownTablet;
 import io.sluice.node.model.catalog.MemberState;
 import io.sluice.node.model.catalog.Placement;
+import io.sluice.node.raft.RaftHost;
 import io.sluice.node.raft.api.LostData;
-import io.sluice.node.raft.api.Tablets;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 
-/** Tells whether this node can serve calls. */
-public record ServingState(Members members, Tablets tablets, CatalogCache catalog, Router router) {
+/**
+ * Tells whether this node can serve calls. Only what another node would do better counts against it: a tablet that is
+ * down for all must not take all nodes from a load balancer.
+ *
+ * @param startedNanos when the replicas were started
+ */
+public record ServingState(
+        Members members,
+        RaftHost tablets,
+        CatalogCache catalog,
+        Router router,
+        Reachability reachability,
+        long startedNanos) {
+    /** For so long a node that has started waits for the first elections. */
+    private static final long FIRST_ELECTIONS_NANOS = TimeUnit.SECONDS.toNanos(15);
+
     /** Why this node is not ready for requests yet; empty if it is. */
     public Optional<String> obstacle() {
         if (!members.is(MemberState.ACTIVE)) {
@@ -23,6 +41,12 @@ public record ServingState(Members members, Tablets tablets, CatalogCache catalo
                     members.is(MemberState.JOINING)
                             ? "this node is copying the tablets"
                             : "this node is leaving the cluster");
+        }
+        if (reachability.cutOff()) {
+            return Optional.of("this node is cut off from the majority; it reaches " + reachability.reached());
+        }
+        if (tablets.lifecycle().damaged().contains(TabletId.CATALOG)) {
+            return Optional.of("this node's replica of the catalog is damaged, and is copied from another node");
         }
         Optional<CatalogReply.Cluster> cluster = catalog.cluster();
         if (cluster.isEmpty()) {
@@ -34,15 +58,12 @@ public record ServingState(Members members, Tablets tablets, CatalogCache catalo
         List<TabletId> lost = cluster.get().tablets().stream()
                 .filter(tablet -> tablet.confirmed().contains(members.self()))
                 .map(KnownTablet::tablet)
-                .filter(tablet -> !tablets.held().contains(tablet))
+                .filter(tablet -> !tablets.lifecycle().exists(tablet))
                 .toList();
         if (!lost.isEmpty()) {
             return Optional.of("this node has lost its replicas of " + lost + ": " + LostData.REMEDY);
         }
-        List<TabletId> leaderless = tablets.held().stream()
-                .filter(tablet -> isEssential(tablet, cluster.get().placement())
-                        && router.leaderOf(tablet).isEmpty())
-                .toList();
+        List<TabletId> leaderless = missedLeaders(cluster.get());
         if (!leaderless.isEmpty()) {
             return Optional.of("no known leader for " + leaderless);
         }
@@ -52,11 +73,29 @@ public record ServingState(Members members, Tablets tablets, CatalogCache catalo
                 : Optional.of("replicas are stalled and apply no log entries: " + stalled);
     }
 
-    /** A placed tablet can be down while the others serve, so it must not take all nodes from a load balancer. */
+    private List<TabletId> missedLeaders(CatalogReply.Cluster cluster) {
+        Set<TabletId> led = reachability.ledElsewhere();
+        boolean all = System.nanoTime() - startedNanos < FIRST_ELECTIONS_NANOS
+                || (led.isEmpty() && tablets.held().stream().noneMatch(tablets::leads));
+        return tablets.held().stream()
+                .filter(tablet -> isEssential(tablet, cluster.placement())
+                        && router.leaderOf(tablet).isEmpty())
+                .filter(tablet -> all || led.contains(tablet))
+                .toList();
+    }
+
+    /** Names the tablets that serve nothing. */
     public Optional<String> notice() {
-        return Optional.of(router.leaderless())
-                .filter(down -> !down.isEmpty())
-                .map(down -> "no known leader for " + down);
+        Set<TabletId> down = new TreeSet<>(router.leaderless());
+        down.addAll(router.unavailable());
+        return down.isEmpty() ? Optional.empty() : Optional.of("no known leader for " + down);
+    }
+
+    public Optional<String> damageNotice() {
+        List<TabletId> damaged = tablets.lifecycle().damaged();
+        return damaged.isEmpty()
+                ? Optional.empty()
+                : Optional.of("damaged replicas wait for a copy from another node: " + damaged);
     }
 
     private static boolean isEssential(TabletId tablet, Placement placement) {

@@ -78,4 +78,9 @@ public interface Router {
     default List<TabletId> leaderless() {
         return List.of();
     }
+
+    /** The tablets that have had no ready leader for some seconds, so that work for others should not wait for them. */
+    default List<TabletId> unavailable() {
+        return List.of();
+    }
 }

@@ -20,6 +20,7 @@ import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.KnownTablet;
 import io.sluice.node.model.catalog.ReplicaSet;
 import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.node.raft.api.Tablets;
@@ -53,6 +54,7 @@ public final class TabletRouter implements Router {
     private final CatalogCache catalog;
     private final Reachability reachability;
     private final Timer timer;
+    private final TabletOutages outages = new TabletOutages();
 
     /**
      * @param timer ends calls at their deadline
@@ -164,6 +166,23 @@ public final class TabletRouter implements Router {
                 .map(ReplicaSet::tablet)
                 .filter(tablet -> leaderOf(tablet).filter(reached::contains).isEmpty())
                 .toList();
+    }
+
+    @Override
+    public List<TabletId> unavailable() {
+        return outages.down();
+    }
+
+    /** Updates {@link #unavailable}; must be called about twice a second. */
+    public void checkLeaders() {
+        Set<TabletId> led = reachability.ledElsewhere();
+        outages.observe(
+                catalog.cluster().stream()
+                        .flatMap(cluster -> cluster.tablets().stream())
+                        .map(KnownTablet::tablet)
+                        .filter(tablet -> !led.contains(tablet) && !tablets.leads(tablet))
+                        .toList(),
+                System.nanoTime());
     }
 
     /** A new tablet gets the catalog's format within a moment, and calls wait for that. */

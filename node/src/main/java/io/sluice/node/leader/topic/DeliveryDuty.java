@@ -35,6 +35,7 @@ final class DeliveryDuty implements Duty {
     private final Set<ResourceId> running = new HashSet<>();
     private final Set<ResourceId> failed = new LinkedHashSet<>();
     private final Map<ResourceId, TopicDelivery> deliveries = new ConcurrentHashMap<>();
+    private final Set<ResourceId> lagging = new LinkedHashSet<>();
     private final PublishThrottles throttles;
     private boolean ended;
 
@@ -63,6 +64,8 @@ final class DeliveryDuty implements Duty {
         throttles.tick();
         waiting.addAll(failed);
         failed.clear();
+        waiting.addAll(lagging);
+        lagging.clear();
         startRounds();
     }
 
@@ -112,16 +115,21 @@ final class DeliveryDuty implements Duty {
         } else {
             throttles.remove(topic);
         }
+        boolean lags = delivery != null && delivery.hasLaggingSubscribers();
         if (thrown != null) {
             boolean expected = ended || thrown.getCause() instanceof ProposeFailure;
             LOG.atLevel(expected ? Level.DEBUG : Level.WARN)
                     .setCause(thrown)
                     .log("delivery failed, will retry topic={}", topic);
-            deliveries.remove(topic);
+            if (!lags) {
+                deliveries.remove(topic);
+            }
             waiting.remove(topic);
             failed.add(topic);
         } else if (more) {
             waiting.add(topic);
+        } else if (lags) {
+            lagging.add(topic);
         } else if (deliveries.size() > IDLE_MAX) {
             deliveries.remove(topic);
         }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -60,11 +61,12 @@ final class DeliveryRound {
     }
 
     /** A round of as many of the messages as have the same subscription versions; at least one. */
-    static DeliveryRound live(Destinations destinations, List<JournalBatch> messages) {
+    static DeliveryRound live(
+            Destinations destinations, Predicate<Fanout.Route> included, List<JournalBatch> messages) {
         long first = messages.get(0).first();
         List<Fanout.Route> all = destinations.fanout().routes();
         List<Fanout.Route> routes = all.stream()
-                .filter(route -> route.subscription().appliesTo(first))
+                .filter(route -> route.subscription().appliesTo(first) && included.test(route))
                 .toList();
         long end = all.stream()
                 .map(Fanout.Route::subscription)

@@ -38,7 +38,8 @@ import java.util.stream.Stream;
  * @param home the topic's tablet
  * @param replay the id of the replay that the messages belong to; 0 for live ones
  */
-record Destinations(Router router, TabletId home, ResourceId topic, Fanout fanout, long replay) {
+record Destinations(
+        Router router, TabletId home, ResourceId topic, Fanout fanout, long replay, LaggingSubscribers lagging) {
     private static final long CALL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** Resources that are looked up at once. */
@@ -142,6 +143,9 @@ record Destinations(Router router, TabletId home, ResourceId topic, Fanout fanou
 
     private CompletableFuture<Resolved> resolve(Transfer transfer, CatalogReply.Placed placed) {
         ResourceName name = transfer.resource().orElseThrow();
+        if (name.kind() != ResourceKind.STREAM) {
+            lagging.require(transfer.route(), List.of(placed.tablet()));
+        }
         return fanout.isAllowed(transfer.route(), name, placed).thenCompose(allowed -> {
             if (!allowed || name.kind() != ResourceKind.STREAM) {
                 return CompletableFuture.completedFuture(new Resolved(
@@ -151,6 +155,7 @@ record Destinations(Router router, TabletId home, ResourceId topic, Fanout fanou
                             router,
                             new StreamDelivery.Cursor(placed.resource(), topic, cursor(transfer)),
                             transfer.messages(),
+                            tablets -> lagging.require(transfer.route(), tablets),
                             System.nanoTime() + CALL_NANOS)
                     .thenApply(plan -> plan.isPresent()
                             ? new Resolved(transfer, Optional.of(placed), plan, true)

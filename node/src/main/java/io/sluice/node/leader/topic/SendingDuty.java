@@ -60,6 +60,7 @@ public final class SendingDuty implements Duty {
     private final CompletableFuture<TopicDelivery.Parts> parts;
     private final LongSupplier logMillis;
     private final Executor serial;
+    private final OutboundConnections connections;
 
     private final Map<Effect.Outbound, Endpoint> endpoints = new LinkedHashMap<>();
 
@@ -90,7 +91,12 @@ public final class SendingDuty implements Duty {
 
     private record Compiled(TopicSettings topic, SubscriptionVersion subscription, Sender sender) {}
 
-    public SendingDuty(CompletableFuture<TopicDelivery.Parts> parts, LongSupplier logMillis, Executor executor) {
+    public SendingDuty(
+            CompletableFuture<TopicDelivery.Parts> parts,
+            LongSupplier logMillis,
+            OutboundConnections connections,
+            Executor executor) {
+        this.connections = connections;
         this.parts = parts;
         this.logMillis = logMillis;
         this.serial = MoreExecutors.newSequentialExecutor(executor);
@@ -159,7 +165,7 @@ public final class SendingDuty implements Duty {
 
     private boolean hasBudget(Endpoint endpoint) {
         Compiled known = endpoint.compiled;
-        return known == null || budget(known).admits(endpoint.slow);
+        return known == null || (budget(known).admits(endpoint.slow) && connections.available(endpoint.slow) > 0);
     }
 
     private RequestBudget budget(Compiled compiled) {
@@ -200,6 +206,10 @@ public final class SendingDuty implements Duty {
         }
         endpoint.dueMillis = due.nextMillis();
         for (int i = 0; i < due.deliveries().size(); i++) {
+            if (!connections.tryAcquire(endpoint.slow)) {
+                endpoint.dueMillis = 0;
+                return;
+            }
             send(endpoint, known, due.deliveries().get(i), due.messages().get(i), nowMillis);
         }
     }
@@ -229,7 +239,10 @@ public final class SendingDuty implements Duty {
         endpoint.window.began(delivery, compiled.sender().rate());
         var unused = CompletableFuture.allOf()
                 .thenCompose(now -> compiled.sender().send(delivery, message, nowMillis, written))
-                .whenComplete((sent, thrown) -> memory.close())
+                .whenComplete((sent, thrown) -> {
+                    memory.close();
+                    connections.release();
+                })
                 .whenComplete((sent, thrown) -> later(() -> {
                     request.ended();
                     endpoint.window.ended(

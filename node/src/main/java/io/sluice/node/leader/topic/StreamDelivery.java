@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -39,12 +40,17 @@ record StreamDelivery(Cursor cursor, ShardLayout layout, List<Fanout.Message> me
      * longer move. Empty if the stream is gone.
      */
     static CompletableFuture<Optional<StreamDelivery>> plan(
-            Router router, Cursor cursor, List<Fanout.Message> messages, long deadlineNanos) {
+            Router router,
+            Cursor cursor,
+            List<Fanout.Message> messages,
+            Consumer<List<TabletId>> requireAvailable,
+            long deadlineNanos) {
         return router.query(TabletId.CATALOG, new StreamQuery.Describe(cursor.stream, true), deadlineNanos)
                 .thenCompose(reply -> {
                     if (!(reply instanceof StreamReply.Described stream)) {
                         return CompletableFuture.completedFuture(Optional.empty());
                     }
+                    requireAvailable.accept(stream.definition().revision().tablets());
                     List<ShardLayout> layouts =
                             ShardLayout.since(messages.get(0).millis() - CLOCK_MARGIN_MILLIS, stream);
                     List<ShardLayout> former = layouts.subList(0, layouts.size() - 1);

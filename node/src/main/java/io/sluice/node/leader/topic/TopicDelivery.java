@@ -30,6 +30,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,7 +39,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Delivers the journal of one topic, one round at a time. Its state is only a cache: a new instance begins at the front
- * of the journal. Discard it after a failure.
+ * of the journal. Discard it after a failure, unless it {@link #hasLaggingSubscribers}.
  */
 public final class TopicDelivery {
     private static final Logger LOG = LoggerFactory.getLogger(TopicDelivery.class);
@@ -45,6 +47,9 @@ public final class TopicDelivery {
     private static final long REPORT_MILLIS = 10_000;
     private static final int REPORTS_MAX = 1_000;
     private static final int ADVANCING_MAX = 8;
+
+    /** While subscribers catch up, one round in so many is a live one. */
+    private static final int LIVE_ROUND_EVERY = 3;
 
     /** Deliveries have a share of the memory budget like an account, so that publishers cannot starve them. */
     private static final String ACCOUNT = "deliveries";
@@ -54,7 +59,9 @@ public final class TopicDelivery {
     private final Parts parts;
     private final ResourceId topic;
     private final Map<Long, DeliveryAttempt> reported = new HashMap<>();
+    private final LaggingSubscribers lagging = new LaggingSubscribers();
     private long rounds;
+    private long turns;
     private @Nullable Fanout fanout;
     private long revision;
     private String name = "";
@@ -86,7 +93,21 @@ public final class TopicDelivery {
         Reservation memory = parts.memory().open(ACCOUNT);
         return CompletableFuture.completedFuture(memory)
                 .thenCompose(this::step)
-                .whenComplete((more, thrown) -> memory.close());
+                .whenComplete((more, thrown) -> memory.close())
+                .exceptionallyCompose(this::failed);
+    }
+
+    /** A round that has met an unavailable tablet is repeated at once without the subscribers that need it. */
+    private CompletableFuture<Boolean> failed(Throwable thrown) {
+        advancing.clear(); // the trim after the last round of catching up covers these
+        return lagging.leaveBehind(next)
+                ? CompletableFuture.completedFuture(true)
+                : CompletableFuture.failedFuture(thrown);
+    }
+
+    /** Whether further steps are needed even if nothing is published. */
+    public boolean hasLaggingSubscribers() {
+        return !lagging.isEmpty();
     }
 
     /** The number of the first message that this instance has not delivered; 0 before its first round. */
@@ -103,10 +124,11 @@ public final class TopicDelivery {
     }
 
     private CompletableFuture<Boolean> step(Reservation memory) {
+        lagging.beginRound(parts.router().unavailable());
         Reply read = parts.replica().apply(new TopicQuery.Undelivered(topic, next));
         if (!(read instanceof TopicReply.Undelivered work)
-                || (work.messages().isEmpty() && work.replays().isEmpty())) {
-            return Futures.each(advancing, advance -> advance).thenApply(advanced -> false);
+                || (work.messages().isEmpty() && work.replays().isEmpty() && lagging.isEmpty())) {
+            return rest();
         }
         Fanout compiled = fanout;
         if (compiled == null || revision != work.revision()) {
@@ -114,17 +136,54 @@ public final class TopicDelivery {
             // Read the messages again: these routes leave out versions that only removed messages need.
             return CompletableFuture.completedFuture(true);
         }
-        return replayInTurn(work)
-                .map(replay -> replay(compiled, replay, memory))
-                .orElseGet(() -> withMemory(
+        Optional<Replay> replay = replayInTurn(compiled, work);
+        if (replay.isPresent()) {
+            return replay(compiled, replay.get(), memory);
+        }
+        OptionalLong from = lagging.catchUpFrom();
+        if (from.isPresent() && (work.messages().isEmpty() || ++turns % LIVE_ROUND_EVERY != 0)) {
+            return catchUp(compiled, from.getAsLong(), memory);
+        }
+        return work.messages().isEmpty()
+                ? rest()
+                : withMemory(
                         memory,
                         DeliveryRound.heapBytes(compiled.routes(), work.messages()),
-                        () -> deliver(compiled, work.messages())));
+                        () -> deliver(compiled, lagging::isLive, work.messages(), reached -> next = reached));
+    }
+
+    private CompletableFuture<Boolean> rest() {
+        return Futures.each(advancing, advance -> advance).thenApply(advanced -> false);
+    }
+
+    private CompletableFuture<Boolean> catchUp(Fanout compiled, long from, Reservation memory) {
+        List<JournalBatch> messages =
+                parts.replica().apply(new TopicQuery.Undelivered(topic, from)) instanceof TopicReply.Undelivered work
+                        ? work.messages().stream()
+                                .filter(message -> message.first() < next)
+                                .toList()
+                        : List.of();
+        if (messages.isEmpty()) {
+            lagging.caughtUp(from, next, next);
+            trim();
+            return CompletableFuture.completedFuture(true);
+        }
+        return withMemory(
+                memory,
+                DeliveryRound.heapBytes(compiled.routes(), messages),
+                () -> deliver(
+                        compiled,
+                        route -> lagging.catchesUp(route, from),
+                        messages,
+                        reached -> lagging.caughtUp(from, reached, next)));
     }
 
     /** Replays take every other round. One whose subscription is live again must end before live messages go on. */
-    private Optional<Replay> replayInTurn(TopicReply.Undelivered work) {
-        List<Replay> replays = work.replays();
+    private Optional<Replay> replayInTurn(Fanout compiled, TopicReply.Undelivered work) {
+        List<Replay> replays = work.replays().stream()
+                .filter(replay -> compiled.routes().stream()
+                        .noneMatch(route -> route.subscription().id() == replay.subscription() && lagging.waits(route)))
+                .toList();
         rounds++;
         return replays.stream()
                 .filter(replay -> replay.resumes() && replay.end() != Long.MAX_VALUE)
@@ -135,17 +194,25 @@ public final class TopicDelivery {
                         : Optional.of(replays.get(Math.floorMod(rounds / 2, replays.size()))));
     }
 
-    private CompletableFuture<Boolean> deliver(Fanout compiled, List<JournalBatch> messages) {
-        DeliveryRound round =
-                DeliveryRound.live(new Destinations(parts.router(), parts.tablet(), topic, compiled, 0), messages);
+    private CompletableFuture<Boolean> deliver(
+            Fanout compiled, Predicate<Fanout.Route> included, List<JournalBatch> messages, LongConsumer reached) {
+        DeliveryRound round = DeliveryRound.live(
+                new Destinations(parts.router(), parts.tablet(), topic, compiled, 0, lagging), included, messages);
         // Earlier rounds are trimmed meanwhile. That may take longer than a round, because it waits behind publishes.
         CompletableFuture<?> room = advancing.size() < ADVANCING_MAX ? CompletableFuture.allOf() : advancing.remove();
         return round.run(parts.meters()).thenCombine(room, (refused, advanced) -> {
             report(refused);
-            next = round.next();
-            advancing.add(execute(new TopicCommand.Advance(topic, next)));
+            reached.accept(round.next());
+            trim();
             return true;
         });
+    }
+
+    private void trim() {
+        long first = lagging.firstNeeded(next);
+        if (first > 0) {
+            advancing.add(execute(new TopicCommand.Advance(topic, first)));
+        }
     }
 
     private CompletableFuture<Boolean> replay(Fanout compiled, Replay replay, Reservation memory) {
@@ -166,7 +233,9 @@ public final class TopicDelivery {
     private CompletableFuture<Boolean> replay(
             Fanout compiled, Replay replay, List<Fanout.Route> route, List<JournalBatch> messages) {
         DeliveryRound round = new DeliveryRound(
-                new Destinations(parts.router(), parts.tablet(), topic, compiled, replay.id()), route, messages);
+                new Destinations(parts.router(), parts.tablet(), topic, compiled, replay.id(), lagging),
+                route,
+                messages);
         return round.run(parts.meters())
                 .thenAccept(this::report)
                 .thenCompose(reported -> execute(

@@ -20,7 +20,11 @@ import java.util.function.Function;
  * @param executor evaluates filters and signs messages
  */
 public record TopicDuties(
-        CompletableFuture<Fanout.Factory> fanouts, Executor executor, DeliveryMeters meters, MemoryBudget memory)
+        CompletableFuture<Fanout.Factory> fanouts,
+        Executor executor,
+        DeliveryMeters meters,
+        MemoryBudget memory,
+        OutboundConnections connections)
         implements KindDuties {
     @Override
     public List<Duty> create(LeaderContext context, OutboxDispatcher outbox) {
@@ -30,6 +34,6 @@ public record TopicDuties(
                 context.tablet(), replica, context.router().get(), factory, meters, memory, executor));
         return List.of(
                 new DeliveryDuty(parts, new PublishThrottles(context::propose), executor),
-                new SendingDuty(parts, context::logMillis, executor));
+                new SendingDuty(parts, context::logMillis, connections, executor));
     }
 }

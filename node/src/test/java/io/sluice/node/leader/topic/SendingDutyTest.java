@@ -52,6 +52,7 @@ final class SendingDutyTest {
     private int messageBytes = 1_024;
     private boolean takesBodies;
 
+    private final OutboundConnections connections = new OutboundConnections(8_000);
     private final SendingDuty duty = new SendingDuty(
             CompletableFuture.completedFuture(new TopicDelivery.Parts(
                     new TabletId(1),
@@ -62,6 +63,7 @@ final class SendingDutyTest {
                     MemoryBudget.ofHeap(),
                     Runnable::run)),
             () -> 1_000,
+            connections,
             tasks::add);
 
     @Test
@@ -94,6 +96,20 @@ final class SendingDutyTest {
 
         assertThat(sent).hasSize(2_000);
         assertThat(hanging).hasSizeBetween(700, 800);
+    }
+
+    @Test
+    void hangingEndpointsGetOnlyTheConnectionsThatOtherTabletsLeave() {
+        while (connections.available(false) > 10) {
+            connections.tryAcquire(false);
+        }
+        firstDead = 1;
+        wake(100);
+        assertThat(hanging).hasSize(10);
+
+        duty.end();
+        hanging.forEach(request -> request.complete(TIMED_OUT));
+        assertThat(connections.available(false)).isEqualTo(10);
     }
 
     @Test
