@@ -69,6 +69,8 @@ cluster:
   # The rate at which this node copies a replica that moves to it, 1MB to 64GB. It must exceed the rate of writes to
   # the tablet.
   copyBytesPerSecond: 100MB
+  # How many dedicated tablets the resources of one account may own together, 0 to 63. Set it alike on every node.
+  dedicatedTabletsPerAccount: 63
 
 storage:
   # Rows that each tablet buffers in the heap before it flushes them to RocksDB, 1MB to 1GB. During a flush a tablet

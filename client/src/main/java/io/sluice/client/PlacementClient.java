@@ -1,5 +1,6 @@
 package io.sluice.client;
 
+import io.sluice.api.v1.AbandonTabletRequest;
 import io.sluice.api.v1.CancelReplicaMoveRequest;
 import io.sluice.api.v1.DescribePlacementRequest;
 import io.sluice.api.v1.MoveReplicaRequest;
@@ -89,6 +90,16 @@ public final class PlacementClient {
     public void cancelMove(int tabletId) {
         var request = CancelReplicaMoveRequest.newBuilder().setTabletId(tabletId);
         calls.work(PlacementServiceGrpc.getCancelReplicaMoveMethod(), request.build(), WORK);
+    }
+
+    /**
+     * Tells what a tablet held that has lost its majority, in lines for people. With {@code acceptDataLoss} it deletes
+     * all that for good, and begins the tablet again on running nodes.
+     */
+    public List<String> abandon(int tabletId, boolean acceptDataLoss) {
+        var request = AbandonTabletRequest.newBuilder().setTabletId(tabletId).setAcceptDataLoss(acceptDataLoss);
+        return List.copyOf(calls.work(PlacementServiceGrpc.getAbandonTabletMethod(), request.build(), WORK)
+                .getLossesList());
     }
 
     private void update(UpdatePlacementRequest.Builder request) {

@@ -63,6 +63,7 @@ import io.sluice.node.leader.topic.DeliveryMeters;
 import io.sluice.node.leader.topic.Fanout;
 import io.sluice.node.leader.topic.TopicDuties;
 import io.sluice.node.machine.assembly.Machines;
+import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.KnownTablet;
 import io.sluice.node.raft.RaftHost;
@@ -84,6 +85,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -242,7 +244,7 @@ final class ReplicationServices {
         repair.start(host, reachability, shutdown);
         ReplicaDigests digests = new ReplicaDigests((tablet, wanted) -> digest(host, tablet, wanted));
         shutdown.add("replica-digests", digests::close);
-        SpareTablets spares = new SpareTablets(leadership);
+        SpareTablets spares = new SpareTablets(leadership, config.cluster().dedicatedTabletsPerAccount());
         peers.join(host, spares, host.copies(), segments, repair, digests);
         TabletRouter router = new TabletRouter(members, host, spares, links, catalog, reachability, timer);
         routerLater.complete(router);
@@ -343,14 +345,11 @@ final class ReplicationServices {
                 "formats",
                 new FormatDuty(members, on.host, on.catalog, on.router, status, on.formation.foundingFormat())::round,
                 () -> isFoundingAlone(on));
-        on.tasks.every(MEMBERS_MILLIS, "members", new MemberDuty(members, on.host, changes)::round);
+
         on.tasks.every(METERS_MILLIS, "disk-status", disk::measure);
         on.tasks.every(METERS_MILLIS, "backup-snapshots", snapshots::expire);
         ReplicaComparison comparison = new ReplicaComparison(members, on.links, digests, on.timer);
-        NodeSurvey survey = new NodeSurvey(members, config.cluster().repairAfter(), System::nanoTime);
-        var placement = new PlacementAdministration(new PlacementCatalog(on.router), status, survey);
-        new PlacementTasks(members, on.host, on.catalog, placement)
-                .start(on.tasks::every, on.spares, disk, on.formation.foundingFormat(), meters);
+        PlacementAdministration placement = startPlacement(on, status, changes);
         return new Running(
                 members,
                 on.host,
@@ -372,6 +371,17 @@ final class ReplicationServices {
                 fanoutsLater,
                 cipher,
                 new ServingState(members, on.host, on.catalog, on.router, on.reachability, System.nanoTime()));
+    }
+
+    private PlacementAdministration startPlacement(Started on, StatusPoll status, MemberAdministration changes) {
+        NodeSurvey survey = new NodeSurvey(members, config.cluster().repairAfter(), System::nanoTime);
+        var placement = new PlacementAdministration(new PlacementCatalog(on.router), status, survey);
+        new PlacementTasks(members, on.host, on.catalog, placement)
+                .start(on.tasks::every, on.spares, disk, on.formation.foundingFormat(), meters);
+        Supplier<List<PeerId>> repairedAway =
+                () -> on.catalog.cluster().map(placement::repairedAway).orElse(List.of());
+        on.tasks.every(MEMBERS_MILLIS, "members", new MemberDuty(members, on.host, changes, repairedAway)::round);
+        return placement;
     }
 
     private Leadership leadership(Timer timer) {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** What a node tells the others about its room for data. Measured ahead, because a status must not wait for a disk. */
@@ -31,6 +32,20 @@ public final class DiskStatus {
     private volatile long bytes;
     private volatile Map<TabletId, Long> replicaBytes = Map.of();
     private long replicasDueNanos = System.nanoTime();
+    private final Map<TabletId, WriteRate> writeRates = new ConcurrentHashMap<>();
+
+    /** A moving average over about five minutes. */
+    private record WriteRate(long bytes, long atNanos, double perSecond) {
+        private static final double SECONDS = 300;
+
+        WriteRate then(WriteRate sample) {
+            double elapsed = (sample.atNanos - atNanos) / 1e9;
+            return new WriteRate(
+                    sample.bytes,
+                    sample.atNanos,
+                    (perSecond * SECONDS + Math.max(0, sample.bytes - bytes)) / (SECONDS + elapsed));
+        }
+    }
 
     public DiskStatus(Path dataDir, String zone, Consumer<StatusResponse.Builder> keys, LastBackup lastBackup) {
         this.keys = keys;
@@ -53,6 +68,11 @@ public final class DiskStatus {
         }
         Map<TabletId, Long> measured = new HashMap<>();
         for (TabletId tablet : host.held()) {
+            host.hosted(tablet)
+                    .ifPresent(replica -> writeRates.merge(
+                            tablet,
+                            new WriteRate(replica.stateMachine().appliedBytes(), beganNanos, 0),
+                            WriteRate::then));
             try {
                 measured.put(tablet, StoreFiles.bytes(host.lifecycle().folder(tablet)));
             } catch (IOException deleted) {
@@ -61,6 +81,11 @@ public final class DiskStatus {
         }
         replicaBytes = measured;
         replicasDueNanos = beganNanos + MEASURING_PAUSE_FACTOR * (System.nanoTime() - beganNanos);
+    }
+
+    long writeRateOf(TabletId tablet) {
+        WriteRate rate = writeRates.get(tablet);
+        return rate == null ? 0 : (long) rate.perSecond;
     }
 
     long bytesOf(TabletId tablet) {

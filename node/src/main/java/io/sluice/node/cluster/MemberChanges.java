@@ -13,6 +13,7 @@ import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.raft.api.Tablets;
 import io.sluice.peer.v1.ReplicaReport;
 import io.sluice.peer.v1.StatusResponse;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +28,8 @@ import java.util.Set;
  * @param statuses the answers of the nodes, taken after {@code current} was read
  */
 public record MemberChanges(Membership current, Map<NodeId, StatusResponse> statuses) {
+    public static final int VOTERS_MIN = 3;
+
     public Membership add(NodeAddress address) {
         Optional<ClusterMember> existing = current.find(address.node());
         if (existing.isPresent()) {
@@ -44,7 +47,7 @@ public record MemberChanges(Membership current, Map<NodeId, StatusResponse> stat
 
     public Membership remove(NodeId node) {
         ClusterMember member = member(node);
-        return member.state() == MemberState.EXPECTED
+        return member.state() == MemberState.EXPECTED || member.state() == MemberState.SUSPENDED
                 ? current.without(node)
                 : withMajority(member.withState(MemberState.LEAVING));
     }
@@ -55,11 +58,25 @@ public record MemberChanges(Membership current, Map<NodeId, StatusResponse> stat
         if (member.state() == MemberState.EXPECTED || (running && member.state() == MemberState.JOINING)) {
             return move(address);
         }
-        if (running && member.state() == MemberState.ACTIVE) {
+        if (running && !member.state().isOutgoing()) {
             throw new Refusal(
                     Reason.CONFLICT, member.node() + " is running with its data; to replace it, stop it first");
         }
+        if (member.state() == MemberState.SUSPENDED) {
+            return with(ClusterMember.expected(address));
+        }
         return withMajority(member.withAddress(address).withState(MemberState.REPLACING));
+    }
+
+    /** Takes the vote of a member that does not run, as long as three others keep theirs and a majority of them runs. */
+    public Membership suspend(PeerId peer) {
+        List<PeerId> remaining = new ArrayList<>(current.in(MemberState.ACTIVE));
+        return remaining.remove(peer)
+                        && remaining.size() >= VOTERS_MIN
+                        && !Statuses.isRunning(peer, statuses)
+                        && Statuses.hasMajority(remaining, statuses)
+                ? current.with(member(peer.node()).withState(MemberState.SUSPENDING))
+                : current;
     }
 
     public Membership move(NodeAddress address) {
@@ -92,9 +109,14 @@ public record MemberChanges(Membership current, Map<NodeId, StatusResponse> stat
                 return current.with(member.withState(MemberState.ACTIVE));
             }
             if (member.state().isOutgoing() && votes == 0 && !placement.includes(member.peer())) {
-                return member.state() == MemberState.LEAVING
-                        ? current.without(member.node())
-                        : current.with(ClusterMember.expected(member.address()));
+                return switch (member.state()) {
+                    case LEAVING -> current.without(member.node());
+                    case SUSPENDING -> current.with(member.withState(MemberState.SUSPENDED));
+                    default -> current.with(ClusterMember.expected(member.address()));
+                };
+            }
+            if (member.state() == MemberState.SUSPENDED && hasReturned(member, format)) {
+                return current.with(member.withState(MemberState.JOINING));
             }
         }
         // A node that is being emptied may be waiting for the room that a new one brings.
@@ -118,13 +140,25 @@ public record MemberChanges(Membership current, Map<NodeId, StatusResponse> stat
                     && status != null
                     && !status.getFormed()
                     && !status.getIncarnation().isEmpty()
-                    && status.getFormat() >= format
-                    && statuses.values().stream()
-                            .allMatch(other -> status.getHeldKeysList().containsAll(other.getUsedKeysList()))) {
+                    && canJoin(status, format)) {
                 return current.with(new ClusterMember(member.address(), status.getIncarnation(), MemberState.JOINING));
             }
         }
         return current;
+    }
+
+    private boolean hasReturned(ClusterMember member, int format) {
+        StatusResponse status = statuses.get(member.node());
+        return status != null
+                && Statuses.isRunning(member.peer(), statuses)
+                && status.getReplicasCount() > 0
+                && canJoin(status, format);
+    }
+
+    private boolean canJoin(StatusResponse status, int format) {
+        return status.getFormat() >= format
+                && statuses.values().stream()
+                        .allMatch(other -> status.getHeldKeysList().containsAll(other.getUsedKeysList()));
     }
 
     public ClusterMember member(NodeId node) {

@@ -194,6 +194,7 @@ public final class PeerServer implements AutoCloseable {
                                 .setSnapshotIndex(replica.snapshotIndex())
                                 .setFormat(replica.format())
                                 .setBytes(disk.bytesOf(tablet))
+                                .setWrittenBytesPerSecond(disk.writeRateOf(tablet))
                                 .addAllVoters(replica.voters().stream()
                                         .map(PeerId::toString)
                                         .toList()));

@@ -10,6 +10,7 @@ import io.sluice.node.model.catalog.AccessKey;
 import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.model.catalog.Placement;
+import io.sluice.node.model.catalog.ReplicaSet;
 import java.util.List;
 
 /** Commands of the catalog, tablet 0. */
@@ -47,6 +48,8 @@ public sealed interface CatalogCommand extends Command {
         R setMembers(SetMembers command, T context);
 
         R setPlacement(SetPlacement command, T context);
+
+        R abandonTablet(AbandonTablet command, T context);
 
         R setEncryptionKeys(SetEncryptionKeys command, T context);
 
@@ -272,6 +275,22 @@ public sealed interface CatalogCommand extends Command {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.setEncryptionKeys(this, context);
+        }
+    }
+
+    /**
+     * Begins a tablet again on the given voters, and deletes what it held. Rejected unless the placement has that
+     * epoch. Replies with {@link CatalogReply.TabletsAdded}.
+     */
+    record AbandonTablet(long epoch, ReplicaSet set) implements CatalogCommand {
+        @Override
+        public int formatMin() {
+            return Format.ABANDONED_TABLETS;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.abandonTablet(this, context);
         }
     }
 }

@@ -5,6 +5,7 @@ import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
 
 /** Queries of the catalog. */
 public sealed interface CatalogQuery extends Query {
@@ -32,6 +33,8 @@ public sealed interface CatalogQuery extends Query {
         R getIdMasks(GetIdMasks query, T context);
 
         R getName(GetName query, T context);
+
+        R listHeld(ListHeld query, T context);
     }
 
     /** Reads an access key from the catalog. Replies with {@link CatalogReply.Keys} that has one key or none. */
@@ -158,6 +161,26 @@ public sealed interface CatalogQuery extends Query {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.getName(this, context);
+        }
+    }
+
+    /** Replies with the {@link CatalogReply.Names} of the resources with data on a tablet, up to 10,000. */
+    record ListHeld(TabletId tablet) implements CatalogQuery {
+        public static final int NAMES_MAX = 10_000;
+
+        @Override
+        public int formatMin() {
+            return Format.ABANDONED_TABLETS;
+        }
+
+        @Override
+        public boolean scans() {
+            return true;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.listHeld(this, context);
         }
     }
 }

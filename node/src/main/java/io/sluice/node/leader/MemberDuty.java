@@ -5,6 +5,7 @@ import io.sluice.node.cluster.MemberChanges;
 import io.sluice.node.cluster.Statuses;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.command.CatalogReply;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,9 +36,13 @@ public final class MemberDuty {
 
     private final Members members;
     private final RaftHost host;
+    private final Supplier<List<PeerId>> repairedAway;
     private final MemberAdministration administration;
 
-    public MemberDuty(Members members, RaftHost host, MemberAdministration administration) {
+    /** {@code repairedAway} gives the dead members that hold no data tablet any more. */
+    public MemberDuty(
+            Members members, RaftHost host, MemberAdministration administration, Supplier<List<PeerId>> repairedAway) {
+        this.repairedAway = repairedAway;
         this.members = members;
         this.host = host;
         this.administration = administration;
@@ -44,6 +50,7 @@ public final class MemberDuty {
 
     /** Runs one round; blocks. Contacts no node while nothing changes. */
     public void round() {
+        suspendDeadMembers();
         Membership known = members.membership();
         if (known.epoch() == 0) {
             return;
@@ -71,6 +78,17 @@ public final class MemberDuty {
                                 cluster.tablets().size(), cluster.placement(), host.format(TabletId.CATALOG));
                     },
                     deadlineNanos);
+        }
+    }
+
+    /** Otherwise each loss would count against the catalog's majority, however long ago it was repaired. */
+    private void suspendDeadMembers() {
+        if (host.leads(TabletId.CATALOG)
+                && host.format(TabletId.CATALOG) >= Format.SUSPENDED_MEMBERS
+                && members.voters().size() > MemberChanges.VOTERS_MIN) {
+            for (PeerId dead : repairedAway.get()) {
+                administration.change(now -> now.suspend(dead), System.nanoTime() + ROUND_NANOS);
+            }
         }
     }
 

@@ -38,8 +38,20 @@ public final class Format {
      */
     public static final int EIGHTH = 8;
 
+    /** Adds the three features below. */
+    public static final int NINTH = 9;
+
+    /** The catalog knows which tablets have no leader, and puts new resources elsewhere. */
+    public static final int UNAVAILABLE_TABLETS = NINTH;
+
+    /** A lost tablet can begin again empty, in a new {@link Generation}. */
+    public static final int ABANDONED_TABLETS = NINTH;
+
+    /** A dead member loses its vote on the catalog until it returns. */
+    public static final int SUSPENDED_MEMBERS = NINTH;
+
     /** The newest version that this release supports. */
-    public static final int NEWEST = EIGHTH;
+    public static final int NEWEST = NINTH;
 
     private Format() {}
 

@@ -295,6 +295,10 @@ public final class RaftHost implements Tablets, AutoCloseable {
         return new ReplicaReplacement(config, parts, lifecycle);
     }
 
+    public ReplicaGenerations generations() {
+        return new ReplicaGenerations(config, parts);
+    }
+
     public PlacedVoters placedVoters() {
         return placedVoters;
     }

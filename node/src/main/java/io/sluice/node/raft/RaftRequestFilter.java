@@ -1,5 +1,6 @@
 package io.sluice.node.raft;
 
+import io.sluice.node.model.Generation;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.raft.ratis.Elections;
 import io.sluice.node.raft.ratis.GroupIds;
@@ -58,6 +59,22 @@ final class RaftRequestFilter implements ServerInterceptor {
                         .isPresent();
     }
 
+    /** Any response would tell a replica of an abandoned tablet a term in which it could replace the new leader. */
+    private boolean isOfAnotherGeneration(RaftRpcRequestProto header, Object request) {
+        return division(group(header))
+                .filter(replica -> Generation.of(replica.getInfo().getCurrentTerm()) != Generation.of(term(request)))
+                .isPresent();
+    }
+
+    private static long term(Object request) {
+        if (request instanceof AppendEntriesRequestProto append) {
+            return append.getLeaderTerm();
+        }
+        return request instanceof InstallSnapshotRequestProto install
+                ? install.getLeaderTerm()
+                : ((RequestVoteRequestProto) request).getCandidateTerm();
+    }
+
     private boolean hasKnownConfiguration(InstallSnapshotRequestProto install) {
         return replicas.apply(group(install.getServerRequest()))
                 .map(TabletStateMachine::division)
@@ -102,6 +119,8 @@ final class RaftRequestFilter implements ServerInterceptor {
                     && opening.test(group(header))) {
                 // Ratis would mark the installation as running, fail, and never begin another.
                 refuse(header, "the replica is being created");
+            } else if (header != null && isOfAnotherGeneration(header, message)) {
+                refuse(header, "the replica is of another generation");
             } else if (message instanceof AppendEntriesRequestProto append && isTooMuch(append)) {
                 refuse(append.getServerRequest(), "the replica has too many entries to apply");
             } else if (message instanceof RequestVoteRequestProto vote) {

@@ -112,6 +112,14 @@ final class ReplicaFolders {
         }
     }
 
+    /** Has the next replica begin in this term at least. */
+    static void raiseTombstone(RaftConfig config, TabletId tablet, long term) throws IOException {
+        Path tombstone = tombstone(config, tablet);
+        if (!Files.exists(tombstone) || VoteRecord.term(tombstone) < term) {
+            VoteRecord.write(tombstone, term);
+        }
+    }
+
     /** Gives a new replica the term and vote of the one that was deleted here. */
     static void restoreVote(RaftConfig config, TabletId tablet) throws IOException {
         Path log = folder(config, tablet).resolve(LOG);

@@ -1,5 +1,6 @@
 package io.sluice.node.raft;
 
+import io.sluice.node.model.Generation;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.api.LogPosition;
@@ -98,7 +99,11 @@ public record ReplicaReplacement(RaftConfig config, RaftParts parts, ReplicaLife
 
     private static void keepVote(Path oldLog, Path newLog, LogPosition position) throws IOException {
         VoteRecord.repair(oldLog);
-        if (VoteRecord.term(oldLog) < position.term()) {
+        long term = VoteRecord.term(oldLog.resolve(VoteRecord.FILE));
+        if (Generation.of(term) != Generation.of(position.term())) {
+            throw new IOException("the tablet was abandoned, and one of the two replicas is from before");
+        }
+        if (term < position.term()) {
             VoteRecord.write(newLog.resolve(VoteRecord.FILE), position.term());
         } else {
             Files.copy(

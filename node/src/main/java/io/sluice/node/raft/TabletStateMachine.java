@@ -398,7 +398,7 @@ public final class TabletStateMachine extends BaseStateMachine {
     }
 
     /** Bytes of entries applied since the start of the process. */
-    long appliedBytes() {
+    public long appliedBytes() {
         return appliedBytes.get();
     }
 

@@ -37,6 +37,7 @@ class AddsDataTest {
             "StartMove");
 
     private static final Set<String> PASS = Set.of(
+            "AbandonTablet",
             "Accept",
             "Activate",
             "Advance",

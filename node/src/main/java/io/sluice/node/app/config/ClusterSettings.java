@@ -17,9 +17,15 @@ import java.util.Set;
  * @param zone where this node is; empty for none
  * @param repairAfter how long a node may be silent before its replicas are rebuilt on others
  * @param copyBytesPerSecond the rate at which this node copies a replica that moves to it
+ * @param dedicatedTabletsPerAccount how many tablets the resources of one account may own together
  */
 public record ClusterSettings(
-        List<MemberSettings> members, int dataTablets, String zone, Duration repairAfter, DataSize copyBytesPerSecond)
+        List<MemberSettings> members,
+        int dataTablets,
+        String zone,
+        Duration repairAfter,
+        DataSize copyBytesPerSecond,
+        int dedicatedTabletsPerAccount)
         implements Section {
 
     public ClusterSettings {
@@ -40,6 +46,7 @@ public record ClusterSettings(
                 "zone", zone, "[A-Za-z0-9._-]{0,63}", "up to 63 letters, digits, dots, hyphens and underscores");
         RangeCheck.range("repairAfter", repairAfter, "1s", "7d");
         RangeCheck.range("copyBytesPerSecond", copyBytesPerSecond, "1MB", "64GB");
+        RangeCheck.range("dedicatedTabletsPerAccount", dedicatedTabletsPerAccount, 0, Limits.TABLETS_MAX - 1);
     }
 
     static ClusterSettings defaults() {
@@ -48,7 +55,8 @@ public record ClusterSettings(
                 3,
                 "",
                 Duration.ofMinutes(5),
-                DataSize.ofMegabytes(100));
+                DataSize.ofMegabytes(100),
+                Limits.TABLETS_MAX - 1);
     }
 
     public Optional<MemberSettings> member(NodeId id) {

@@ -4,6 +4,7 @@ import io.sluice.api.v1.RestorePlan;
 import io.sluice.node.cluster.Formation;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.machine.assembly.TabletCuts;
+import io.sluice.node.machine.part.StoredPlacement;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.ClusterMember;
 import io.sluice.node.model.catalog.Membership;
@@ -97,6 +98,16 @@ public record Recovery(Path dataDir, Members members, StoreConfig store) {
                     staging.log(number),
                     number < plan.getCutIndexesCount() ? plan.getCutIndexes(number) : -1,
                     plan.getUntilMillis());
+            int generation = opened.get(0).read(StoredPlacement::get).generation(replica.tablet());
+            if (tablet.generation() < generation) {
+                // It was abandoned, and the backup has nothing of it since.
+                opened.remove(number).close();
+                StoreFiles.delete(replica.folder());
+                opened.add(new ReplayedTablet(replica, engine));
+                opened.get(number).begin(generation);
+            } else if (tablet.generation() > generation) {
+                throw new IOException(replica.tablet() + " was abandoned later than this copy of the catalog ends");
+            }
             count = opened.get(0).read(TabletCuts::tabletCount);
         }
         if (count == 0) {

@@ -10,8 +10,10 @@ import io.sluice.node.edge.queue.browse.PayloadFilters;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.machine.assembly.TabletCuts;
+import io.sluice.node.model.Generation;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.ReplicaGenerations;
 import io.sluice.node.raft.StoredReplica;
 import io.sluice.node.raft.api.LogPosition;
 import io.sluice.node.state.Tx;
@@ -84,6 +86,17 @@ final class ReplayedTablet implements TabletCuts.Tablet, AutoCloseable {
                     next,
                     Instant.ofEpochMilli(read(machine::applied).millis()));
         }
+    }
+
+    int generation() {
+        return Generation.of(read(machine::applied).term());
+    }
+
+    /** Makes empty rows those with which a generation begins. */
+    void begin(int generation) {
+        next = store.write(tx -> ReplicaGenerations.begin(machine, tx, generation))
+                        .index()
+                + 1;
     }
 
     /** Passes on the commands after the cut. */

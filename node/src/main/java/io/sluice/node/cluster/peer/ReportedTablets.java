@@ -1,6 +1,7 @@
 package io.sluice.node.cluster.peer;
 
 import io.sluice.node.model.Format;
+import io.sluice.node.model.Generation;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
 import io.sluice.peer.v1.ReplicaReport;
@@ -27,6 +28,12 @@ public final class ReportedTablets {
 
     /** A leader's own word counts, unless the one that is known has a later term. */
     private static Known merge(Known known, NodeId node, ReplicaReport report) {
+        if (Generation.of(report.getTerm()) < Generation.of(known.term)) {
+            return known;
+        }
+        if (Generation.of(report.getTerm()) > Generation.of(known.term)) {
+            return merge(new Known(report.getTerm(), Optional.empty(), Format.FIRST), node, report);
+        }
         int format = Math.max(known.format, report.getFormat());
         if (report.getReady() && report.getTerm() >= known.term) {
             return new Known(report.getTerm(), Optional.of(node), format);

@@ -6,6 +6,7 @@ import io.sluice.node.model.TabletId;
 import io.sluice.peer.v1.ReplicaReport;
 import io.sluice.peer.v1.StatusResponse;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -13,6 +14,7 @@ import java.util.stream.Collectors;
  *
  * @param zone empty if it has none
  * @param held the size of each replica on its disk
+ * @param writeRates the bytes that each replica applies in a second
  */
 record NodeView(
         PeerId peer,
@@ -21,7 +23,8 @@ record NodeView(
         String zone,
         int replicasMax,
         Disk disk,
-        Map<TabletId, Long> held) {
+        Map<TabletId, Long> held,
+        Map<TabletId, Long> writeRates) {
     enum Health {
         RUNNING,
         SILENT,
@@ -32,7 +35,7 @@ record NodeView(
     record Disk(long bytes, long freeBytes, boolean low) {}
 
     static NodeView absent(PeerId peer, Health health, boolean leaving) {
-        return new NodeView(peer, health, leaving, "", 0, new Disk(0, 0, false), Map.of());
+        return new NodeView(peer, health, leaving, "", 0, new Disk(0, 0, false), Map.of(), Map.of());
     }
 
     static NodeView running(PeerId peer, boolean leaving, StatusResponse status) {
@@ -43,9 +46,13 @@ record NodeView(
                 status.getZone(),
                 status.getReplicasMax() == 0 ? Limits.TABLETS_MAX : status.getReplicasMax(),
                 new Disk(status.getDiskBytes(), status.getDiskFreeBytes(), status.getDiskLow()),
-                status.getReplicasList().stream()
-                        .collect(Collectors.toMap(
-                                replica -> new TabletId(replica.getTablet()), ReplicaReport::getBytes)));
+                byTablet(status, ReplicaReport::getBytes),
+                byTablet(status, ReplicaReport::getWrittenBytesPerSecond));
+    }
+
+    private static Map<TabletId, Long> byTablet(StatusResponse status, Function<ReplicaReport, Long> figure) {
+        return status.getReplicasList().stream()
+                .collect(Collectors.toMap(replica -> new TabletId(replica.getTablet()), figure));
     }
 
     boolean isRunning() {
@@ -62,6 +69,6 @@ record NodeView(
     }
 
     NodeView asLeaving() {
-        return new NodeView(peer, health, true, zone, replicasMax, disk, held);
+        return new NodeView(peer, health, true, zone, replicasMax, disk, held, writeRates);
     }
 }

@@ -4,17 +4,21 @@ import io.sluice.node.cluster.Administration.Refusal;
 import io.sluice.node.cluster.MemberChanges;
 import io.sluice.node.cluster.StatusPoll;
 import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.model.NodeId;
+import io.sluice.node.model.PeerId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.model.catalog.DedicatedTablet;
 import io.sluice.node.model.catalog.Placement;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Shows and changes the placement from any node. Futures fail like those of {@code Administration}. */
 public record PlacementAdministration(PlacementCatalog catalog, StatusPoll statusPoll, NodeSurvey survey) {
@@ -45,37 +49,78 @@ public record PlacementAdministration(PlacementCatalog catalog, StatusPoll statu
     }
 
     public CompletableFuture<List<TabletId>> addTablets(int count, RequestId id, long deadlineNanos) {
+        List<TabletId> reused = new CopyOnWriteArrayList<>();
         return decide(
-                (cluster, now) -> {
-                    CatalogCommand placed = adding(cluster, now, count, false);
-                    // The older command needs no later format.
-                    return cluster.placement().hasSets() ? placed : new CatalogCommand.AddTablets(count);
-                },
-                id,
-                deadlineNanos);
+                        (cluster, now) -> {
+                            requireKnownVoters(cluster);
+                            CatalogCommand.SetPlacement placed =
+                                    now.addShared(cluster.tablets().size(), count);
+                            reused.clear();
+                            now.spares().stream()
+                                    .filter(placed.placement()::isShared)
+                                    .forEach(reused::add);
+                            // The older command needs no later format.
+                            return cluster.placement().hasSets() || !reused.isEmpty()
+                                    ? placed
+                                    : new CatalogCommand.AddTablets(count);
+                        },
+                        id,
+                        deadlineNanos)
+                .thenApply(
+                        added -> Stream.concat(reused.stream(), added.stream()).toList());
+    }
+
+    /** Tells what a lost tablet held, and gives it up if that is confirmed. */
+    public CompletableFuture<CatalogReply.Names> abandon(TabletId tablet, boolean confirmed, long deadlineNanos) {
+        BiFunction<CatalogReply.Cluster, PlacementChanges, CatalogCommand> decision = (cluster, now) -> {
+            CatalogCommand command = now.abandon(tablet);
+            return confirmed ? command : new CatalogCommand.SetPlacement(cluster.placement(), 0);
+        };
+        return catalog.router()
+                .query(TabletId.CATALOG, new CatalogQuery.ListHeld(tablet), deadlineNanos)
+                .thenCompose(reply -> {
+                    if (!(reply instanceof CatalogReply.Names held)) {
+                        throw ProposeFailure.overloaded("too many long reads are running");
+                    }
+                    return decide(decision, RequestId.NONE, deadlineNanos).thenApply(done -> held);
+                });
+    }
+
+    /** The dead members whose replicas have all been rebuilt elsewhere. A drained one is expected back. */
+    public List<PeerId> repairedAway(CatalogReply.Cluster cluster) {
+        if (!cluster.placement().hasSets()) {
+            return List.of();
+        }
+        return survey.layout(cluster, statusPoll.latest()).nodes().stream()
+                .filter(node -> node.health() == NodeView.Health.DEAD && !node.leaving())
+                .map(NodeView::peer)
+                .filter(peer -> !cluster.placement().includes(peer)
+                        && !cluster.members().contains(new CatalogReply.Member(peer.node(), true)))
+                .toList();
     }
 
     /** Adds spare tablets until there are so many. */
     CompletableFuture<?> provideSpares(int count, long deadlineNanos) {
         return decide(
                 (cluster, now) -> {
-                    int missing = count
-                            - cluster.placement()
-                                    .ownedBy(DedicatedTablet.NO_OWNER)
-                                    .size();
+                    int missing = count - now.spares().size();
                     return missing > 0
-                            ? adding(cluster, now, missing, true)
+                            ? addingSpares(cluster, now, missing)
                             : new CatalogCommand.SetPlacement(cluster.placement(), 0);
                 },
                 RequestId.NONE,
                 deadlineNanos);
     }
 
-    private CatalogCommand adding(CatalogReply.Cluster cluster, PlacementChanges now, int count, boolean spare) {
+    private void requireKnownVoters(CatalogReply.Cluster cluster) {
         if (!cluster.placement().hasSets() && !survey.hasStableMembers()) {
             throw new Refusal(Refusal.Reason.CONFLICT, "a node is joining or leaving; add tablets when that is done");
         }
-        return new CatalogCommand.SetPlacement(now.addTablets(cluster.tablets().size(), count, spare), count);
+    }
+
+    private CatalogCommand addingSpares(CatalogReply.Cluster cluster, PlacementChanges now, int count) {
+        requireKnownVoters(cluster);
+        return new CatalogCommand.SetPlacement(now.addTablets(cluster.tablets().size(), count, true), count);
     }
 
     private CompletableFuture<?> change(Function<PlacementChanges, Placement> decision, long deadlineNanos) {

@@ -1,6 +1,8 @@
 package io.sluice.node.cluster.placement;
 
 import io.sluice.node.cluster.Administration.Refusal;
+import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.model.Generation;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
@@ -51,6 +53,57 @@ record PlacementChanges(Layout layout) {
     Placement cancel(TabletId tablet) {
         ReplicaSet set = set(tablet);
         return layout.placement().with(set.isMoving() && !set.isCancelled() ? set.cancelled() : set);
+    }
+
+    /** Chooses the voters with which a lost tablet begins again. */
+    CatalogCommand.AbandonTablet abandon(TabletId tablet) {
+        ReplicaSet lost = set(tablet);
+        Placement placement = layout.placement();
+        require(placement.unavailable().contains(tablet), tablet + " has a leader, or had one a moment ago");
+        require(
+                !isHeldByMajority(tablet, lost.voters()) || !isHeldByMajority(tablet, lost.planned()),
+                "a majority of the replicas of " + tablet + " runs, and will elect a leader");
+        require(placement.generation(tablet) < Generation.MAX, tablet + " was abandoned too often");
+        List<NodeView> running =
+                layout.nodes().stream().filter(NodeView::isRunning).toList();
+        List<PeerId> voters = found(tablet, new Layout(placement.with(ReplicaSet.founding(tablet, List.of())), running))
+                .voters();
+        require(!voters.isEmpty(), "no node can take a replica of " + tablet);
+        return new CatalogCommand.AbandonTablet(
+                placement.epoch(), new ReplicaSet(tablet, lost.epoch() + 1, voters, voters, List.of()));
+    }
+
+    private boolean isHeldByMajority(TabletId tablet, List<PeerId> voters) {
+        return 2
+                        * voters.stream()
+                                .filter(peer -> layout.node(peer).held().containsKey(tablet))
+                                .count()
+                > voters.size();
+    }
+
+    /** The spare tablets with a running majority. */
+    List<TabletId> spares() {
+        return layout.placement().ownedBy(DedicatedTablet.NO_OWNER).stream()
+                .filter(tablet -> layout.placement()
+                        .find(tablet)
+                        .map(set -> layout.hasMajority(set.voters()))
+                        .orElse(true))
+                .toList();
+    }
+
+    /** Adds shared tablets. As far as new ones do not fit, spare ones become shared. */
+    CatalogCommand.SetPlacement addShared(int existing, int count) {
+        List<TabletId> spares = spares();
+        for (int reused = 0; ; reused++) {
+            try {
+                Placement added = reused == count ? layout.placement() : addTablets(existing, count - reused, false);
+                return new CatalogCommand.SetPlacement(added.sharing(spares.subList(0, reused)), count - reused);
+            } catch (Refusal noRoom) {
+                if (reused == spares.size()) {
+                    throw noRoom;
+                }
+            }
+        }
     }
 
     /** Requires that the other nodes can take all replicas of this one. */
@@ -110,7 +163,7 @@ record PlacementChanges(Layout layout) {
                     !bad.test(set),
                     end.hasMajority(set.voters())
                             ? "no node can take a replica of " + set.tablet() + ": " + end.obstacles(set)
-                            : noMajority(set));
+                            : noMajority(set) + "; start one of them, or see 'sluice tablet abandon'");
         }
     }
 

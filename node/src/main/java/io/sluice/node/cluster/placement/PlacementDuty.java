@@ -11,6 +11,7 @@ import io.sluice.node.model.Format;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.raft.api.Tablets;
+import java.util.List;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +54,19 @@ public final class PlacementDuty {
     /** Runs one round; blocks. */
     public void round() {
         local.cluster().ifPresent(this::check);
+        if (tablets.leads(TabletId.CATALOG) && tablets.format(TabletId.CATALOG) >= Format.UNAVAILABLE_TABLETS) {
+            recordOutages(local.placement());
+        }
+    }
+
+    private void recordOutages(Placement placement) {
+        // The first change of a new cluster's placement must be the one that sets its defaults.
+        if (placement.epoch() > 0 || foundingFormat < Format.EIGHTH) {
+            List<TabletId> down = catalog.router().unavailable().stream()
+                    .filter(tablet -> !tablet.equals(TabletId.CATALOG))
+                    .toList();
+            propose(new CatalogCommand.SetPlacement(placement.withUnavailable(down), 0), placement);
+        }
     }
 
     private void check(CatalogReply.Cluster cluster) {
@@ -98,8 +112,7 @@ public final class PlacementDuty {
                 && !planned.balancingPaused()
                 && layout.nodes().stream().allMatch(node -> node.isRunning() && layout.holdsWhatIsPlanned(node))) {
             try {
-                return new CatalogCommand.SetPlacement(
-                        new PlacementChanges(layout).addTablets(planned.sets().size() + 1, missing, false), missing);
+                return new PlacementChanges(layout).addShared(planned.sets().size() + 1, missing);
             } catch (Refusal noRoom) {
                 LOG.debug("cannot add shared tablets: {}", noRoom.getMessage());
             }

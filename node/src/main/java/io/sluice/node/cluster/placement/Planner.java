@@ -1,18 +1,23 @@
 package io.sluice.node.cluster.placement;
 
+import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.model.catalog.ReplicaSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
  * Chooses the next moves. Pure. Repairs and removals come first and run side by side, one copy to each node. Balancing
  * makes one move at a time in a healthy cluster. Each of its moves improves zones, disks or counts and worsens none
- * that comes earlier in this list, so it ends.
+ * that comes earlier in this list, so it ends. Among such moves it takes the one that evens out stored and written
+ * bytes most.
  */
 final class Planner {
     static final double DISK_HIGH = 0.8;
@@ -23,6 +28,9 @@ final class Planner {
 
     /** Ratis refuses a swap among fewer voters, because those that stay would be no majority. */
     private static final int SWAP_VOTERS_MIN = 3;
+
+    /** Keeps the trickle of an idle cluster from deciding; in bytes, or bytes a second. */
+    private static final long AMOUNT_NEGLIGIBLE = 100_000;
 
     private final Layout layout;
 
@@ -37,8 +45,9 @@ final class Planner {
         weakestFirst.sort(Comparator.comparingLong(set -> start.runningAmong(set.voters())));
         for (ReplicaSet set : weakestFirst) {
             Planner planner = new Planner(layout);
+            ReplicaSet now = layout.placement().find(set.tablet()).orElseThrow();
             layout = layout.with(
-                    set.isMoving() ? planner.review(set) : planner.repair(set).orElse(set));
+                    now.isMoving() ? planner.review(now) : planner.repair(now).orElse(now));
         }
         return new Planner(layout).balance().map(layout::with).orElse(layout).placement();
     }
@@ -55,6 +64,7 @@ final class Planner {
         return hopeless && !move.isCancelled() ? move.cancelled() : move;
     }
 
+    /** The repair of a tablet, or the cancellation of another move that keeps its receiver busy. */
     private Optional<ReplicaSet> repair(ReplicaSet set) {
         NodeView worst = leastNeeded(set);
         ReplicaSet without = set.removing(worst.peer());
@@ -69,7 +79,22 @@ final class Planner {
         } else if (size < layout.wantedReplicas()) {
             move = grown(set);
         }
-        return move.filter(this::canBegin);
+        return move.filter(this::canBegin)
+                .flatMap(wanted -> wanted.incoming().filter(layout::isReceiving).isEmpty()
+                        ? Optional.of(wanted)
+                        : preempt(wanted));
+    }
+
+    /** A tablet that lacks a running replica does not wait for the move of a healthy one, which may take hours. */
+    private Optional<ReplicaSet> preempt(ReplicaSet repair) {
+        return layout.placement().moves().stream()
+                .filter(other -> other.incoming().equals(repair.incoming()) && isHealthy(other) && !isHealthy(repair))
+                .findFirst()
+                .map(ReplicaSet::cancelled);
+    }
+
+    private boolean isHealthy(ReplicaSet set) {
+        return layout.runningAmong(set.voters()) >= layout.wantedReplicas();
     }
 
     private NodeView leastNeeded(ReplicaSet set) {
@@ -89,12 +114,11 @@ final class Planner {
     }
 
     private boolean canBegin(ReplicaSet move) {
-        return layout.hasMajority(move.voters())
-                && layout.hasMajority(move.target())
-                && move.incoming().filter(layout::isReceiving).isEmpty();
+        return layout.hasMajority(move.voters()) && layout.hasMajority(move.target());
     }
 
-    private record Swap(ReplicaSet move, NodeView from, NodeView to, long bytes, int zoneGain, int countGap) {}
+    private record Swap(
+            ReplicaSet move, NodeView from, NodeView to, long bytes, int zoneGain, int countGap, double shareGain) {}
 
     private Optional<ReplicaSet> balance() {
         if (layout.placement().balancingPaused()
@@ -107,7 +131,9 @@ final class Planner {
                 .flatMap(set -> layout.receivers(set)
                         .flatMap(to -> set.voters().stream().map(from -> swap(set, layout.node(from), to))))
                 .filter(swap -> swap.zoneGain >= 0)
-                .sorted(Comparator.<Swap>comparingInt(swap -> -swap.countGap).thenComparingLong(Swap::bytes))
+                .sorted(Comparator.<Swap>comparingInt(swap -> -swap.countGap)
+                        .thenComparingDouble(swap -> -swap.shareGain)
+                        .thenComparingLong(Swap::bytes))
                 .toList();
         return Stream.<Predicate<Swap>>of(swap -> swap.zoneGain > 0, this::relievesDisk, this::evensCounts)
                 .flatMap(rule -> swaps.stream().filter(rule))
@@ -127,7 +153,19 @@ final class Planner {
                 to,
                 layout.bytes(set),
                 layout.zoneOverlap(set.voters()) - layout.zoneOverlap(move.target()),
-                layout.count(from) - layout.count(to));
+                layout.count(from) - layout.count(to),
+                shareGain(set, from, to, NodeView::held) + shareGain(set, from, to, NodeView::writeRates));
+    }
+
+    /** By how much a move lowers the sum of the squares of the nodes' shares in an amount; negative if it raises it. */
+    private double shareGain(
+            ReplicaSet set, NodeView from, NodeView to, Function<NodeView, Map<TabletId, Long>> amounts) {
+        ToLongFunction<NodeView> sum =
+                node -> amounts.apply(node).values().stream().reduce(0L, Long::sum);
+        double total = (double)
+                (AMOUNT_NEGLIGIBLE + layout.nodes().stream().mapToLong(sum).sum());
+        long moved = amounts.apply(from).getOrDefault(set.tablet(), 0L);
+        return moved / total * (sum.applyAsLong(from) - sum.applyAsLong(to) - moved) / total;
     }
 
     private boolean relievesDisk(Swap swap) {

@@ -106,7 +106,8 @@ public final class ReplicaKeeper {
             return Step.DELETE;
         }
         if (wanted && !created) {
-            return Step.CREATE;
+            int generation = cluster.placement().generation(tablet);
+            return held && generation > 0 && host.generations().of(tablet) < generation ? Step.DELETE : Step.CREATE;
         }
         if (set.isPresent() && !host.placedVoters().are(tablet, set.get().voters())) {
             return Step.RECORD_VOTERS;
@@ -124,6 +125,9 @@ public final class ReplicaKeeper {
         }
         switch (step) {
             case CREATE -> {
+                boolean founds =
+                        set.filter(one -> one.voters().contains(members.peer())).isPresent();
+                host.generations().prepare(tablet, cluster.placement().generation(tablet), founds);
                 set.ifPresentOrElse(this::createPlaced, () -> createAsMember(tablet, cluster));
                 LOG.info("created a replica of {}", tablet);
             }

@@ -36,6 +36,9 @@ public record ServingState(
 
     /** Why this node is not ready for requests yet; empty if it is. */
     public Optional<String> obstacle() {
+        if (members.is(MemberState.SUSPENDING) || members.is(MemberState.SUSPENDED)) {
+            return Optional.of("this node was away for long, and waits to join again");
+        }
         if (!members.is(MemberState.ACTIVE)) {
             return Optional.of(
                     members.is(MemberState.JOINING)

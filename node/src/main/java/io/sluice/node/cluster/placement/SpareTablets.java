@@ -20,11 +20,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 /** On the catalog's leader, holds the commands that need spare tablets while it adds those, and then repeats them. */
 public final class SpareTablets implements LocalTablets {
     private final LocalTablets leader;
+    private final DedicatedQuota quota;
     private final Queue<Waiting> waiting = new LinkedBlockingQueue<>(2 * Limits.TABLETS_MAX);
 
     private record Waiting(ForwardedCommand call, CompletableFuture<Reply> reply) {}
 
-    public SpareTablets(LocalTablets leader) {
+    public SpareTablets(LocalTablets leader, int tabletsPerAccount) {
+        this.quota = new DedicatedQuota(
+                query -> leader.query(TabletId.CATALOG, query).join(), tabletsPerAccount);
         this.leader = leader;
     }
 
@@ -40,6 +43,9 @@ public final class SpareTablets implements LocalTablets {
 
     @Override
     public CompletableFuture<Reply> execute(TabletId tablet, ForwardedCommand call) {
+        if (call.command().takesSpareTablets() && !quota.isUnlimited()) {
+            return hold(call);
+        }
         CompletableFuture<Reply> first = leader.execute(tablet, call);
         return call.command().takesSpareTablets()
                 ? first.thenCompose(reply -> needed(reply) == 0 ? first : hold(call))
@@ -49,7 +55,8 @@ public final class SpareTablets implements LocalTablets {
     private CompletableFuture<Reply> hold(ForwardedCommand call) {
         Waiting held = new Waiting(call, new CompletableFuture<>());
         if (!waiting.offer(held)) {
-            throw ProposeFailure.overloaded("too many calls wait for dedicated tablets");
+            return CompletableFuture.failedFuture(
+                    ProposeFailure.overloaded("too many calls wait for dedicated tablets"));
         }
         return held.reply;
     }
@@ -79,6 +86,13 @@ public final class SpareTablets implements LocalTablets {
     private void retry(Waiting held, Map<Command, Integer> demand, PlacementAdministration administration) {
         if (System.nanoTime() - held.call.deadlineNanos() > 0) {
             held.reply.completeExceptionally(ProposeFailure.timedOut("the dedicated tablets are still being created"));
+            return;
+        }
+        if (!quota.allows(held.call.command())) {
+            held.reply.complete(new Reply.Rejected(
+                    RejectionCode.LIMIT_REACHED,
+                    "An account may have at most " + quota.tabletsMax()
+                            + " dedicated tablets (cluster.dedicatedTabletsPerAccount)."));
             return;
         }
         Reply reply = leader.execute(TabletId.CATALOG, held.call).join();

@@ -2,6 +2,8 @@ package io.sluice.node.edge.admin;
 
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
+import io.sluice.api.v1.AbandonTabletRequest;
+import io.sluice.api.v1.AbandonTabletResponse;
 import io.sluice.api.v1.CancelReplicaMoveRequest;
 import io.sluice.api.v1.CancelReplicaMoveResponse;
 import io.sluice.api.v1.DescribePlacementResponse;
@@ -12,8 +14,13 @@ import io.sluice.api.v1.UpdatePlacementRequest;
 import io.sluice.api.v1.UpdatePlacementResponse;
 import io.sluice.node.cluster.placement.PlacementAdministration;
 import io.sluice.node.cluster.placement.PlacementReport;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.model.PeerId;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.model.item.ItemTable;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -29,6 +36,7 @@ public record PlacementEndpoint(PlacementAdministration administration, AdminBin
         binder.unary(service, PlacementServiceGrpc.getUpdatePlacementMethod(), this::update);
         binder.unary(service, PlacementServiceGrpc.getMoveReplicaMethod(), this::move);
         binder.unary(service, PlacementServiceGrpc.getCancelReplicaMoveMethod(), this::cancel);
+        binder.unary(service, PlacementServiceGrpc.getAbandonTabletMethod(), this::abandon);
         return service.build();
     }
 
@@ -55,6 +63,29 @@ public record PlacementEndpoint(PlacementAdministration administration, AdminBin
         return administration
                 .cancel(AdminBinder.tablet(request.getTabletId()).orThrow(), call.deadlineNanos())
                 .thenApply(done -> CancelReplicaMoveResponse.getDefaultInstance());
+    }
+
+    private CompletableFuture<AbandonTabletResponse> abandon(ApiCall call, AbandonTabletRequest request) {
+        TabletId tablet = AdminBinder.tablet(request.getTabletId()).orThrow();
+        return administration
+                .abandon(tablet, request.getAcceptDataLoss(), call.deadlineNanos())
+                .thenApply(held -> losses(tablet, held));
+    }
+
+    private static AbandonTabletResponse losses(TabletId tablet, CatalogReply.Names held) {
+        AbandonTabletResponse.Builder response = AbandonTabletResponse.newBuilder();
+        for (ResourceName name : held.names()) {
+            String resource = name.kind().name().toLowerCase(Locale.ROOT) + " " + name.name();
+            response.addLosses((name.kind().spansTablets() ? "the records in its shards of " : "") + resource
+                    + " (account " + name.account() + ")");
+        }
+        if (held.more()) {
+            response.addLosses("further resources");
+        }
+        if (tablet.equals(ItemTable.TABLET)) {
+            response.addLosses("all item tables, such as the lease tables of the KCL");
+        }
+        return response.build();
     }
 
     private static DescribePlacementResponse shown(PlacementReport report) {

@@ -136,7 +136,7 @@ public final class TabletCuts {
                             old.nextBlock(),
                             old.blockFloor()));
             // No node of the old cluster stays, even if its name does.
-            StoredPlacement.put(tx, StoredPlacement.get(tx).withoutSets());
+            StoredPlacement.put(tx, StoredPlacement.get(tx).withoutSets().withUnavailable(List.of()));
             MemberRules.store(tx, new Membership(0, List.of()));
             MemberRules.store(tx, membership);
         });

@@ -30,6 +30,8 @@ import io.sluice.node.state.catalog.ResourceRow;
 import io.sluice.node.state.catalog.ResourceRow.State;
 import io.sluice.node.state.catalog.TabletRow;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -102,7 +104,7 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
         }
     }
 
-    private static Reply place(CatalogCommand.Reserve command, int dedicated, ApplyContext context) {
+    private Reply place(CatalogCommand.Reserve command, int dedicated, ApplyContext context) {
         Tx tx = context.tx();
         Optional<ClusterRow> cluster = tx.get(CatalogTables.CLUSTER, ONLY);
         if (cluster.isEmpty()) {
@@ -112,6 +114,11 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
         Optional<NameRow> name = tx.get(CatalogTables.NAMES, nameKey);
         if (name.isPresent() && !name.get().resource().equals(NOBODY)) {
             ResourceRow row = resource(tx, name.get().resource()).orElseThrow();
+            if (row.state() == State.RESERVED && isStranded(tx, name.get().resource(), row)) {
+                retire(new CatalogCommand.Retire(name.get().resource()), context);
+                tx.delete(CatalogTables.NAMES, nameKey); // nobody has seen the resource, so its name is not blocked
+                return place(command, dedicated, context);
+            }
             return new CatalogReply.Placed(name.get().resource(), row.tablet(), row.state() == State.ACTIVE);
         }
         if (name.isPresent() && name.get().blockedUntilMillis() > context.nowMillis() && !command.early()) {
@@ -190,6 +197,18 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
     @Override
     public Reply setPlacement(CatalogCommand.SetPlacement command, ApplyContext context) {
         return PlacementRules.set(command, context);
+    }
+
+    @Override
+    public Reply abandonTablet(CatalogCommand.AbandonTablet command, ApplyContext context) {
+        Placement stored = StoredPlacement.get(context.tx());
+        TabletId tablet = command.set().tablet();
+        if (command.epoch() != stored.epoch() || stored.find(tablet).isEmpty()) {
+            return new Reply.Rejected(RejectionCode.RESOURCE_BUSY);
+        }
+        TabletContents.abandon(tablet, context, resource -> retire(new CatalogCommand.Retire(resource), context));
+        return PlacementRules.set(
+                new CatalogCommand.SetPlacement(stored.with(command.set()).inNextGeneration(tablet), 0), context);
     }
 
     @Override
@@ -289,18 +308,21 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
         return Reply.Done.DONE;
     }
 
-    /** The ready shared tablet with the fewest resources; on a tie, the one with the smallest number. */
+    /** Whether a creation cannot end where it began, but could elsewhere. */
+    private static boolean isStranded(Tx tx, ResourceId resource, ResourceRow row) {
+        List<TabletId> unavailable = StoredPlacement.get(tx).unavailable();
+        return !Collections.disjoint(TabletContents.tabletsOf(tx, resource, row), unavailable)
+                && !unavailable.containsAll(StoredPlacement.sharedTablets(tx));
+    }
+
+    /** The shared tablet with the fewest resources; on a tie, the one with the smallest number. */
     private static Optional<TabletId> emptiestReady(Tx tx) {
-        Placement placement = StoredPlacement.get(tx);
-        long[] best = {0, Long.MAX_VALUE};
-        tx.scan(CatalogTables.TABLETS, new Keys.OfNumber(1), new Keys.OfNumber(-1L), (key, row) -> {
-            if (row.ready() && row.resources() < best[1] && placement.isShared(new TabletId((int) key.value()))) {
-                best[0] = key.value();
-                best[1] = row.resources();
-            }
-            return true;
-        });
-        return best[0] == 0 ? Optional.empty() : Optional.of(new TabletId((int) best[0]));
+        return StoredPlacement.sharedTablets(tx).stream()
+                .min(Comparator.<TabletId>comparingLong(
+                                tablet -> tx.get(CatalogTables.TABLETS, new Keys.OfNumber(tablet.value()))
+                                        .orElseThrow()
+                                        .resources())
+                        .thenComparing(Comparator.naturalOrder()));
     }
 
     private static void count(Tx tx, TabletId tablet, int change) {

@@ -19,6 +19,7 @@ import io.sluice.node.state.catalog.ClusterRow;
 import io.sluice.node.state.catalog.ResourceRow;
 import io.sluice.node.state.catalog.ResourceRow.State;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -137,6 +138,15 @@ final class CatalogQueries implements CatalogQuery.Rules<ReadContext, Reply> {
                         .stream()
                         .toList(),
                 false);
+    }
+
+    @Override
+    public Reply listHeld(CatalogQuery.ListHeld query, ReadContext context) {
+        int max = CatalogQuery.ListHeld.NAMES_MAX;
+        Collection<ResourceRow> held =
+                TabletContents.of(context.view(), query.tablet(), max + 1).values();
+        return new CatalogReply.Names(
+                held.stream().limit(max).map(ResourceRow::name).toList(), held.size() > max);
     }
 
     @Override

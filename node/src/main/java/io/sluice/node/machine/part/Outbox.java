@@ -93,7 +93,10 @@ public final class Outbox {
     }
 
     private static OutboxChannelRow channel(View view, TabletId to) {
-        return view.get(TabletTables.OUTBOX_CHANNELS, key(to)).orElse(OutboxChannelRow.EMPTY);
+        return view.get(TabletTables.OUTBOX_CHANNELS, key(to)).orElseGet(() -> {
+            long first = TabletTables.firstNumber(view);
+            return new OutboxChannelRow(first, first);
+        });
     }
 
     private static Keys.OfNumber key(TabletId to) {

@@ -29,11 +29,25 @@ public final class StoredPlacement {
         tx.put(CatalogTables.PLACEMENT, ONLY, changed.inNextEpoch());
     }
 
-    /** Up to so many spare tablets that are ready. */
+    /** The shared tablets that take new resources: the ready ones with a leader, or all ready ones if none has. */
+    public static List<TabletId> sharedTablets(View view) {
+        Placement placement = get(view);
+        List<TabletId> ready = CatalogTables.readyTablets(view).stream()
+                .filter(placement::isShared)
+                .toList();
+        List<TabletId> led = ready.stream()
+                .filter(tablet -> !placement.unavailable().contains(tablet))
+                .toList();
+        return led.isEmpty() ? ready : led;
+    }
+
+    /** Up to so many spare tablets that are ready and have a leader. */
     public static List<TabletId> spares(View view, int count) {
         List<TabletId> ready = CatalogTables.readyTablets(view);
-        return get(view).ownedBy(DedicatedTablet.NO_OWNER).stream()
-                .filter(ready::contains)
+        Placement placement = get(view);
+        return placement.ownedBy(DedicatedTablet.NO_OWNER).stream()
+                .filter(tablet ->
+                        ready.contains(tablet) && !placement.unavailable().contains(tablet))
                 .limit(count)
                 .toList();
     }

@@ -131,7 +131,7 @@ final class ShardPlan {
     /** The fewest shards that must move until the shared tablets have equally many, to within one. */
     private List<ShardPlacement> surplus() {
         Map<TabletId, List<ShardPlacement>> byTablet = new TreeMap<>();
-        sharedTablets().forEach(tablet -> byTablet.put(tablet, new ArrayList<>()));
+        StoredPlacement.sharedTablets(tx).forEach(tablet -> byTablet.put(tablet, new ArrayList<>()));
         open.values()
                 .forEach(shard -> byTablet.computeIfAbsent(shard.tablet(), any -> new ArrayList<>())
                         .add(shard));
@@ -143,12 +143,6 @@ final class ShardPlan {
             fullestFirst.get(i).stream().skip(share).forEach(surplus::add);
         }
         return surplus;
-    }
-
-    private List<TabletId> sharedTablets() {
-        return CatalogTables.readyTablets(tx).stream()
-                .filter(StoredPlacement.get(tx)::isShared)
-                .toList();
     }
 
     /** Each owned tablet has an equal range of the hash keys. */
@@ -207,7 +201,7 @@ final class ShardPlan {
      * that were ever used.
      */
     List<TabletId> store(List<TabletId> usedBefore) {
-        List<TabletId> ready = new ArrayList<>(sharedTablets());
+        List<TabletId> ready = new ArrayList<>(StoredPlacement.sharedTablets(tx));
         tx.get(CatalogTables.RESOURCES, new Keys.OfResource(stream))
                 .ifPresent(home -> Collections.rotate(ready, -ready.indexOf(home.tablet())));
         Map<TabletId, Integer> load = new TreeMap<>();

@@ -6,6 +6,7 @@ import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.part.Journal;
+import io.sluice.node.model.Generation;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.RateLimit;
@@ -13,9 +14,12 @@ import io.sluice.node.model.stream.ShardBatch;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
+import io.sluice.node.state.journal.JournalRow;
+import io.sluice.node.state.journal.JournalTables;
 import io.sluice.node.state.stream.HostedShardsRow;
 import io.sluice.node.state.stream.StreamTables;
 import io.sluice.node.state.stream.Upload;
+import io.sluice.node.state.tablet.TabletTables;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -53,9 +57,21 @@ final class ShardRules {
                             command.layout(),
                             before.map(HostedShardsRow::uploads).orElse(List.of())),
                     context);
-            before.ifPresent(row -> retire(command, row, context));
+            before.ifPresentOrElse(row -> retire(command, row, context), () -> skipLostNumbers(command, context.tx()));
         }
         return Reply.Done.DONE;
+    }
+
+    /** On a tablet that was abandoned, the lost records look to readers and checkpoints as if they had expired. */
+    private static void skipLostNumbers(StreamCommand.Open command, Tx tx) {
+        long first = TabletTables.firstNumber(tx);
+        if (Generation.of(first) > 0) {
+            command.shards()
+                    .forEach(shard -> tx.put(
+                            JournalTables.JOURNALS,
+                            new Keys.InResource(command.stream(), shard),
+                            new JournalRow(first, first, 0, Long.MAX_VALUE)));
+        }
     }
 
     /** Deletes or archives the shards that have left the map, and wakes the readers of those that close. */

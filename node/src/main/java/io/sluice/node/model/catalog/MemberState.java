@@ -14,7 +14,13 @@ public enum MemberState {
     /** Loses its votes, and is then forgotten. */
     LEAVING(4),
     /** Loses its votes, and is then expected again. */
-    REPLACING(5);
+    REPLACING(5),
+
+    /** Is dead, holds no data tablet any more, and loses its vote on the catalog. */
+    SUSPENDING(6),
+
+    /** Has no vote, and joins again with its data directory when it returns. */
+    SUSPENDED(7);
 
     private final int number;
 
@@ -35,6 +41,6 @@ public enum MemberState {
     }
 
     public boolean isOutgoing() {
-        return this == LEAVING || this == REPLACING;
+        return this == LEAVING || this == REPLACING || this == SUSPENDING;
     }
 }

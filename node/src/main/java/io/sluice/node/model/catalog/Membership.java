@@ -42,7 +42,7 @@ public record Membership(long epoch, List<ClusterMember> members) {
 
     /** The voters as of the last completed change. */
     public List<PeerId> voters() {
-        return in(MemberState.ACTIVE, MemberState.LEAVING, MemberState.REPLACING);
+        return in(MemberState.ACTIVE, MemberState.LEAVING, MemberState.REPLACING, MemberState.SUSPENDING);
     }
 
     /** The voters after the running changes. */

@@ -83,9 +83,9 @@ public final class VoteRecord {
         SmallFile.write(record, TERM + "=" + term + "\nvotedFor=\n");
     }
 
-    /** The term in the record of a replica's log folder, which must be readable. */
-    public static long term(Path replica) throws IOException {
-        return Long.parseLong(load(replica.resolve(FILE)).getProperty(TERM));
+    /** The term in a record, which must be readable. */
+    public static long term(Path record) throws IOException {
+        return Long.parseLong(load(record).getProperty(TERM));
     }
 
     private static Properties load(Path record) throws IOException {

@@ -1,9 +1,11 @@
 package io.sluice.node.state.tablet;
 
+import io.sluice.node.model.Generation;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.ProtobufRowCodec;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
+import io.sluice.node.state.View;
 import java.util.List;
 
 /** The tables that every tablet has. */
@@ -39,4 +41,10 @@ public final class TabletTables {
     public static final List<Table<?, ?>> ALL = List.of(APPLIED, REPLIES, OUTBOX_CHANNELS, OUTBOX, INBOX, FORMAT);
 
     private TabletTables() {}
+
+    /** The first outbox sequence and record number of this tablet's generation; 1 unless it was ever abandoned. */
+    public static long firstNumber(View view) {
+        return Generation.first(Generation.of(
+                view.get(APPLIED, new Keys.Only()).map(AppliedRow::index).orElse(0L)));
+    }
 }

@@ -26,6 +26,7 @@ final class SimulatedNodes {
     final SortedMap<PeerId, NodeView.Health> health = new TreeMap<>();
     final Set<PeerId> leaving = new HashSet<>();
     final Map<TabletId, Long> sizes = new HashMap<>();
+    final Map<TabletId, Long> writeRates = new HashMap<>();
     final Map<PeerId, Long> otherBytes = new HashMap<>();
     private final Map<PeerId, String> zones = new HashMap<>();
     Placement placement = Placement.INITIAL.withSettings(3, false);
@@ -104,6 +105,8 @@ final class SimulatedNodes {
                 zones.getOrDefault(peer, ""),
                 replicasMax,
                 new NodeView.Disk(DISK_BYTES, DISK_BYTES - used, false),
-                held);
+                held,
+                held.keySet().stream()
+                        .collect(Collectors.toMap(tablet -> tablet, tablet -> writeRates.getOrDefault(tablet, 0L))));
     }
 }

@@ -99,6 +99,7 @@ final class NodeProgress {
                         ? "waiting to be admitted, which needs the cluster's release and encryption keys"
                         : "waiting for it to run with an empty data directory at " + member.grpcAddress();
             case "JOINING" -> (member.reachable() ? "copying" : "not answering") + "; it has " + votes;
+            case "SUSPENDED" -> "without a vote until it returns";
             default -> "taking away its votes; it still votes on " + votes;
         };
     }

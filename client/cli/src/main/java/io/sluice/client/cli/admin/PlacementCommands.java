@@ -28,8 +28,8 @@ public abstract class PlacementCommands implements Callable<Integer> {
     @Command(
             name = "tablet",
             mixinStandardHelpOptions = true,
-            description = "Moves the replicas of a tablet.",
-            subcommands = {Move.class, Cancel.class})
+            description = "Moves the replicas of a tablet, or gives a lost one up.",
+            subcommands = {Move.class, Cancel.class, AbandonCommand.class})
     public static final class Tablet {
         private Tablet() {}
     }
