@@ -362,7 +362,7 @@ final class ReplicationServices {
                 status,
                 on.tasks,
                 snapshots,
-                new LogEnds(clusterId, members, changes, status, clock),
+                new LogEnds(clusterId, members, changes, status, clock, on.router),
                 disks,
                 disk.lastBackup(),
                 clock,

@@ -2,6 +2,7 @@ package io.sluice.node.cluster;
 
 import io.sluice.node.cluster.peer.ClusterClock;
 import io.sluice.node.cluster.peer.Members;
+import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
@@ -21,12 +22,16 @@ public record LogEnds(
         Members members,
         MemberAdministration administration,
         StatusPoll statusPoll,
-        ClusterClock clock) {
+        ClusterClock clock,
+        Router router) {
+    /** In place of the index of a tablet without a leader; a ready leader has committed at least one entry. */
+    public static final long UNAVAILABLE = -1;
+
     /**
      * For each tablet, an index that covers all that was acknowledged before this call. That holds for a leader's
      * commit index if a majority is still in its term. Blocks.
      */
-    public List<Long> indexes(long deadlineNanos) {
+    public List<Long> indexes(boolean allowUnavailable, long deadlineNanos) {
         CatalogReply.Cluster cluster = administration.describe(deadlineNanos);
         List<TabletId> tablets =
                 cluster.tablets().stream().map(KnownTablet::tablet).toList();
@@ -35,6 +40,13 @@ public record LogEnds(
         List<Long> indexes = new ArrayList<>();
         for (TabletId tablet : tablets) {
             ReplicaReport leader = leaders.get(tablet);
+            if (leader == null
+                    && allowUnavailable
+                    && !tablet.equals(TabletId.CATALOG)
+                    && router.unavailable().contains(tablet)) {
+                indexes.add(UNAVAILABLE);
+                continue;
+            }
             Map<NodeId, StatusResponse> following = new HashMap<>(statuses);
             following
                     .values()

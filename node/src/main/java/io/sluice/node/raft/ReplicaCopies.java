@@ -105,6 +105,11 @@ public final class ReplicaCopies {
         return Optional.of(entries);
     }
 
+    /** Keeps the log from an index on for a reader that may come here when its node fails or gives the tablet away. */
+    public void keepLog(TabletId tablet, long from, String reader) {
+        hosted.apply(tablet).ifPresent(found -> found.retention().readers().needs(reader, from));
+    }
+
     /** The last configuration that a replica has applied, as Ratis stores it. */
     public byte[] configuration(TabletId tablet) throws IOException {
         RaftServer.Division division = find(tablet).stateMachine().division();

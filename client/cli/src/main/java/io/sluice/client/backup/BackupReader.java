@@ -77,6 +77,11 @@ public final class BackupReader {
 
     /** Stages the backup up to a time, or else its newest point, and returns that time. */
     public Instant restore(Path dataDir, Optional<Instant> time) throws IOException {
+        return restore(dataDir, time.orElse(Instant.MAX), time);
+    }
+
+    /** The same, but reads no point after the first that covers {@code last}. */
+    public Instant restore(Path dataDir, Instant last, Optional<Instant> time) throws IOException {
         DirectoryStore target = new DirectoryStore(dataDir);
         Optional<String> other = target.list("").stream()
                 .filter(name -> !HARMLESS.contains(name))
@@ -90,7 +95,7 @@ public final class BackupReader {
         for (Path path : contents(staging)) {
             Files.delete(path);
         }
-        RestorePoint point = read(time.orElse(Instant.MAX), (name, bytes) -> {
+        RestorePoint point = read(last, (name, bytes) -> {
             Path file = staging.resolve(name);
             Files.createDirectories(DirectoryStore.folderOf(file));
             Files.write(file, bytes, StandardOpenOption.CREATE, StandardOpenOption.APPEND);

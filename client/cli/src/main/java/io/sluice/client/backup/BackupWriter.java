@@ -30,6 +30,7 @@ final class BackupWriter {
     private final Sources source;
     private final boolean follows;
     private final Consumer<String> out;
+    private List<Integer> incomplete = List.of();
     private long loggedNanos;
     private long storedBytes;
 
@@ -51,14 +52,33 @@ final class BackupWriter {
     /** Adds a restore point; false if the node no longer has the log since the last one. */
     boolean extend(Open backup) throws IOException, InterruptedException {
         Optional<RestorePoint> point = addPoint(backup);
-        point.ifPresent(stored -> source.main().recordBackup(stored.getMillis(), follows));
+        point.ifPresent(this::report);
         return point.isPresent();
+    }
+
+    private void store(Open backup, RestorePoint point) throws IOException {
+        repository.putPoint(backup.id, point);
+        for (int tablet = 0; follows && tablet < point.getLogsCount(); tablet++) {
+            source.keepLog(tablet, point.getLogs(tablet).getNextIndex());
+        }
+    }
+
+    /** An incomplete point does not count as a backup, so that the alert for old backups fires. */
+    private void report(RestorePoint point) {
+        List<Integer> lacking = point.getIncompleteTabletIdsList();
+        if (lacking.isEmpty()) {
+            source.main().recordBackup(point.getMillis(), follows);
+        } else if (!lacking.equals(incomplete)) {
+            out.accept("the backup is incomplete: the tablets " + lacking
+                    + " have no leader, so it has at most what a remaining replica had");
+        }
+        incomplete = lacking;
     }
 
     private Optional<RestorePoint> addPoint(Open backup) throws IOException, InterruptedException {
         Optional<RestorePoint> point = backup.log.advance();
         if (point.isPresent()) {
-            repository.putPoint(backup.id, point.get());
+            store(backup, point.get());
         }
         loggedNanos = System.nanoTime();
         return point;
@@ -80,7 +100,7 @@ final class BackupWriter {
         RestorePoint first = log.advance()
                 .orElseThrow(() -> new SluiceException.Unavailable("a node has purged the log after its snapshot"));
         Open backup = new Open(Repository.idOf(first), log);
-        repository.putPoint(backup.id, first);
+        store(backup, first);
         loggedNanos = System.nanoTime();
         if (before.isPresent() && !(continues && extend(before.get()))) {
             out.accept("the log since backup " + before.get().id
@@ -96,7 +116,7 @@ final class BackupWriter {
         repository.putManifest(backup.id, manifest.build());
         repository.deleteUnfinished(snapshot.getClusterId());
         source.closeSnapshot();
-        source.main().recordBackup(first.getMillis(), follows);
+        report(first);
         return backup;
     }
 

@@ -13,12 +13,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /** Copies the logs of all tablets into a repository, from one restore point to the next. */
 final class LogCopy {
     private static final long PAUSE_MILLIS = 50;
     private static final int PAUSES_MAX = 400;
+
+    /** Ends the copy of a tablet that has found a leader meanwhile, and is being written. */
+    private static final int LEFT_CHUNKS_MAX = 1_000;
 
     private final Repository repository;
     private final Sources source;
@@ -54,15 +59,23 @@ final class LogCopy {
      */
     Optional<RestorePoint> advance() throws IOException, InterruptedException {
         GetLogEndsResponse cut = source.main().logEnds();
-        List<Long> ends = source.main().logEnds().getIndexesList();
-        RestorePoint.Builder point = RestorePoint.newBuilder().setMillis(Math.max(millis + 1, cut.getMillis()));
+        GetLogEndsResponse later = source.main().logEnds();
+        List<Long> ends = later.getIndexesList();
+        Set<Integer> unavailable = new TreeSet<>(cut.getUnavailableTabletIdsList());
+        unavailable.addAll(later.getUnavailableTabletIdsList());
+        source.refresh();
+        RestorePoint.Builder point = RestorePoint.newBuilder()
+                .setMillis(Math.max(millis + 1, cut.getMillis()))
+                .addAllIncompleteTabletIds(unavailable);
         for (int tablet = 0; tablet < ends.size(); tablet++) {
             long first = next.getOrDefault(tablet, 0L);
             LogRange.Builder range = point.addLogsBuilder()
                     .setFirstIndex(first)
                     .setNextIndex(first)
                     .setCutIndex(tablet < cut.getIndexesCount() ? cut.getIndexes(tablet) : -1);
-            if (!copy(tablet, range, ends.get(tablet))) {
+            if (unavailable.contains(tablet)) {
+                copyWhatIsLeft(tablet, range);
+            } else if (!copy(tablet, range, ends.get(tablet))) {
                 return Optional.empty();
             }
         }
@@ -70,11 +83,23 @@ final class LogCopy {
         return Optional.of(point.build());
     }
 
+    /** Copies what a remaining replica of a tablet without a leader has applied. */
+    private void copyWhatIsLeft(int tablet, LogRange.Builder range) throws IOException, InterruptedException {
+        long before;
+        do {
+            before = range.getNextIndex();
+        } while (!source.hasNoReplica(tablet)
+                && copy(tablet, range, -1)
+                && range.getNextIndex() > before
+                && range.getChunksCount() < LEFT_CHUNKS_MAX);
+        range.setCutIndex(range.getNextIndex() - 1);
+    }
+
     /** Reads at least once, which makes the node keep the log. */
     private boolean copy(int tablet, LogRange.Builder range, long end) throws IOException, InterruptedException {
         int pauses = 0;
         do {
-            ReadLogResponse read = source.call(tablet, node -> node.readLog(tablet, range.getNextIndex()));
+            ReadLogResponse read = source.readLog(tablet, range.getNextIndex());
             if (read.getPurged()) {
                 return false;
             }

@@ -130,6 +130,22 @@ public final class Repository implements AutoCloseable {
         return checked(chunkKey(digest), digest, store.get(chunkKey(digest)));
     }
 
+    /** The newest restore point of a backup at which every tablet had a leader. */
+    public Optional<Instant> lastCompleteTime(String id) throws IOException {
+        List<Instant> times = times(id);
+        for (int i = times.size() - 1; i >= 0; i--) {
+            if (incompleteTablets(id, times.get(i)).isEmpty()) {
+                return Optional.of(times.get(i));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The tablets that had no leader at a restore point. */
+    public List<Integer> incompleteTablets(String id, Instant point) throws IOException {
+        return point(id, point).getIncompleteTabletIdsList();
+    }
+
     /** Deletes all but the newest backups of a cluster, with the chunks that only they use. Returns the deleted ids. */
     List<String> keepNewest(String clusterId, int count) throws IOException {
         List<String> all = ids();

@@ -25,11 +25,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /** A node that a backup reads from. Calls fail with {@link SluiceException}. */
 final class SourceNode implements AutoCloseable {
     private static final Duration CALL = Duration.ofSeconds(10);
+    private static final Duration PRECAUTION = Duration.ofSeconds(1);
     private static final Duration SNAPSHOT = Duration.ofSeconds(60);
 
     private final String nodeId;
@@ -106,12 +108,26 @@ final class SourceNode implements AutoCloseable {
     }
 
     GetLogEndsResponse logEnds() {
-        GetLogEndsResponse ends =
-                call(BackupServiceGrpc.getGetLogEndsMethod(), GetLogEndsRequest.getDefaultInstance(), CALL);
+        GetLogEndsResponse ends = call(
+                BackupServiceGrpc.getGetLogEndsMethod(),
+                GetLogEndsRequest.newBuilder().setAllowUnavailable(true).build(),
+                CALL);
         if (!ends.getClusterId().equals(clusterId)) {
             throw new SluiceException.Unavailable(nodeId + " now belongs to another cluster");
         }
         return ends;
+    }
+
+    /** Completes normally in any case, because the log is only kept as a precaution. */
+    CompletableFuture<?> keepLog(int tablet, long from) {
+        var request = ReadLogRequest.newBuilder()
+                .setReaderId(reader)
+                .setTabletId(tablet)
+                .setFromIndex(from)
+                .setKeepOnly(true);
+        return transport
+                .call(BackupServiceGrpc.getReadLogMethod(), request.build(), CallSpec.prompt("", PRECAUTION))
+                .handle((answer, thrown) -> true);
     }
 
     ReadLogResponse readLog(int tablet, long from) {

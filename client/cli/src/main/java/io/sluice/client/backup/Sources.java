@@ -2,15 +2,20 @@ package io.sluice.client.backup;
 
 import io.sluice.api.v1.BackupManifest;
 import io.sluice.api.v1.OpenSnapshotResponse;
+import io.sluice.api.v1.ReadLogResponse;
 import io.sluice.api.v1.TabletSnapshot;
 import io.sluice.client.MemberClient;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.TabletInfo;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -24,6 +29,9 @@ final class Sources implements AutoCloseable {
     private final Map<String, SourceNode> nodes = new TreeMap<>();
     private final Map<Integer, SourceNode> byTablet = new TreeMap<>();
     private final Map<Integer, String> successors = new HashMap<>();
+
+    /** The reachable nodes with each tablet, as of the last {@link #refresh}. */
+    private final Map<Integer, List<MemberClient.Member>> holders = new HashMap<>();
 
     /** Takes the preferred node of each tablet, and changes it for the next attempt when a node fails. */
     Sources(
@@ -53,9 +61,42 @@ final class Sources implements AutoCloseable {
 
     <R> R call(int tablet, Function<SourceNode, R> call) {
         if (!byTablet.containsKey(tablet)) {
-            assignNewTablets();
+            refresh();
         }
         return callFor(List.of(tablet), () -> call.apply(byTablet.getOrDefault(tablet, main)));
+    }
+
+    boolean hasNoReplica(int tablet) {
+        return List.of().equals(holders.get(tablet));
+    }
+
+    /** Reads from the tablet's node, or from another if that has given it away or purged the entries. */
+    ReadLogResponse readLog(int tablet, long from) {
+        List<SourceNode> others = new ArrayList<>(holding(tablet));
+        boolean holds = others.remove(byTablet.getOrDefault(tablet, main));
+        ReadLogResponse read = holds || others.isEmpty()
+                ? call(tablet, node -> node.readLog(tablet, from))
+                : others.remove(0).readLog(tablet, from);
+        while (read.getPurged() && !others.isEmpty()) {
+            read = others.remove(0).readLog(tablet, from);
+        }
+        return read;
+    }
+
+    /** Has every replica keep its log from there on. */
+    void keepLog(int tablet, long from) {
+        holding(tablet).stream()
+                .map(node -> node.keepLog(tablet, from))
+                .toList()
+                .forEach(CompletableFuture::join);
+    }
+
+    private List<SourceNode> holding(int tablet) {
+        return holders.getOrDefault(tablet, List.of()).stream().map(this::node).toList();
+    }
+
+    private SourceNode node(MemberClient.Member member) {
+        return nodes.computeIfAbsent(member.nodeId(), id -> connect.apply(member));
     }
 
     /** Has the next attempt read a tablet from another node. */
@@ -64,10 +105,11 @@ final class Sources implements AutoCloseable {
     }
 
     OpenSnapshotResponse openSnapshot() {
-        assignNewTablets();
+        byTablet.clear();
+        refresh();
         OpenSnapshotResponse.Builder whole = OpenSnapshotResponse.newBuilder();
         Map<Integer, TabletSnapshot> taken = new TreeMap<>();
-        for (SourceNode node : nodes.values()) {
+        for (SourceNode node : new LinkedHashSet<>(byTablet.values())) {
             List<Integer> tablets = byTablet.keySet().stream()
                     .filter(tablet -> node.equals(byTablet.get(tablet)))
                     .toList();
@@ -82,7 +124,7 @@ final class Sources implements AutoCloseable {
     }
 
     void closeSnapshot() {
-        nodes.values().forEach(SourceNode::closeSnapshot);
+        Set.copyOf(byTablet.values()).forEach(SourceNode::closeSnapshot);
     }
 
     @Override
@@ -99,15 +141,24 @@ final class Sources implements AutoCloseable {
         }
     }
 
-    private void assignNewTablets() {
+    /** Learns where the tablets are now, and gives each new one a node. */
+    void refresh() {
         List<MemberClient.Member> members = client.members().list().members();
         List<TabletInfo> tablets = listTablets();
         for (TabletInfo tablet : tablets) {
-            byTablet.computeIfAbsent(
-                    tablet.tabletId(),
-                    id -> tablet.replicas().size() == tablets.get(0).replicas().size()
-                            ? main
-                            : choose(tablet, members));
+            List<MemberClient.Member> reachable = members.stream()
+                    .filter(member -> tablet.replicas().stream()
+                            .anyMatch(replica ->
+                                    replica.reachable() && replica.nodeId().equals(member.nodeId())))
+                    .toList();
+            holders.put(tablet.tabletId(), reachable);
+            boolean everywhere =
+                    tablet.replicas().size() == tablets.get(0).replicas().size();
+            if (!reachable.isEmpty()) {
+                byTablet.computeIfAbsent(
+                        tablet.tabletId(),
+                        id -> everywhere && holding(id).contains(main) ? main : choose(tablet, reachable));
+            }
         }
     }
 
@@ -121,18 +172,11 @@ final class Sources implements AutoCloseable {
         }
     }
 
-    private SourceNode choose(TabletInfo tablet, List<MemberClient.Member> members) {
-        List<MemberClient.Member> holders = members.stream()
-                .filter(member -> tablet.replicas().stream()
-                        .anyMatch(replica ->
-                                replica.reachable() && replica.nodeId().equals(member.nodeId())))
-                .toList();
-        if (holders.isEmpty()) {
-            throw new SluiceException.Unavailable("no node with tablet " + tablet.tabletId() + " is reachable");
-        }
-        List<String> ids = holders.stream().map(MemberClient.Member::nodeId).toList();
+    private SourceNode choose(TabletInfo tablet, List<MemberClient.Member> reachable) {
+        List<String> ids = reachable.stream().map(MemberClient.Member::nodeId).toList();
         int chosen = Math.max(0, ids.indexOf(preferred.getOrDefault(tablet.tabletId(), main.nodeId())));
         successors.put(tablet.tabletId(), ids.get((chosen + 1) % ids.size()));
-        return nodes.computeIfAbsent(ids.get(chosen), id -> connect.apply(holders.get(chosen)));
+        preferred.put(tablet.tabletId(), ids.get(chosen));
+        return node(reachable.get(chosen));
     }
 }

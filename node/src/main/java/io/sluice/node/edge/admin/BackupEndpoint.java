@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Serves BackupService. */
 public record BackupEndpoint(
@@ -132,15 +133,27 @@ public record BackupEndpoint(
 
     private GetLogEndsResponse logEnds(ApiCall call, GetLogEndsRequest request) {
         long millis = ends.clock().millis();
+        List<Long> indexes = ends.indexes(request.getAllowUnavailable(), call.deadlineNanos());
         return GetLogEndsResponse.newBuilder()
                 .setClusterId(ends.clusterId())
                 .setMillis(millis)
-                .addAllIndexes(ends.indexes(call.deadlineNanos()))
+                .addAllIndexes(indexes)
+                .addAllUnavailableTabletIds(IntStream.range(0, indexes.size())
+                        .filter(tablet -> indexes.get(tablet) == LogEnds.UNAVAILABLE)
+                        .boxed()
+                        .toList())
                 .build();
     }
 
     private ReadLogResponse readLog(ApiCall call, ReadLogRequest request) throws IOException {
         require(request.getFromIndex() >= 0, "from_index must not be negative.");
+        if (request.getKeepOnly()) {
+            copies.keepLog(
+                    AdminBinder.tablet(request.getTabletId()).orThrow(),
+                    request.getFromIndex(),
+                    reader(request.getReaderId()));
+            return ReadLogResponse.getDefaultInstance();
+        }
         Optional<List<LoggedEntry>> entries = copies.readLog(
                 AdminBinder.tablet(request.getTabletId()).orThrow(),
                 request.getFromIndex(),

@@ -4,6 +4,7 @@ import io.sluice.api.v1.BackupManifest;
 import io.sluice.client.backup.BackupJob;
 import io.sluice.client.backup.BackupReader;
 import io.sluice.client.backup.Repository;
+import io.sluice.client.backup.RestoreChoice;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.cli.support.Fields;
@@ -175,6 +176,7 @@ public final class BackupCommands {
                     backup.put("bytes", BackupReader.bytes(manifest));
                     backup.put("node_id", manifest.getNodeId());
                     backup.put("cluster_id", manifest.getClusterId());
+                    backup.put("incomplete_tablets", repository.incompleteTablets(id, times.get(times.size() - 1)));
                     backups.add(backup);
                 }
             }
@@ -183,7 +185,7 @@ public final class BackupCommands {
                     .print(
                             () -> Map.of("backups", backups),
                             () -> Output.table(
-                                    List.of("BACKUP", "FROM", "TO", "BYTES", "NODE", "CLUSTER"),
+                                    List.of("BACKUP", "FROM", "TO", "BYTES", "NODE", "CLUSTER", "INCOMPLETE TABLETS"),
                                     backups.stream()
                                             .map(backup -> backup.values().stream()
                                                     .map(String::valueOf)
@@ -207,14 +209,17 @@ public final class BackupCommands {
         @Override
         public Integer call() throws IOException {
             try (Repository repository = location.open()) {
-                String id = BackupReader.choose(repository, Optional.ofNullable(backup), Optional.empty());
+                RestoreChoice newest = RestoreChoice.any(repository, Optional.ofNullable(backup), Optional.empty());
+                String id = newest.id();
+                boolean whole = newest.incompleteTablets().isEmpty();
                 long bytes = new BackupReader(repository, id, location.global().err()::println).verify();
                 location.global()
                         .output()
                         .print(
-                                () -> Fields.of("backup", id, "bytes", bytes),
-                                () -> "backup " + id + " is whole: " + size(bytes));
-                return ExitCode.OK;
+                                () -> Fields.of(
+                                        "backup", id, "bytes", bytes, "incomplete_tablets", newest.incompleteTablets()),
+                                () -> whole ? "backup " + id + " is whole: " + size(bytes) : newest.shortfall());
+                return whole ? ExitCode.OK : ExitCode.CONDITION;
             }
         }
     }
@@ -239,13 +244,25 @@ public final class BackupCommands {
                 description = "The moment to restore, such as 2027-01-31T09:30:00Z (default: the latest).")
         private @Nullable Instant time;
 
+        @Option(
+                names = "--allow-incomplete",
+                description = "Also restores a moment at which a tablet had no leader, without what that one lacks.")
+        private boolean allowIncomplete;
+
         @Override
         public Integer call() throws IOException {
             try (Repository repository = location.open()) {
-                String id = BackupReader.choose(repository, Optional.ofNullable(backup), Optional.ofNullable(time));
+                RestoreChoice choice = allowIncomplete
+                        ? RestoreChoice.any(repository, Optional.ofNullable(backup), Optional.ofNullable(time))
+                        : RestoreChoice.complete(
+                                repository,
+                                Optional.ofNullable(backup),
+                                Optional.ofNullable(time),
+                                location.global().err()::println);
+                String id = choice.id();
                 Instant restored = new BackupReader(
                                 repository, id, location.global().err()::println)
-                        .restore(dataDir, Optional.ofNullable(time));
+                        .restore(dataDir, choice.point(), Optional.ofNullable(time));
                 location.global()
                         .output()
                         .print(
