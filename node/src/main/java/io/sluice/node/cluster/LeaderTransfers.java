@@ -1,5 +1,6 @@
 package io.sluice.node.cluster;
 
+import io.sluice.node.cluster.peer.Failures;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.peer.PeerLinks;
 import io.sluice.node.cluster.peer.UnaryReplies;
@@ -38,6 +39,7 @@ public final class LeaderTransfers {
                                 .setTo(to.value())
                                 .build(),
                         UnaryReplies.into(answer));
-        return answer.thenAccept(done -> {});
+        return answer.thenAccept(done -> {})
+                .exceptionallyCompose(thrown -> CompletableFuture.failedFuture(Failures.of(thrown)));
     }
 }
