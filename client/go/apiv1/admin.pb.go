@@ -218,7 +218,7 @@ type NodeStatus struct {
 	ClockDifferenceMillis int64 `protobuf:"varint,12,opt,name=clock_difference_millis,json=clockDifferenceMillis,proto3" json:"clock_difference_millis,omitempty"`
 	// Host and port of Raft.
 	RaftAddress string `protobuf:"bytes,13,opt,name=raft_address,json=raftAddress,proto3" json:"raft_address,omitempty"`
-	// ACTIVE, EXPECTED, JOINING, LEAVING or REPLACING.
+	// ACTIVE, EXPECTED, JOINING, LEAVING, REPLACING, SUSPENDING or SUSPENDED.
 	MemberState string `protobuf:"bytes,14,opt,name=member_state,json=memberState,proto3" json:"member_state,omitempty"`
 	// Number of tablets whose leader confirms that the node votes.
 	TabletsVoting int32 `protobuf:"varint,15,opt,name=tablets_voting,json=tabletsVoting,proto3" json:"tablets_voting,omitempty"`

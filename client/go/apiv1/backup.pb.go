@@ -572,9 +572,11 @@ func (*CloseSnapshotResponse) Descriptor() ([]byte, []int) {
 
 // Request of GetLogEnds.
 type GetLogEndsRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Whether a data tablet that has had no leader for some seconds is listed, instead of failing the call.
+	AllowUnavailable bool `protobuf:"varint,1,opt,name=allow_unavailable,json=allowUnavailable,proto3" json:"allow_unavailable,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *GetLogEndsRequest) Reset() {
@@ -607,6 +609,13 @@ func (*GetLogEndsRequest) Descriptor() ([]byte, []int) {
 	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{10}
 }
 
+func (x *GetLogEndsRequest) GetAllowUnavailable() bool {
+	if x != nil {
+		return x.AllowUnavailable
+	}
+	return false
+}
+
 // Response of GetLogEnds.
 type GetLogEndsResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -615,9 +624,11 @@ type GetLogEndsResponse struct {
 	// Cluster time at the start of the call, epoch milliseconds.
 	Millis int64 `protobuf:"varint,2,opt,name=millis,proto3" json:"millis,omitempty"`
 	// By tablet number.
-	Indexes       []int64 `protobuf:"varint,3,rep,packed,name=indexes,proto3" json:"indexes,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Indexes []int64 `protobuf:"varint,3,rep,packed,name=indexes,proto3" json:"indexes,omitempty"`
+	// The tablets without a leader; their indexes are -1.
+	UnavailableTabletIds []int32 `protobuf:"varint,4,rep,packed,name=unavailable_tablet_ids,json=unavailableTabletIds,proto3" json:"unavailable_tablet_ids,omitempty"`
+	unknownFields        protoimpl.UnknownFields
+	sizeCache            protoimpl.SizeCache
 }
 
 func (x *GetLogEndsResponse) Reset() {
@@ -671,6 +682,13 @@ func (x *GetLogEndsResponse) GetIndexes() []int64 {
 	return nil
 }
 
+func (x *GetLogEndsResponse) GetUnavailableTabletIds() []int32 {
+	if x != nil {
+		return x.UnavailableTabletIds
+	}
+	return nil
+}
+
 // Request of ReadLog.
 type ReadLogRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -679,7 +697,9 @@ type ReadLogRequest struct {
 	// Number of the tablet; 0 is the catalog.
 	TabletId int32 `protobuf:"varint,2,opt,name=tablet_id,json=tabletId,proto3" json:"tablet_id,omitempty"`
 	// Index of the first entry.
-	FromIndex     int64 `protobuf:"varint,3,opt,name=from_index,json=fromIndex,proto3" json:"from_index,omitempty"`
+	FromIndex int64 `protobuf:"varint,3,opt,name=from_index,json=fromIndex,proto3" json:"from_index,omitempty"`
+	// True to read no entries, but only have the node keep them.
+	KeepOnly      bool `protobuf:"varint,4,opt,name=keep_only,json=keepOnly,proto3" json:"keep_only,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -733,6 +753,13 @@ func (x *ReadLogRequest) GetFromIndex() int64 {
 		return x.FromIndex
 	}
 	return 0
+}
+
+func (x *ReadLogRequest) GetKeepOnly() bool {
+	if x != nil {
+		return x.KeepOnly
+	}
+	return false
 }
 
 // Response of ReadLog.
@@ -1071,9 +1098,11 @@ type RestorePoint struct {
 	// Cluster time, epoch milliseconds.
 	Millis int64 `protobuf:"varint,1,opt,name=millis,proto3" json:"millis,omitempty"`
 	// By tablet number.
-	Logs          []*LogRange `protobuf:"bytes,2,rep,name=logs,proto3" json:"logs,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Logs []*LogRange `protobuf:"bytes,2,rep,name=logs,proto3" json:"logs,omitempty"`
+	// The tablets that had no leader. They may lack acknowledged entries, or be empty.
+	IncompleteTabletIds []int32 `protobuf:"varint,3,rep,packed,name=incomplete_tablet_ids,json=incompleteTabletIds,proto3" json:"incomplete_tablet_ids,omitempty"`
+	unknownFields       protoimpl.UnknownFields
+	sizeCache           protoimpl.SizeCache
 }
 
 func (x *RestorePoint) Reset() {
@@ -1116,6 +1145,13 @@ func (x *RestorePoint) GetMillis() int64 {
 func (x *RestorePoint) GetLogs() []*LogRange {
 	if x != nil {
 		return x.Logs
+	}
+	return nil
+}
+
+func (x *RestorePoint) GetIncompleteTabletIds() []int32 {
+	if x != nil {
+		return x.IncompleteTabletIds
 	}
 	return nil
 }
@@ -1293,18 +1329,21 @@ const file_sluice_api_v1_backup_proto_rawDesc = "" +
 	"\x04data\x18\x03 \x01(\fR\x04data\"3\n" +
 	"\x14CloseSnapshotRequest\x12\x1b\n" +
 	"\treader_id\x18\x01 \x01(\tR\breaderId\"\x17\n" +
-	"\x15CloseSnapshotResponse\"\x13\n" +
-	"\x11GetLogEndsRequest\"e\n" +
+	"\x15CloseSnapshotResponse\"@\n" +
+	"\x11GetLogEndsRequest\x12+\n" +
+	"\x11allow_unavailable\x18\x01 \x01(\bR\x10allowUnavailable\"\x9b\x01\n" +
 	"\x12GetLogEndsResponse\x12\x1d\n" +
 	"\n" +
 	"cluster_id\x18\x01 \x01(\tR\tclusterId\x12\x16\n" +
 	"\x06millis\x18\x02 \x01(\x03R\x06millis\x12\x18\n" +
-	"\aindexes\x18\x03 \x03(\x03R\aindexes\"i\n" +
+	"\aindexes\x18\x03 \x03(\x03R\aindexes\x124\n" +
+	"\x16unavailable_tablet_ids\x18\x04 \x03(\x05R\x14unavailableTabletIds\"\x86\x01\n" +
 	"\x0eReadLogRequest\x12\x1b\n" +
 	"\treader_id\x18\x01 \x01(\tR\breaderId\x12\x1b\n" +
 	"\ttablet_id\x18\x02 \x01(\x05R\btabletId\x12\x1d\n" +
 	"\n" +
-	"from_index\x18\x03 \x01(\x03R\tfromIndex\"\\\n" +
+	"from_index\x18\x03 \x01(\x03R\tfromIndex\x12\x1b\n" +
+	"\tkeep_only\x18\x04 \x01(\bR\bkeepOnly\"\\\n" +
 	"\x0fReadLogResponse\x12\x16\n" +
 	"\x06purged\x18\x01 \x01(\bR\x06purged\x121\n" +
 	"\aentries\x18\x02 \x03(\v2\x17.sluice.api.v1.LogEntryR\aentries\"\x8f\x01\n" +
@@ -1326,10 +1365,11 @@ const file_sluice_api_v1_backup_proto_rawDesc = "" +
 	"\n" +
 	"cluster_id\x18\x01 \x01(\tR\tclusterId\x12\x17\n" +
 	"\anode_id\x18\x02 \x01(\tR\x06nodeId\x127\n" +
-	"\atablets\x18\x03 \x03(\v2\x1d.sluice.api.v1.TabletSnapshotR\atablets\"S\n" +
+	"\atablets\x18\x03 \x03(\v2\x1d.sluice.api.v1.TabletSnapshotR\atablets\"\x87\x01\n" +
 	"\fRestorePoint\x12\x16\n" +
 	"\x06millis\x18\x01 \x01(\x03R\x06millis\x12+\n" +
-	"\x04logs\x18\x02 \x03(\v2\x17.sluice.api.v1.LogRangeR\x04logs\"\x7f\n" +
+	"\x04logs\x18\x02 \x03(\v2\x17.sluice.api.v1.LogRangeR\x04logs\x122\n" +
+	"\x15incomplete_tablet_ids\x18\x03 \x03(\x05R\x13incompleteTabletIds\"\x7f\n" +
 	"\bLogRange\x12\x1f\n" +
 	"\vfirst_index\x18\x01 \x01(\x03R\n" +
 	"firstIndex\x12\x1d\n" +

@@ -524,6 +524,107 @@ func (*CancelReplicaMoveResponse) Descriptor() ([]byte, []int) {
 	return file_sluice_api_v1_placement_proto_rawDescGZIP(), []int{8}
 }
 
+// Request of AbandonTablet.
+type AbandonTabletRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Id of a data tablet.
+	TabletId int32 `protobuf:"varint,1,opt,name=tablet_id,json=tabletId,proto3" json:"tablet_id,omitempty"`
+	// Without it nothing is changed.
+	AcceptDataLoss bool `protobuf:"varint,2,opt,name=accept_data_loss,json=acceptDataLoss,proto3" json:"accept_data_loss,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
+}
+
+func (x *AbandonTabletRequest) Reset() {
+	*x = AbandonTabletRequest{}
+	mi := &file_sluice_api_v1_placement_proto_msgTypes[9]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AbandonTabletRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AbandonTabletRequest) ProtoMessage() {}
+
+func (x *AbandonTabletRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_placement_proto_msgTypes[9]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AbandonTabletRequest.ProtoReflect.Descriptor instead.
+func (*AbandonTabletRequest) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_placement_proto_rawDescGZIP(), []int{9}
+}
+
+func (x *AbandonTabletRequest) GetTabletId() int32 {
+	if x != nil {
+		return x.TabletId
+	}
+	return 0
+}
+
+func (x *AbandonTabletRequest) GetAcceptDataLoss() bool {
+	if x != nil {
+		return x.AcceptDataLoss
+	}
+	return false
+}
+
+// Response of AbandonTablet.
+type AbandonTabletResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// One line for each resource with data on the tablet, for people to read; at most 10,000 are named.
+	Losses        []string `protobuf:"bytes,1,rep,name=losses,proto3" json:"losses,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AbandonTabletResponse) Reset() {
+	*x = AbandonTabletResponse{}
+	mi := &file_sluice_api_v1_placement_proto_msgTypes[10]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AbandonTabletResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AbandonTabletResponse) ProtoMessage() {}
+
+func (x *AbandonTabletResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_placement_proto_msgTypes[10]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AbandonTabletResponse.ProtoReflect.Descriptor instead.
+func (*AbandonTabletResponse) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_placement_proto_rawDescGZIP(), []int{10}
+}
+
+func (x *AbandonTabletResponse) GetLosses() []string {
+	if x != nil {
+		return x.Losses
+	}
+	return nil
+}
+
 var File_sluice_api_v1_placement_proto protoreflect.FileDescriptor
 
 const file_sluice_api_v1_placement_proto_rawDesc = "" +
@@ -571,12 +672,18 @@ const file_sluice_api_v1_placement_proto_rawDesc = "" +
 	"\x13MoveReplicaResponse\"7\n" +
 	"\x18CancelReplicaMoveRequest\x12\x1b\n" +
 	"\ttablet_id\x18\x01 \x01(\x05R\btabletId\"\x1b\n" +
-	"\x19CancelReplicaMoveResponse2\x9a\x03\n" +
+	"\x19CancelReplicaMoveResponse\"]\n" +
+	"\x14AbandonTabletRequest\x12\x1b\n" +
+	"\ttablet_id\x18\x01 \x01(\x05R\btabletId\x12(\n" +
+	"\x10accept_data_loss\x18\x02 \x01(\bR\x0eacceptDataLoss\"/\n" +
+	"\x15AbandonTabletResponse\x12\x16\n" +
+	"\x06losses\x18\x01 \x03(\tR\x06losses2\xf6\x03\n" +
 	"\x10PlacementService\x12f\n" +
 	"\x11DescribePlacement\x12'.sluice.api.v1.DescribePlacementRequest\x1a(.sluice.api.v1.DescribePlacementResponse\x12`\n" +
 	"\x0fUpdatePlacement\x12%.sluice.api.v1.UpdatePlacementRequest\x1a&.sluice.api.v1.UpdatePlacementResponse\x12T\n" +
 	"\vMoveReplica\x12!.sluice.api.v1.MoveReplicaRequest\x1a\".sluice.api.v1.MoveReplicaResponse\x12f\n" +
-	"\x11CancelReplicaMove\x12'.sluice.api.v1.CancelReplicaMoveRequest\x1a(.sluice.api.v1.CancelReplicaMoveResponseB<\n" +
+	"\x11CancelReplicaMove\x12'.sluice.api.v1.CancelReplicaMoveRequest\x1a(.sluice.api.v1.CancelReplicaMoveResponse\x12Z\n" +
+	"\rAbandonTablet\x12#.sluice.api.v1.AbandonTabletRequest\x1a$.sluice.api.v1.AbandonTabletResponseB<\n" +
 	"\x10io.sluice.api.v1B\x0ePlacementProtoP\x01Z\x16sluice.io/sluice/apiv1b\x06proto3"
 
 var (
@@ -591,7 +698,7 @@ func file_sluice_api_v1_placement_proto_rawDescGZIP() []byte {
 	return file_sluice_api_v1_placement_proto_rawDescData
 }
 
-var file_sluice_api_v1_placement_proto_msgTypes = make([]protoimpl.MessageInfo, 11)
+var file_sluice_api_v1_placement_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
 var file_sluice_api_v1_placement_proto_goTypes = []any{
 	(*DescribePlacementRequest)(nil),  // 0: sluice.api.v1.DescribePlacementRequest
 	(*DescribePlacementResponse)(nil), // 1: sluice.api.v1.DescribePlacementResponse
@@ -602,23 +709,27 @@ var file_sluice_api_v1_placement_proto_goTypes = []any{
 	(*MoveReplicaResponse)(nil),       // 6: sluice.api.v1.MoveReplicaResponse
 	(*CancelReplicaMoveRequest)(nil),  // 7: sluice.api.v1.CancelReplicaMoveRequest
 	(*CancelReplicaMoveResponse)(nil), // 8: sluice.api.v1.CancelReplicaMoveResponse
-	nil,                               // 9: sluice.api.v1.DescribePlacementResponse.ZonesEntry
-	nil,                               // 10: sluice.api.v1.DescribePlacementResponse.OwnersEntry
+	(*AbandonTabletRequest)(nil),      // 9: sluice.api.v1.AbandonTabletRequest
+	(*AbandonTabletResponse)(nil),     // 10: sluice.api.v1.AbandonTabletResponse
+	nil,                               // 11: sluice.api.v1.DescribePlacementResponse.ZonesEntry
+	nil,                               // 12: sluice.api.v1.DescribePlacementResponse.OwnersEntry
 }
 var file_sluice_api_v1_placement_proto_depIdxs = []int32{
 	2,  // 0: sluice.api.v1.DescribePlacementResponse.moves:type_name -> sluice.api.v1.ReplicaMove
-	9,  // 1: sluice.api.v1.DescribePlacementResponse.zones:type_name -> sluice.api.v1.DescribePlacementResponse.ZonesEntry
-	10, // 2: sluice.api.v1.DescribePlacementResponse.owners:type_name -> sluice.api.v1.DescribePlacementResponse.OwnersEntry
+	11, // 1: sluice.api.v1.DescribePlacementResponse.zones:type_name -> sluice.api.v1.DescribePlacementResponse.ZonesEntry
+	12, // 2: sluice.api.v1.DescribePlacementResponse.owners:type_name -> sluice.api.v1.DescribePlacementResponse.OwnersEntry
 	0,  // 3: sluice.api.v1.PlacementService.DescribePlacement:input_type -> sluice.api.v1.DescribePlacementRequest
 	3,  // 4: sluice.api.v1.PlacementService.UpdatePlacement:input_type -> sluice.api.v1.UpdatePlacementRequest
 	5,  // 5: sluice.api.v1.PlacementService.MoveReplica:input_type -> sluice.api.v1.MoveReplicaRequest
 	7,  // 6: sluice.api.v1.PlacementService.CancelReplicaMove:input_type -> sluice.api.v1.CancelReplicaMoveRequest
-	1,  // 7: sluice.api.v1.PlacementService.DescribePlacement:output_type -> sluice.api.v1.DescribePlacementResponse
-	4,  // 8: sluice.api.v1.PlacementService.UpdatePlacement:output_type -> sluice.api.v1.UpdatePlacementResponse
-	6,  // 9: sluice.api.v1.PlacementService.MoveReplica:output_type -> sluice.api.v1.MoveReplicaResponse
-	8,  // 10: sluice.api.v1.PlacementService.CancelReplicaMove:output_type -> sluice.api.v1.CancelReplicaMoveResponse
-	7,  // [7:11] is the sub-list for method output_type
-	3,  // [3:7] is the sub-list for method input_type
+	9,  // 7: sluice.api.v1.PlacementService.AbandonTablet:input_type -> sluice.api.v1.AbandonTabletRequest
+	1,  // 8: sluice.api.v1.PlacementService.DescribePlacement:output_type -> sluice.api.v1.DescribePlacementResponse
+	4,  // 9: sluice.api.v1.PlacementService.UpdatePlacement:output_type -> sluice.api.v1.UpdatePlacementResponse
+	6,  // 10: sluice.api.v1.PlacementService.MoveReplica:output_type -> sluice.api.v1.MoveReplicaResponse
+	8,  // 11: sluice.api.v1.PlacementService.CancelReplicaMove:output_type -> sluice.api.v1.CancelReplicaMoveResponse
+	10, // 12: sluice.api.v1.PlacementService.AbandonTablet:output_type -> sluice.api.v1.AbandonTabletResponse
+	8,  // [8:13] is the sub-list for method output_type
+	3,  // [3:8] is the sub-list for method input_type
 	3,  // [3:3] is the sub-list for extension type_name
 	3,  // [3:3] is the sub-list for extension extendee
 	0,  // [0:3] is the sub-list for field type_name
@@ -636,7 +747,7 @@ func file_sluice_api_v1_placement_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_sluice_api_v1_placement_proto_rawDesc), len(file_sluice_api_v1_placement_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   11,
+			NumMessages:   13,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -22,6 +22,7 @@ const (
 	PlacementService_UpdatePlacement_FullMethodName   = "/sluice.api.v1.PlacementService/UpdatePlacement"
 	PlacementService_MoveReplica_FullMethodName       = "/sluice.api.v1.PlacementService/MoveReplica"
 	PlacementService_CancelReplicaMove_FullMethodName = "/sluice.api.v1.PlacementService/CancelReplicaMove"
+	PlacementService_AbandonTablet_FullMethodName     = "/sluice.api.v1.PlacementService/AbandonTablet"
 )
 
 // PlacementServiceClient is the client API for PlacementService service.
@@ -38,6 +39,8 @@ type PlacementServiceClient interface {
 	MoveReplica(ctx context.Context, in *MoveReplicaRequest, opts ...grpc.CallOption) (*MoveReplicaResponse, error)
 	// Ends the move of a tablet where it is.
 	CancelReplicaMove(ctx context.Context, in *CancelReplicaMoveRequest, opts ...grpc.CallOption) (*CancelReplicaMoveResponse, error)
+	// Tells what a tablet held that has lost its majority. If asked to, deletes that and begins the tablet again.
+	AbandonTablet(ctx context.Context, in *AbandonTabletRequest, opts ...grpc.CallOption) (*AbandonTabletResponse, error)
 }
 
 type placementServiceClient struct {
@@ -88,6 +91,16 @@ func (c *placementServiceClient) CancelReplicaMove(ctx context.Context, in *Canc
 	return out, nil
 }
 
+func (c *placementServiceClient) AbandonTablet(ctx context.Context, in *AbandonTabletRequest, opts ...grpc.CallOption) (*AbandonTabletResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(AbandonTabletResponse)
+	err := c.cc.Invoke(ctx, PlacementService_AbandonTablet_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 // PlacementServiceServer is the server API for PlacementService service.
 // All implementations must embed UnimplementedPlacementServiceServer
 // for forward compatibility.
@@ -102,6 +115,8 @@ type PlacementServiceServer interface {
 	MoveReplica(context.Context, *MoveReplicaRequest) (*MoveReplicaResponse, error)
 	// Ends the move of a tablet where it is.
 	CancelReplicaMove(context.Context, *CancelReplicaMoveRequest) (*CancelReplicaMoveResponse, error)
+	// Tells what a tablet held that has lost its majority. If asked to, deletes that and begins the tablet again.
+	AbandonTablet(context.Context, *AbandonTabletRequest) (*AbandonTabletResponse, error)
 	mustEmbedUnimplementedPlacementServiceServer()
 }
 
@@ -123,6 +138,9 @@ func (UnimplementedPlacementServiceServer) MoveReplica(context.Context, *MoveRep
 }
 func (UnimplementedPlacementServiceServer) CancelReplicaMove(context.Context, *CancelReplicaMoveRequest) (*CancelReplicaMoveResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method CancelReplicaMove not implemented")
+}
+func (UnimplementedPlacementServiceServer) AbandonTablet(context.Context, *AbandonTabletRequest) (*AbandonTabletResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method AbandonTablet not implemented")
 }
 func (UnimplementedPlacementServiceServer) mustEmbedUnimplementedPlacementServiceServer() {}
 func (UnimplementedPlacementServiceServer) testEmbeddedByValue()                          {}
@@ -217,6 +235,24 @@ func _PlacementService_CancelReplicaMove_Handler(srv interface{}, ctx context.Co
 	return interceptor(ctx, in, info, handler)
 }
 
+func _PlacementService_AbandonTablet_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(AbandonTabletRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(PlacementServiceServer).AbandonTablet(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: PlacementService_AbandonTablet_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(PlacementServiceServer).AbandonTablet(ctx, req.(*AbandonTabletRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 // PlacementService_ServiceDesc is the grpc.ServiceDesc for PlacementService service.
 // It's only intended for direct use with grpc.RegisterService,
 // and not to be introspected or modified (even as a copy)
@@ -239,6 +275,10 @@ var PlacementService_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "CancelReplicaMove",
 			Handler:    _PlacementService_CancelReplicaMove_Handler,
+		},
+		{
+			MethodName: "AbandonTablet",
+			Handler:    _PlacementService_AbandonTablet_Handler,
 		},
 	},
 	Streams:  []grpc.StreamDesc{},
