@@ -84,7 +84,8 @@ public final class ClusterClock {
         long least = clockMillis - nowMillis;
         long most = clockMillis - askedMillis;
         Reading former = readings.get(member);
-        long offset = former == null ? (least + most) / 2 : within(least, most, former.offsetMillis);
+        // A first reading starts from the time as it is. The middle of its range is wrong if one direction was slow.
+        long offset = within(least, most, former == null ? offsetMillis : former.offsetMillis);
         readings.put(member, new Reading(offset, nowMillis));
         readings.values().removeIf(reading -> nowMillis - reading.atMillis > FRESH_MILLIS);
         settle();

@@ -46,6 +46,14 @@ class ClusterClockTest {
         }
     }
 
+    @Test
+    void aFirstResponseThatIsDelayedInOneDirectionDoesNotMoveTheTime() {
+        nowMillis = 800;
+        clock.heard(N2, START, 0);
+
+        assertThat(errorMillis(clock)).isZero();
+    }
+
     private ClusterClock start(int members) {
         return new ClusterClock(N1, () -> members, own, () -> nowMillis);
     }
