@@ -14,6 +14,11 @@
   <name>sluice-cluster-tests</name>
   <description>Real node processes, faults, and the checkers of what must hold.</description>
 
+  <properties>
+    <!-- The randomized test runs five nodes in this heap. -->
+    <test.heap>2g</test.heap>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.sluice</groupId>
@@ -28,7 +33,7 @@
       <artifactId>sluice-proto-internal</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Only the build order: nodes run as processes from node/target, never on this class path. -->
+    <!-- Only the build order: nodes run from node/target, never on this class path. -->
     <dependency>
       <groupId>io.sluice</groupId>
       <artifactId>sluice-node</artifactId>
@@ -64,6 +69,12 @@
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Ratis's copy of gRPC, whose connections the randomized test leads through relays. -->
+    <dependency>
+      <groupId>org.apache.ratis</groupId>
+      <artifactId>ratis-common</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- Stubs of health and reflection. -->

@@ -48,7 +48,6 @@ final class PartitionTest {
     private static final int SOME = 10;
 
     @Test
-    @Tag("ci")
     void aLeaderThatWasCutOffFromTheOthersRefusesCallsAndIsBackAtOnce(Cluster cluster, TestNetwork network)
             throws Exception {
         FaultRun run = new FaultRun(cluster, "partition.fifo", WorkloadPlan.fifo(21));

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,7 @@ public final class NodeProcess {
     private Optional<Path> program;
 
     private @Nullable Process process;
+    private Optional<BiFunction<Path, Map<String, String>, Process>> embedded = Optional.empty();
 
     NodeProcess(Member member, int number, Path directory, Path dataDirectory, ClusterPlan plan) {
         this.member = member;
@@ -177,6 +179,11 @@ public final class NodeProcess {
         program = jar;
     }
 
+    /** From now on the node is started by this function, which gets its configuration file and its variables. */
+    public synchronized void startBy(BiFunction<Path, Map<String, String>, Process> starter) {
+        embedded = Optional.of(starter);
+    }
+
     /** Starts the process unless it runs; does not wait until it is ready. */
     public void start() {
         start(ClassArchive.options());
@@ -184,6 +191,10 @@ public final class NodeProcess {
 
     synchronized void start(List<String> archiveOptions) {
         if (isAlive()) {
+            return;
+        }
+        if (embedded.isPresent()) {
+            process = embedded.get().apply(configuration, Map.copyOf(settings));
             return;
         }
         ProcessBuilder builder = new ProcessBuilder(command(archiveOptions))

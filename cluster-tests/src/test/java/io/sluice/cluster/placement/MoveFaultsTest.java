@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Kills each party of a move at each of its steps, under load. */
+/**
+ * Kills the nodes whose disks a move changes at each of its steps, under load. The loss of a leader is left to the
+ * randomized test.
+ */
 @Tag("operations")
 final class MoveFaultsTest {
     /** What the nodes log as a move goes on. The first stands for the moment when it is recorded. */
@@ -39,9 +42,7 @@ final class MoveFaultsTest {
 
     private enum Party {
         RECEIVER,
-        GIVER,
-        LEADER,
-        CATALOG_LEADER
+        GIVER
     }
 
     @BeforeEach
@@ -70,12 +71,7 @@ final class MoveFaultsTest {
                 .findFirst()
                 .orElseThrow();
         NodeProcess to = placements.outsiders(1).get(0);
-        NodeProcess victim = switch (party) {
-            case RECEIVER -> to;
-            case GIVER -> from;
-            case LEADER -> leader;
-            case CATALOG_LEADER -> cluster.catalogLeader();
-        };
+        NodeProcess victim = party == Party.RECEIVER ? to : from;
         long before = placements.logged(step);
         placements.beginMove(1, from, to);
         await(step)

@@ -26,7 +26,7 @@ final class SuitesTest {
             "NodeFaultsTest.allNodesAreKilled",
             "NodeFaultsTest.leaderIsPaused",
             "MachineChaosTest.fault02PowerLoss",
-            "PartitionTest.aLeaderThatWasCutOffFromTheOthersRefusesCallsAndIsBackAtOnce",
+            "RandomClusterTest.aFewRounds",
             // The checkers of these tests notice a loss, and raise no false alarm.
             "FaultyNodeTest",
             "HealthyRunTest",

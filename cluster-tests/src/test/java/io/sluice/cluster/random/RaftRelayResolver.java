@@ -1,0 +1,74 @@
+package io.sluice.cluster.random;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.List;
+import java.util.function.IntUnaryOperator;
+import org.apache.ratis.thirdparty.io.grpc.EquivalentAddressGroup;
+import org.apache.ratis.thirdparty.io.grpc.NameResolver;
+import org.apache.ratis.thirdparty.io.grpc.NameResolverProvider;
+import org.apache.ratis.thirdparty.io.grpc.NameResolverRegistry;
+import org.apache.ratis.thirdparty.io.grpc.StatusOr;
+
+/** The same as {@link PeerRelayResolver} for Ratis's copy of gRPC, whose types have other names. */
+final class RaftRelayResolver extends NameResolverProvider {
+    private final IntUnaryOperator relays;
+
+    private RaftRelayResolver(IntUnaryOperator relays) {
+        this.relays = relays;
+    }
+
+    /** Returns what undoes it. */
+    static Runnable register(IntUnaryOperator relays) {
+        RaftRelayResolver resolver = new RaftRelayResolver(relays);
+        NameResolverRegistry.getDefaultRegistry().register(resolver);
+        return () -> NameResolverRegistry.getDefaultRegistry().deregister(resolver);
+    }
+
+    @Override
+    public NameResolver newNameResolver(URI target, NameResolver.Args args) {
+        URI named = URI.create("/" + target.getPath());
+        return new NameResolver() {
+            private Runnable lookUp = () -> {};
+
+            @Override
+            public String getServiceAuthority() {
+                return named.getAuthority();
+            }
+
+            @Override
+            public void start(Listener2 listener) {
+                lookUp = () -> listener.onResult(ResolutionResult.newBuilder()
+                        .setAddressesOrError(
+                                StatusOr.fromValue(List.of(new EquivalentAddressGroup(new InetSocketAddress(
+                                        InetAddress.getLoopbackAddress(), relays.applyAsInt(named.getPort()))))))
+                        .build());
+                refresh();
+            }
+
+            @Override
+            public void refresh() {
+                lookUp.run();
+            }
+
+            @Override
+            public void shutdown() {}
+        };
+    }
+
+    @Override
+    public String getDefaultScheme() {
+        return "dns";
+    }
+
+    @Override
+    protected boolean isAvailable() {
+        return true;
+    }
+
+    @Override
+    protected int priority() {
+        return 10;
+    }
+}

@@ -1,0 +1,147 @@
+package io.sluice.cluster.random;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.sluice.cluster.harness.Cluster;
+import io.sluice.cluster.harness.ClusterPlan;
+import io.sluice.cluster.harness.MixedLoad;
+import io.sluice.cluster.harness.Operator;
+import io.sluice.cluster.harness.StopSignal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Whole clusters under load meet overlapping faults and changes, drawn from a seed for each round. After each round
+ * a bare majority must serve without an operator, and at the end nothing may be lost. A seed fixes what is drawn, but
+ * not how the threads interleave.
+ */
+final class RandomClusterTest {
+    private static final int ROUNDS_PER_CLUSTER = 20;
+    private static final int EVENTS_PER_ROUND = 10;
+    private static final int PAUSE_MILLIS_MAX = 500;
+
+    @Test
+    @Tag("ci")
+    @Timeout(600)
+    void aFewRounds() throws Exception {
+        run(4, 1, 5);
+    }
+
+    @TestFactory
+    @Tag("chaos")
+    Stream<DynamicTest> newSeeds() {
+        long start = Long.getLong("random.start", new Random().nextInt(Integer.MAX_VALUE));
+        long end = start + Integer.getInteger("random.rounds", 3 * ROUNDS_PER_CLUSTER);
+        return LongStream.iterate(start, seed -> seed < end, seed -> seed + ROUNDS_PER_CLUSTER)
+                .mapToObj(seed -> DynamicTest.dynamicTest(
+                        "from seed " + seed,
+                        () -> run(3 + (int) (seed % 3), seed, Math.min(ROUNDS_PER_CLUSTER, end - seed))));
+    }
+
+    private static void run(int size, long firstSeed, long rounds) throws Exception {
+        Path directory = Path.of("target/clusters/random-" + firstSeed).toAbsolutePath();
+        try (EmbeddedCluster nodes = new EmbeddedCluster(plan(size, directory), directory);
+                ClusterView view = new ClusterView(nodes.nodes())) {
+            try {
+                Files.write(
+                        directory.resolve("test.keys"),
+                        Stream.of("A", "B", "C")
+                                .map(digit -> digit.repeat(42) + "A=")
+                                .toList());
+                nodes.nodes().forEach(nodes::start);
+                await("a founded cluster")
+                        .atMost(Cluster.HEALTHY_WITHIN.multipliedBy(2))
+                        .ignoreExceptions()
+                        .until(() -> nodes.cluster().placement().getReplicas() == 3);
+                new Operator(nodes.cluster()).awaitSettled();
+                MajorityCheck check = new MajorityCheck(nodes, view);
+                MixedLoad.run(
+                        nodes.cluster(),
+                        "random",
+                        load -> play(
+                                nodes,
+                                view,
+                                check,
+                                LongStream.range(firstSeed, firstSeed + rounds).toArray()));
+                assertThat(nodes.deaths()).as("nodes that ended by themselves").isEmpty();
+                System.out.println(rounds + " rounds from seed " + firstSeed + " passed on " + size + " nodes");
+            } catch (Exception | AssertionError e) {
+                view.refresh();
+                String report = "%s\n%s%s\nRepeat it with -Drandom.start=%d; the logs are in %s"
+                        .formatted(String.join("\n", nodes.events()), view, e, firstSeed, directory);
+                Files.writeString(directory.resolve("failure.txt"), report);
+                Files.writeString(
+                        directory.resolve("threads.txt"),
+                        Thread.getAllStackTraces().entrySet().stream()
+                                .map(thread -> thread.getKey() + " " + Arrays.toString(thread.getValue()))
+                                .collect(Collectors.joining("\n")));
+                throw new AssertionError(report, e);
+            }
+        }
+    }
+
+    private static void play(EmbeddedCluster nodes, ClusterView view, MajorityCheck check, long[] seeds) {
+        try (RandomOperations operations = new RandomOperations(nodes, view, "random-group")) {
+            for (long seed : seeds) {
+                nodes.note("round with seed " + seed);
+                // Neighbouring seeds would begin with nearly the same numbers.
+                Random random = new Random(new SplittableRandom(seed).nextLong());
+                if (random.nextBoolean()) {
+                    nodes.note("heal all");
+                    nodes.network().heal(nodes.nodes());
+                }
+                view.refresh();
+                drawEvents(new RandomFaults(nodes, random), operations, random);
+                nodes.clearTriggers();
+                check.run(random);
+            }
+            nodes.note("heal all, and check the loads");
+            nodes.network().heal(nodes.nodes());
+            operations.finish();
+            new Operator(nodes.cluster()).awaitSettled();
+            operations.assertBackupIsWhole();
+        }
+    }
+
+    /** Rounds differ in their share of faults: in a stormy one no move gets far. */
+    private static void drawEvents(RandomFaults faults, RandomOperations operations, Random random) {
+        int faultPercent = 20 + random.nextInt(60);
+        for (int event = 0; event < EVENTS_PER_ROUND; event++) {
+            if (random.nextInt(100) < faultPercent) {
+                faults.draw();
+            } else {
+                operations.draw(random);
+            }
+            new StopSignal().within(Duration.ofMillis(random.nextInt(PAUSE_MILLIS_MAX)));
+        }
+    }
+
+    /** Short logs make a node that was away need a snapshot, and repairs begin within a round. */
+    private static ClusterPlan plan(int size, Path directory) {
+        return ClusterPlan.of(size)
+                .with("SLUICE_CLUSTER_DATA_TABLETS", "2")
+                .with("SLUICE_CLUSTER_REPAIR_AFTER", "3s")
+                .with("SLUICE_RAFT_SNAPSHOT_INTERVAL", "2s")
+                .with("SLUICE_RAFT_LOG_ENTRIES_KEPT", "0")
+                .with("SLUICE_RAFT_CLOSE_MAX", "0ms")
+                .with("SLUICE_EDGE_STOP_TIME", "100ms")
+                .with("SLUICE_STOP_TIMEOUT", "5m")
+                .with(
+                        "SLUICE_ENCRYPTION_KEY_FILE",
+                        directory.resolve("test.keys").toString())
+                .with("SLUICE_TIER_LOCATION", directory.resolve("tier").toString());
+    }
+}

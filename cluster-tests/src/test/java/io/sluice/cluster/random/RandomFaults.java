@@ -1,0 +1,118 @@
+package io.sluice.cluster.random;
+
+import io.sluice.cluster.harness.NodeProcess;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Draws faults. None blocks, and each lasts until the end of its round unless it says otherwise. */
+record RandomFaults(EmbeddedCluster nodes, Random random) {
+    /** What a node logs at an election, a first entry, a snapshot, and each step of a move. */
+    private static final List<String> MOMENTS = List.of(
+            "FOLLOWER to CANDIDATE",
+            "CANDIDATE to LEADER",
+            "CANDIDATE to LEADER",
+            "became leader",
+            "fetching a snapshot",
+            "fetched a snapshot",
+            "planning a move",
+            "created a replica",
+            "changing voters",
+            "old=peers",
+            "old=peers",
+            "ended a move");
+
+    private static final List<String> FILES =
+            List.of(".*\\.sst", ".*\\.blob", ".*\\.seg", "MANIFEST-.*", "CURRENT", "log_\\d+-\\d+");
+
+    private record NodeFault(String name, Consumer<NodeProcess> make) {}
+
+    void draw() {
+        RelayNetwork network = nodes.network();
+        List<NodeProcess> shuffled = new ArrayList<>(nodes.nodes());
+        Collections.shuffle(shuffled, random);
+        NodeProcess one = shuffled.get(0);
+        NodeProcess other = shuffled.get(1);
+        NodeFault fault = nodeFault();
+        int choice = random.nextInt(Integer.MAX_VALUE);
+        int kind = random.nextInt(100);
+        if (kind < 50) {
+            String moment = MOMENTS.get(choice % MOMENTS.size());
+            nodes.note(fault.name + " at the next '" + moment + "'");
+            nodes.at(moment, fault.make);
+        } else if (kind < 68) {
+            nodes.note(fault.name + " on " + one);
+            fault.make.accept(one);
+        } else if (kind < 80) {
+            nodes.note("stall from " + one + " to " + other);
+            network.stall(one, other);
+        } else if (kind < 87) {
+            nodes.note("heal " + shuffled.subList(1, shuffled.size()));
+            network.heal(shuffled.subList(1, shuffled.size()));
+        } else if (kind < 93) {
+            nodes.note(one + " and " + other + " trade addresses");
+            network.tradeAddresses(one, other);
+        } else if (kind < 95) {
+            nodes.note("one connection loses its responses for good");
+            network.loseOneConnection(choice);
+        } else {
+            damage(choice);
+        }
+    }
+
+    private NodeFault nodeFault() {
+        RelayNetwork network = nodes.network();
+        return switch (random.nextInt(8)) {
+            case 0 ->
+                new NodeFault("crash", node -> {
+                    nodes.crash(node, () -> {});
+                    nodes.start(node);
+                });
+            case 1, 2 -> new NodeFault("pause", network::stallBothWays);
+            case 3 -> new NodeFault("refused connections", network::refuse);
+            case 4 -> new NodeFault("one reset", network::reset);
+            default ->
+                new NodeFault("lost responses and a reset", node -> {
+                    network.loseRaftResponses(node);
+                    CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS)
+                            .execute(() -> network.reset(node));
+                });
+        };
+    }
+
+    /** Always on the first node: damage can stay unnoticed for long, and must not add up to a majority. */
+    private void damage(int choice) {
+        NodeProcess node = nodes.nodes().get(0);
+        nodes.note("crash with a damaged file on " + node);
+        nodes.crash(node, () -> flipBit(node.dataDirectory(), new Random(choice)));
+        nodes.start(node);
+    }
+
+    private void flipBit(Path directory, Random choices) {
+        String names = FILES.get(choices.nextInt(FILES.size()));
+        try (Stream<Path> all = Files.walk(directory)) {
+            List<Path> files = all.filter(file -> file.getFileName().toString().matches(names)
+                            && file.toFile().length() > 0)
+                    .sorted()
+                    .toList();
+            if (!files.isEmpty()) {
+                Path file = files.get(choices.nextInt(files.size()));
+                byte[] bytes = Files.readAllBytes(file);
+                bytes[choices.nextInt(bytes.length)] ^= 1;
+                Files.write(file, bytes);
+                nodes.note("flipped a bit in " + directory.relativize(file));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

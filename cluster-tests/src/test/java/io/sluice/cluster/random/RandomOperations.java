@@ -1,0 +1,132 @@
+package io.sluice.cluster.random;
+
+import static org.awaitility.Awaitility.await;
+
+import io.sluice.client.SluiceClient;
+import io.sluice.cluster.harness.Cluster;
+import io.sluice.cluster.harness.Commands;
+import io.sluice.cluster.harness.NodeProcess;
+import io.sluice.cluster.harness.Operator;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+
+/** Draws what an operator does. Commands run in the background, and may fail or be refused amid the faults. */
+final class RandomOperations implements AutoCloseable {
+    private final EmbeddedCluster nodes;
+    private final ClusterView view;
+    private final String stream;
+    private final List<String> keys;
+    private final Operator operator;
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private CompletableFuture<?> backup = CompletableFuture.allOf();
+    private CompletableFuture<?> memberChange = CompletableFuture.allOf();
+
+    /** Also has the records of the stream uploaded to the tier. */
+    RandomOperations(EmbeddedCluster nodes, ClusterView view, String stream) {
+        this.nodes = nodes;
+        this.view = view;
+        this.stream = stream;
+        this.operator = new Operator(nodes.cluster());
+        try (SluiceClient client = nodes.cluster().client()) {
+            keys = client.encryption().keys().stream().map(key -> key.id()).toList();
+        }
+        operator.run("stream set " + stream + " local-retention 1s");
+    }
+
+    void draw(Random random) {
+        int kind = random.nextInt(100);
+        int choice = random.nextInt(Integer.MAX_VALUE);
+        int tablet = random.nextInt(Integer.MAX_VALUE) % view.tablets();
+        List<String> voters = view.voters(tablet);
+        List<String> others = view.activeMembers().stream()
+                .filter(node -> !voters.contains(node))
+                .toList();
+        if (kind < 40 && !others.isEmpty()) {
+            var unused = start("tablet move " + tablet + " " + pick(voters, choice) + " " + pick(others, choice));
+        } else if (kind < 70) {
+            var unused = start("transfer " + tablet + " " + pick(voters, choice));
+        } else if (kind < 74) {
+            var unused = start("tablet cancel " + tablet);
+        } else if (kind < 82) {
+            var unused = start("stream reshard " + stream + " " + (2 + choice % 3));
+        } else if (kind < 87) {
+            var unused = start("encryption activate " + pick(keys, choice));
+        } else if (kind < 91 && backup.isDone()) {
+            backup = start("backup create " + backups());
+        } else if (memberChange.isDone()) {
+            changeMembers(pick(nodes.nodes(), choice));
+        }
+    }
+
+    private void changeMembers(NodeProcess chosen) {
+        if (view.stayingMembers().contains(chosen.id()) && view.activeMembers().size() > 3) {
+            memberChange = start("node remove --no-wait " + chosen);
+        } else {
+            outsiders().findFirst().ifPresent(node -> memberChange = start("node add --no-wait " + node.place()));
+        }
+    }
+
+    /** Waits for the running commands, and makes every node a member again. */
+    void finish() {
+        threads.shutdown();
+        await("the operator's commands")
+                .atMost(Cluster.HEALTHY_WITHIN.multipliedBy(2))
+                .until(threads::isTerminated);
+        await("all nodes to be members")
+                .atMost(Cluster.HEALTHY_WITHIN)
+                .pollInterval(Duration.ofMillis(300))
+                .until(() -> {
+                    nodes.nodes().forEach(nodes::start);
+                    view.refresh();
+                    outsiders().forEach(node -> operator.attempt("node add --no-wait " + node.place()));
+                    return view.activeMembers().size() == nodes.nodes().size();
+                });
+    }
+
+    void assertBackupIsWhole() {
+        await("a backup")
+                .atMost(Cluster.HEALTHY_WITHIN)
+                .untilAsserted(() -> operator.run("backup create " + backups()));
+        operator.run("backup verify " + backups());
+    }
+
+    private Stream<NodeProcess> outsiders() {
+        return nodes.nodes().stream().filter(node -> !view.stayingMembers().contains(node.id()));
+    }
+
+    private Path backups() {
+        return nodes.cluster().directory().resolve("backups");
+    }
+
+    private CompletableFuture<?> start(String command) {
+        nodes.note(command);
+        return CompletableFuture.runAsync(
+                () -> {
+                    Commands.Result result = operator.attempt(command);
+                    nodes.note("  "
+                            + (result.exitCode() == 0
+                                    ? "done: " + command
+                                    : "failed: " + command + ": "
+                                            + result.output()
+                                                    .lines()
+                                                    .findFirst()
+                                                    .orElse("")));
+                },
+                threads);
+    }
+
+    private static <T> T pick(List<T> all, int choice) {
+        return all.get(choice % all.size());
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

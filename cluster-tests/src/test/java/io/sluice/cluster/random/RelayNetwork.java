@@ -1,0 +1,232 @@
+package io.sluice.cluster.random;
+
+import io.sluice.cluster.harness.NodeProcess;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Carries all connections between nodes through relays on loopback. Each node has a name and an address, both numbers;
+ * its name can point to a former address for a while, as a cached DNS record does. Thread-safe.
+ */
+final class RelayNetwork implements AutoCloseable {
+    private final List<NodeProcess> nodes;
+    private final List<Integer> occupants = new ArrayList<>();
+    private List<Integer> namedOccupants;
+    private final Map<Route, ServerSocket> listeners = new HashMap<>();
+    private final Set<Connection> connections = new LinkedHashSet<>();
+    private final Set<Direction> stalled = new HashSet<>();
+    private final Set<NodeProcess> refusing = new HashSet<>();
+    private final Set<NodeProcess> crashed = new HashSet<>();
+
+    private record Route(NodeProcess caller, int address, boolean raft) {}
+
+    private record Direction(NodeProcess from, NodeProcess to) {}
+
+    RelayNetwork(List<NodeProcess> nodes) {
+        this.nodes = nodes;
+        IntStream.range(0, nodes.size()).forEach(occupants::add);
+        namedOccupants = List.copyOf(occupants);
+    }
+
+    /** The port of the relay at which a caller finds what it knows as another node's port. */
+    synchronized int resolve(NodeProcess caller, int port) {
+        NodeProcess named = nodes.stream()
+                .filter(node -> node.raftPort() == port || node.peerPort() == port)
+                .findFirst()
+                .orElseThrow();
+        Route route = new Route(caller, namedOccupants.indexOf(nodes.indexOf(named)), named.raftPort() == port);
+        return listeners.computeIfAbsent(route, this::listen).getLocalPort();
+    }
+
+    /** Gives two nodes each other's addresses. Their names follow at {@link #updateNames}. */
+    synchronized void tradeAddresses(NodeProcess one, NodeProcess other) {
+        Collections.swap(occupants, occupants.indexOf(nodes.indexOf(one)), occupants.indexOf(nodes.indexOf(other)));
+        reset(one);
+        reset(other);
+    }
+
+    synchronized void updateNames() {
+        namedOccupants = List.copyOf(occupants);
+    }
+
+    /** Holds back all bytes in one direction, whoever has opened the connection. */
+    synchronized void stall(NodeProcess from, NodeProcess to) {
+        stalled.add(new Direction(from, to));
+    }
+
+    synchronized void stallBothWays(NodeProcess node) {
+        nodes.forEach(other -> {
+            stall(node, other);
+            stall(other, node);
+        });
+    }
+
+    /** Breaks a node's connections and refuses new ones. */
+    synchronized void refuse(NodeProcess node) {
+        refusing.add(node);
+        reset(node);
+    }
+
+    /** Like {@link #refuse}, but no healing ends it. */
+    synchronized void setCrashed(NodeProcess node, boolean down) {
+        if (down) {
+            crashed.add(node);
+            reset(node);
+        } else {
+            crashed.remove(node);
+        }
+    }
+
+    /** Breaks a node's connections once. What was held back is lost. */
+    synchronized void reset(NodeProcess node) {
+        connections.stream()
+                .filter(one -> one.caller == node || one.callee == node)
+                .toList()
+                .forEach(Connection::close);
+    }
+
+    /** Loses the responses on the Raft connections that a node has opened, until they are reset. */
+    synchronized void loseRaftResponses(NodeProcess node) {
+        connections.stream().filter(one -> one.raft && one.caller == node).forEach(one -> one.losesResponses = true);
+    }
+
+    /** Has one connection lose its responses for good, as after a firewall has forgotten it. */
+    synchronized void loseOneConnection(int choice) {
+        if (!connections.isEmpty()) {
+            List.copyOf(connections).get(choice % connections.size()).losesResponses = true;
+        }
+    }
+
+    /** Ends the faults between these nodes. */
+    synchronized void heal(Collection<NodeProcess> among) {
+        among.forEach(refusing::remove);
+        stalled.removeIf(direction -> among.contains(direction.from) && among.contains(direction.to));
+        notifyAll();
+    }
+
+    @Override
+    public synchronized void close() {
+        listeners.values().forEach(RelayNetwork::closeQuietly);
+        nodes.forEach(this::refuse);
+    }
+
+    private ServerSocket listen(Route route) {
+        try {
+            ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+            daemon(() -> accept(listener, route));
+            return listener;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void accept(ServerSocket listener, Route route) {
+        try {
+            while (true) {
+                connect(listener.accept(), route);
+            }
+        } catch (IOException closed) {
+            // The test has ended.
+        }
+    }
+
+    private synchronized void connect(Socket incoming, Route route) {
+        NodeProcess callee = nodes.get(occupants.get(route.address));
+        Connection connection = new Connection(route, callee, incoming);
+        try {
+            if (Stream.of(route.caller, callee).anyMatch(node -> refusing.contains(node) || crashed.contains(node))) {
+                connection.close();
+            } else {
+                connection.open();
+            }
+        } catch (IOException notListening) {
+            connection.close();
+        }
+    }
+
+    private synchronized void awaitOpen(Direction direction, Connection connection) throws InterruptedException {
+        while (stalled.contains(direction) && connections.contains(connection)) {
+            wait();
+        }
+    }
+
+    private static void daemon(Runnable task) {
+        Thread thread = new Thread(task, "relay");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private static void closeQuietly(Closeable socket) {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            // It is of no further use either way.
+        }
+    }
+
+    private final class Connection {
+        private final NodeProcess caller;
+        private final NodeProcess callee;
+        private final boolean raft;
+        private final Socket incoming;
+        private final Socket outgoing = new Socket();
+        private volatile boolean losesResponses;
+
+        Connection(Route route, NodeProcess callee, Socket incoming) {
+            this.caller = route.caller;
+            this.callee = callee;
+            this.raft = route.raft;
+            this.incoming = incoming;
+        }
+
+        void open() throws IOException {
+            outgoing.connect(new InetSocketAddress(
+                    InetAddress.getLoopbackAddress(), raft ? callee.raftPort() : callee.peerPort()));
+            connections.add(this);
+            daemon(() -> copy(incoming, outgoing, new Direction(caller, callee), () -> false));
+            daemon(() -> copy(outgoing, incoming, new Direction(callee, caller), () -> losesResponses));
+        }
+
+        private void copy(Socket from, Socket to, Direction direction, BooleanSupplier lost) {
+            byte[] buffer = new byte[16 << 10];
+            try {
+                to.setTcpNoDelay(true);
+                for (int read = 0; read >= 0; read = from.getInputStream().read(buffer)) {
+                    awaitOpen(direction, this);
+                    if (!lost.getAsBoolean()) {
+                        to.getOutputStream().write(buffer, 0, read);
+                    }
+                }
+            } catch (IOException | InterruptedException broken) {
+                // Closing both sockets tells the other side.
+            }
+            close();
+        }
+
+        void close() {
+            synchronized (RelayNetwork.this) {
+                connections.remove(this);
+                closeQuietly(incoming);
+                closeQuietly(outgoing);
+                RelayNetwork.this.notifyAll();
+            }
+        }
+    }
+}
