@@ -11,7 +11,10 @@ groups:
           runbook: deploy/runbooks/SluiceNodeDown.md
 
       - alert: SluiceMajorityLost
-        expr: sum(up{job="sluice"}) <= count(up{job="sluice"}) / 2
+        # Suspended nodes have no vote, so the catalog may have a leader all the same.
+        expr: >-
+          sum(up{job="sluice"}) <= count(up{job="sluice"}) / 2
+          unless max(sluice_tablet_leading{job="sluice", tablet="t0"}) == 1
         for: 30s
         labels: {severity: critical}
         annotations:
