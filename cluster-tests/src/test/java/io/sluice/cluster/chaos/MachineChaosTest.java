@@ -12,6 +12,7 @@ import io.sluice.cluster.harness.Nemesis;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.NumberedWrites;
 import io.sluice.cluster.harness.Operator;
+import io.sluice.cluster.harness.Placements;
 import io.sluice.cluster.harness.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -170,12 +171,14 @@ final class MachineChaosTest {
             for (String kind : List.of("log_.*", ".*\\.sst", "MANIFEST-.*", "CURRENT")) {
                 node.stop();
                 flipBits(node.dataDirectory().resolve("raft"), kind);
+                Placements logs = new Placements(cluster);
+                long replaced = logs.logged("replaced a damaged replica");
                 node.start();
-                Awaitility.await("the node to refuse a damaged " + kind)
-                        .atMost(Cluster.HEALTHY_WITHIN)
-                        .until(() -> !node.isAlive());
-                node.wipe();
-                operator.run("node replace --no-wait " + node);
+                logs.until(
+                        "the repair of a damaged " + kind,
+                        () -> logs.logged("replaced a damaged replica") > replaced
+                                && operator.attempt("status --check").exitCode() == 0);
+                assertThat(node.isAlive()).isTrue();
                 recover(load);
             }
         });

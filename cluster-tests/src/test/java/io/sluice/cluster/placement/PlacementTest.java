@@ -35,7 +35,7 @@ final class PlacementTest {
 
     @Test
     @Timeout(900)
-    void fiveNodesShareTheTabletsAndOutliveTwoDeaths() throws Exception {
+    void fiveNodesShareTheTabletsAndOutliveThreeDeaths() throws Exception {
         placements.until("five data tablets", () -> cluster.tablets().size() == 6);
         operator.awaitSettled();
         assertThat(cluster.nodes())
@@ -57,6 +57,16 @@ final class PlacementTest {
             placements.awaitEmptied(holders.get(0));
             holders.get(1).kill();
             writes.awaitMore();
+            placements.until(
+                    "two suspended members",
+                    () -> cluster.nodeStatuses().stream()
+                                    .filter(node -> node.getMemberState().equals("SUSPENDED"))
+                                    .count()
+                            == 2);
+            holders.get(2).kill();
+            writes.awaitMore();
+            operator.run("queue create after-three-deaths");
+            operator.awaitSettled();
             int written = writes.finish();
             writes.check(cluster, written, written);
 

@@ -30,7 +30,7 @@ record ConnectionBudget(long openFilesMax) {
         return limited("edge.connectionsMax", configured, ofClients() * 3 / 8);
     }
 
-    /** Half of what the clients leave of a high limit, a quarter of what they leave of a low one. */
+    /** For requests to outside endpoints. It comes out of what the clients leave. */
     OutboundConnections outbound() {
         return new OutboundConnections((int) Math.min(Integer.MAX_VALUE, openFilesMax / 8));
     }

@@ -68,7 +68,7 @@ public record MemberChanges(Membership current, Map<NodeId, StatusResponse> stat
         return withMajority(member.withAddress(address).withState(MemberState.REPLACING));
     }
 
-    /** Takes the vote of a member that does not run, as long as three others keep theirs and a majority of them runs. */
+    /** Takes the vote of a member that does not run, if three others keep theirs and a majority of them runs. */
     public Membership suspend(PeerId peer) {
         List<PeerId> remaining = new ArrayList<>(current.in(MemberState.ACTIVE));
         return remaining.remove(peer)

@@ -96,7 +96,7 @@ public final class ReplicaLifecycle {
         for (HostedTablet replica : hosted.values()) {
             if (!stopped
                     && replica.isClosed()
-                    && !replica.isRetired()
+                    && !replica.failures().isDamaged()
                     && mayLoseVote.test(replica.tablet())
                     && server.getLifeCycleState().isRunning()) {
                 LOG.info("reopening the replica of {}, which has closed itself", replica.tablet());

@@ -49,8 +49,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Connects a tablet's {@link Machine} to Ratis. Entries are applied one by one on Ratis's updater thread, and are
  * applied when the call returns; replies are sent on the tablet's callback thread. Every exception here is fatal,
- * because Ratis itself would continue with a replica that no longer applies entries. A damaged replica drops its entries
- * and throws nothing until it is closed, because Ratis cannot close one whose updater throws meanwhile.
+ * because Ratis itself would continue with a replica that no longer applies entries. A damaged replica drops its
+ * entries and throws nothing until it is closed, because Ratis cannot close one whose updater throws meanwhile.
  */
 public final class TabletStateMachine extends BaseStateMachine {
     private final TabletId tablet;

@@ -90,6 +90,25 @@ final class MemberChangesTest {
         assertThatThrownBy(() -> MembersFile.read(directory)).hasMessageContaining("is damaged");
     }
 
+    @Test
+    void onlyADeadMemberIsSuspendedAndThreeVotersRemain() {
+        Membership four = THREE.with(ClusterMember.founding(address(4)));
+        PeerId third = PeerId.parse("n3");
+        assertThat(running(THREE, 1, 2).suspend(third)).isEqualTo(THREE);
+        assertThat(running(four, 1, 2, 3, 4).suspend(third)).isEqualTo(four);
+        assertThat(running(four, 1).suspend(third)).isEqualTo(four);
+
+        Membership suspending = running(four, 1, 2, 4).suspend(third);
+        assertThat(advance(suspending, "n1 n2 n3 n4", "n1 n2 n4").voters()).contains(third);
+        Membership suspended = advance(suspending, "n1 n2 n4", "n1 n2 n4");
+        assertThat(suspended.stateOf(third)).contains(MemberState.SUSPENDED);
+        assertThat(suspended.voters()).doesNotContain(third);
+        assertThat(advance(suspended, "n1 n2 n4", "n1 n2 n4"))
+                .as("with another disk at its address")
+                .isEqualTo(suspended);
+        assertThat(running(suspended, 1, 2).remove(node(3)).find(node(3))).isEmpty();
+    }
+
     /** Advances a cluster of two tablets that n1 leads with these voters, while n3 waits with an empty disk. */
     private static Membership advance(Membership current, String... voters) {
         return advance(current, List.of(), voters);

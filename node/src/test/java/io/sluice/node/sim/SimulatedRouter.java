@@ -41,6 +41,10 @@ final class SimulatedRouter implements Router, ReplyChecker {
 
     final DeterministicTasks tasks = new DeterministicTasks(1_700_000_000_000L);
     final SeededRandom random;
+
+    /** Only reported; the tablets serve all the same, as they may when a report is stale. */
+    List<TabletId> unavailable = List.of();
+
     private final History history = new History(tasks);
     private final List<SimulatedCluster> tablets = new ArrayList<>();
     private final Set<RequestId> applied = new HashSet<>();
@@ -182,6 +186,11 @@ final class SimulatedRouter implements Router, ReplyChecker {
         return known(name)
                 .map(CompletableFuture::<Reply>completedFuture)
                 .orElseGet(() -> query(TabletId.CATALOG, new CatalogQuery.Locate(name), deadlineNanos));
+    }
+
+    @Override
+    public List<TabletId> unavailable() {
+        return unavailable;
     }
 
     @Override

@@ -71,14 +71,26 @@ final class TopicSimulation {
                         this::publish,
                         this::changeSubscription,
                         this::replaceQueue,
+                        this::reportOutage,
                         deliverer(),
                         deliverer()));
         TopicDelivery last = delivery(router.tablet(topic.tablet()).leader().orElseThrow());
+        deliverAll(last);
+        router.unavailable = List.of();
+        deliverAll(last);
+        return new Result(checker.check(), router.finish());
+    }
+
+    private void deliverAll(TopicDelivery delivery) {
         boolean more = true;
         while (more) {
-            more = router.await(last.step());
+            more = router.await(delivery.step());
         }
-        return new Result(checker.check(), router.finish());
+    }
+
+    private CompletableFuture<?> reportOutage() {
+        router.unavailable = random.percent(50) ? List.of() : List.of(new TabletId(1 + random.below(2)));
+        return router.pause(random.below(1_000));
     }
 
     private CompletableFuture<?> publish() {

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -90,6 +91,30 @@ final class RepositoryTest {
         assertThat(data.resolve("restore/0/log")).hasContent("1000 2000 ");
         Files.createDirectory(data.resolve("raft"));
         assertThatThrownBy(() -> reader(id).restore(data, Optional.empty())).hasMessageContaining("is not empty");
+    }
+
+    @Test
+    void anIncompletePointIsRestoredOnlyOnRequest() throws IOException {
+        Repository repository = repository();
+        String id = backup(repository, "c", 1_000, "rows");
+        repository.putPoint(
+                id,
+                RestorePoint.newBuilder()
+                        .setMillis(4_000)
+                        .addIncompleteTabletIds(2)
+                        .build());
+        List<String> said = new ArrayList<>();
+
+        assertThat(RestoreChoice.any(repository, Optional.empty(), Optional.empty())
+                        .point())
+                .isEqualTo(Instant.ofEpochMilli(4_000));
+        assertThat(RestoreChoice.complete(repository, Optional.empty(), Optional.empty(), said::add)
+                        .point())
+                .isEqualTo(Instant.ofEpochMilli(3_000));
+        assertThat(said).singleElement().asString().contains("tablets [2] had no leader");
+        assertThatThrownBy(() -> RestoreChoice.complete(
+                        repository, Optional.empty(), Optional.of(Instant.ofEpochMilli(3_500)), said::add))
+                .hasMessageContaining("--allow-incomplete");
     }
 
     /** A backup with three restore points, a second apart. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.DedicatedTablet;
 import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.model.catalog.ReplicaSet;
@@ -27,6 +28,59 @@ final class PlannerTest {
         SimulatedNodes nodes = new SimulatedNodes(5, "", "", "", "", "");
         assertThat(nodes.settle()).isEqualTo(6);
         assertThat(nodes.counts()).containsOnly(3);
+    }
+
+    @Test
+    void aNewNodeGetsFullOrBusyTabletsBeforeEmptyOnes() {
+        SimulatedNodes full = new SimulatedNodes(4, "", "", "", "");
+        SimulatedNodes busy = new SimulatedNodes(4, "", "", "", "");
+        List<TabletId> used = List.of(new TabletId(3), new TabletId(4));
+        used.forEach(tablet -> full.sizes.put(tablet, 100L));
+        used.forEach(tablet -> busy.writeRates.put(tablet, 1_000_000L));
+
+        assertThat(List.of(full, busy))
+                .allSatisfy(nodes -> assertThat(
+                                Planner.plan(nodes.layout()).moves().get(0).tablet())
+                        .isIn(used));
+    }
+
+    @Test
+    void aRepairDoesNotWaitForTheMoveOfAHealthyTablet() {
+        SimulatedNodes nodes = new SimulatedNodes(2, "", "", "", "", "");
+        List<PeerId> exposed = List.of(peer(1), peer(2), peer(5));
+        nodes.placement = changes(nodes)
+                .move(FIRST, peer(1).node(), peer(4).node())
+                .with(new ReplicaSet(new TabletId(2), 0, exposed, exposed, exposed));
+        nodes.otherBytes.put(peer(3), 990L);
+        nodes.health.put(peer(5), NodeView.Health.DEAD);
+
+        nodes.step(ReplicaSet::isCancelled);
+        nodes.step(move -> false);
+
+        assertThat(nodes.placement.moves()).map(ReplicaSet::tablet).containsExactly(new TabletId(2));
+    }
+
+    @Test
+    void sparesBecomeSharedWhereNoNewTabletFits() {
+        SimulatedNodes nodes = new SimulatedNodes(2, "", "", "");
+        nodes.placement = nodes.placement.with(DedicatedTablet.spare(FIRST));
+        nodes.replicasMax = 4;
+
+        assertThat(changes(nodes).addShared(3, 1).placement().isShared(FIRST)).isFalse();
+        assertThat(changes(nodes).addShared(3, 2).placement().isShared(FIRST)).isTrue();
+        assertThatThrownBy(() -> changes(nodes).addShared(3, 3)).hasMessageContaining("allows only 4 replicas");
+    }
+
+    @Test
+    void onlyATabletWithoutLeaderAndMajorityCanBeAbandoned() {
+        SimulatedNodes nodes = new SimulatedNodes(1, "", "", "", "", "");
+        assertThatThrownBy(() -> changes(nodes).abandon(FIRST)).hasMessageContaining("has a leader");
+        nodes.placement = nodes.placement.withUnavailable(List.of(FIRST));
+        nodes.health.put(peer(1), NodeView.Health.DEAD);
+        assertThatThrownBy(() -> changes(nodes).abandon(FIRST)).hasMessageContaining("will elect a leader");
+        nodes.health.put(peer(2), NodeView.Health.SILENT);
+
+        assertThat(changes(nodes).abandon(FIRST).set().voters()).containsExactly(peer(3), peer(4), peer(5));
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -46,7 +47,7 @@ final class LogEvictionTest {
             cluster.start(away, LIMITS);
             await().atMost(WITHIN).until(() -> cluster.appliedIndex(away) > index);
             // Reading an entry has cached its file again.
-            for (NodeId node : cluster.hosts.keySet()) {
+            for (NodeId node : List.copyOf(cached.keySet())) {
                 cached.put(node, new WeakReference<>(entry(cluster, node, index)));
             }
 

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -151,6 +152,21 @@ class ProposerTest {
         assertThat(kind(replies.get(2))).isEqualTo(ProposeFailure.Kind.OVERLOADED);
         log.apply(0, proposer);
         log.apply(1, proposer);
+        assertThat(proposeMany(1, 10).get(0)).isNotDone();
+        assertThat(log.batches).hasSize(3);
+    }
+
+    @Test
+    void aFormerLeaderWithAnOverdueEntryRedirectsAndServesInItsNextTerm() {
+        var unused = proposeMany(2, 10);
+        proposer.expire(System.nanoTime() + TimeUnit.HOURS.toNanos(1));
+        assertThat(kind(proposeMany(1, 10).get(0))).isEqualTo(ProposeFailure.Kind.OVERLOADED);
+
+        log.refusal = ProposeFailure.notLeader("another leads", Optional.empty());
+        assertThat(kind(proposeMany(1, 10).get(0))).isEqualTo(ProposeFailure.Kind.NOT_LEADER);
+
+        proposer.leadershipChanged();
+        log.refusal = null;
         assertThat(proposeMany(1, 10).get(0)).isNotDone();
         assertThat(log.batches).hasSize(3);
     }

@@ -11,7 +11,9 @@ import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.raft.RaftHost;
 import io.sluice.node.raft.RaftHostTest;
+import io.sluice.node.raft.ReplicaReplacement;
 import io.sluice.node.raft.TestCluster;
 import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.node.raft.api.RaftLimits;
@@ -21,7 +23,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -78,7 +82,7 @@ public class RecoveryTest {
     }
 
     @Test
-    void refusesToStartWithALogThatEndsBeforeTheRows() throws Exception {
+    void aLogThatEndsBeforeTheRowsIsClosedUntilANewerCopyReplacesIt() throws Exception {
         try (TestCluster cluster = new TestCluster(folder).startAll(LIMITS)) {
             NodeId follower = cluster.followers().get(0);
             for (int i = 0; i < 20; i++) {
@@ -88,9 +92,25 @@ public class RecoveryTest {
             cluster.stop(follower);
             truncate(cluster.directory(follower));
 
-            assertThatThrownBy(() -> cluster.start(follower, LIMITS))
-                    .isInstanceOf(IOException.class)
-                    .hasMessageContaining("acknowledged entries are lost");
+            cluster.start(follower, LIMITS);
+            RaftHost host = cluster.host(follower);
+            assertThat(host.lifecycle().damaged()).containsExactly(TABLET);
+            assertThat(host.replica(TABLET)).isEmpty();
+
+            cluster.proposeAnywhere();
+            NodeId leader = cluster.leader();
+            byte[] voters = cluster.host(leader).copies().configuration(TABLET);
+            Function<OptionalLong, ReplicaReplacement.Source> source =
+                    committed -> new ReplicaReplacement.Source(leader, committed, () -> voters);
+            assertThatThrownBy(() -> host.replacement().run(TABLET, source.apply(OptionalLong.empty())))
+                    .hasMessageContaining("its log may lack entries");
+            assertThatThrownBy(() -> host.replacement().run(TABLET, source.apply(OptionalLong.of(1_000))))
+                    .hasMessageContaining("has not reached entry 1000");
+
+            host.replacement().run(TABLET, source.apply(OptionalLong.of(cluster.appliedIndex(leader))));
+            cluster.stop(leader);
+            awaitCount(cluster, follower, cluster.proposeAnywhere());
+            assertThat(cluster.fatal).isEmpty();
         }
     }
 
