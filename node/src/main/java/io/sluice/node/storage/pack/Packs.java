@@ -70,7 +70,7 @@ public final class Packs {
         try {
             return bytes == null ? null : Pack.decode(at, bytes);
         } catch (IOException e) {
-            throw new StoreFailure("a pack of table " + location.number() + " cannot be read", e);
+            throw StoreFailure.damaged("a pack of table " + location.number() + " cannot be read", e);
         }
     }
 }
