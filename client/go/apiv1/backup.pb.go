@@ -699,9 +699,11 @@ type ReadLogRequest struct {
 	// Index of the first entry.
 	FromIndex int64 `protobuf:"varint,3,opt,name=from_index,json=fromIndex,proto3" json:"from_index,omitempty"`
 	// True to read no entries, but only have the node keep them.
-	KeepOnly      bool `protobuf:"varint,4,opt,name=keep_only,json=keepOnly,proto3" json:"keep_only,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	KeepOnly bool `protobuf:"varint,4,opt,name=keep_only,json=keepOnly,proto3" json:"keep_only,omitempty"`
+	// True to read to the end of the log. A later leader may replace entries that are not applied yet.
+	IncludeUnapplied bool `protobuf:"varint,5,opt,name=include_unapplied,json=includeUnapplied,proto3" json:"include_unapplied,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *ReadLogRequest) Reset() {
@@ -758,6 +760,13 @@ func (x *ReadLogRequest) GetFromIndex() int64 {
 func (x *ReadLogRequest) GetKeepOnly() bool {
 	if x != nil {
 		return x.KeepOnly
+	}
+	return false
+}
+
+func (x *ReadLogRequest) GetIncludeUnapplied() bool {
+	if x != nil {
+		return x.IncludeUnapplied
 	}
 	return false
 }
@@ -1166,7 +1175,9 @@ type LogRange struct {
 	// The last entry that belongs to the restore point; later ones only complete deliveries.
 	CutIndex int64 `protobuf:"varint,3,opt,name=cut_index,json=cutIndex,proto3" json:"cut_index,omitempty"`
 	// Digests of the chunks, which hold length-delimited LogEntry messages.
-	Chunks        []string `protobuf:"bytes,4,rep,name=chunks,proto3" json:"chunks,omitempty"`
+	Chunks []string `protobuf:"bytes,4,rep,name=chunks,proto3" json:"chunks,omitempty"`
+	// Of a tablet without a leader: the entries from next_index on, which count only if this very point is restored.
+	TailChunks    []string `protobuf:"bytes,5,rep,name=tail_chunks,json=tailChunks,proto3" json:"tail_chunks,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1225,6 +1236,13 @@ func (x *LogRange) GetCutIndex() int64 {
 func (x *LogRange) GetChunks() []string {
 	if x != nil {
 		return x.Chunks
+	}
+	return nil
+}
+
+func (x *LogRange) GetTailChunks() []string {
+	if x != nil {
+		return x.TailChunks
 	}
 	return nil
 }
@@ -1337,13 +1355,14 @@ const file_sluice_api_v1_backup_proto_rawDesc = "" +
 	"cluster_id\x18\x01 \x01(\tR\tclusterId\x12\x16\n" +
 	"\x06millis\x18\x02 \x01(\x03R\x06millis\x12\x18\n" +
 	"\aindexes\x18\x03 \x03(\x03R\aindexes\x124\n" +
-	"\x16unavailable_tablet_ids\x18\x04 \x03(\x05R\x14unavailableTabletIds\"\x86\x01\n" +
+	"\x16unavailable_tablet_ids\x18\x04 \x03(\x05R\x14unavailableTabletIds\"\xb3\x01\n" +
 	"\x0eReadLogRequest\x12\x1b\n" +
 	"\treader_id\x18\x01 \x01(\tR\breaderId\x12\x1b\n" +
 	"\ttablet_id\x18\x02 \x01(\x05R\btabletId\x12\x1d\n" +
 	"\n" +
 	"from_index\x18\x03 \x01(\x03R\tfromIndex\x12\x1b\n" +
-	"\tkeep_only\x18\x04 \x01(\bR\bkeepOnly\"\\\n" +
+	"\tkeep_only\x18\x04 \x01(\bR\bkeepOnly\x12+\n" +
+	"\x11include_unapplied\x18\x05 \x01(\bR\x10includeUnapplied\"\\\n" +
 	"\x0fReadLogResponse\x12\x16\n" +
 	"\x06purged\x18\x01 \x01(\bR\x06purged\x121\n" +
 	"\aentries\x18\x02 \x03(\v2\x17.sluice.api.v1.LogEntryR\aentries\"\x8f\x01\n" +
@@ -1369,14 +1388,16 @@ const file_sluice_api_v1_backup_proto_rawDesc = "" +
 	"\fRestorePoint\x12\x16\n" +
 	"\x06millis\x18\x01 \x01(\x03R\x06millis\x12+\n" +
 	"\x04logs\x18\x02 \x03(\v2\x17.sluice.api.v1.LogRangeR\x04logs\x122\n" +
-	"\x15incomplete_tablet_ids\x18\x03 \x03(\x05R\x13incompleteTabletIds\"\x7f\n" +
+	"\x15incomplete_tablet_ids\x18\x03 \x03(\x05R\x13incompleteTabletIds\"\xa0\x01\n" +
 	"\bLogRange\x12\x1f\n" +
 	"\vfirst_index\x18\x01 \x01(\x03R\n" +
 	"firstIndex\x12\x1d\n" +
 	"\n" +
 	"next_index\x18\x02 \x01(\x03R\tnextIndex\x12\x1b\n" +
 	"\tcut_index\x18\x03 \x01(\x03R\bcutIndex\x12\x16\n" +
-	"\x06chunks\x18\x04 \x03(\tR\x06chunks\"g\n" +
+	"\x06chunks\x18\x04 \x03(\tR\x06chunks\x12\x1f\n" +
+	"\vtail_chunks\x18\x05 \x03(\tR\n" +
+	"tailChunks\"g\n" +
 	"\vRestorePlan\x12\x1f\n" +
 	"\vcut_indexes\x18\x01 \x03(\x03R\n" +
 	"cutIndexes\x12!\n" +

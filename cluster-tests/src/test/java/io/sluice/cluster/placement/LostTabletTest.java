@@ -62,7 +62,16 @@ final class LostTabletTest {
                     .contains("has a leader");
             operator.run("backup create " + backups);
 
+            operator.run("send lost last");
+            placements.until(
+                    "three copies",
+                    () -> cluster.tablets().get(LOST).getReplicasList().stream()
+                            .allMatch(replica -> replica.getLagEntries() == 0));
+            NodeProcess survivor = placements.holders(LOST).get(2);
             victims.forEach(NodeProcess::kill);
+            survivor.kill(); // it then has the last message only in its log
+            survivor.start();
+            placements.until("the survivor", () -> cluster.isReady(survivor));
             assertTheRestGoesOn(client);
             abandon();
 
@@ -79,7 +88,7 @@ final class LostTabletTest {
             operator.run("send lost afterwards");
             assertThat(cluster.awaitConverged()).isEmpty();
         }
-        operator.run("backup create " + backups);
+        assertThat(operator.run("backup create --keep 1 " + backups)).doesNotContain("deleted");
         cluster.nodes().forEach(NodeProcess::kill);
         try (Cluster restored = operator.restore(backups.toString(), ClusterPlan.ofThree())) {
             assertThat(new Operator(restored).run("receive lost")).contains("afterwards");
@@ -121,6 +130,7 @@ final class LostTabletTest {
         assertThat(operator.attempt("backup verify " + backups).exitCode()).isEqualTo(4);
         try (Cluster restored = operator.restore("--allow-incomplete " + backups, ClusterPlan.ofOne())) {
             assertThat(new Operator(restored).run("receive new0")).contains("meanwhile");
+            assertThat(new Operator(restored).run("receive lost --max 10")).contains("last");
         }
     }
 

@@ -81,19 +81,24 @@ public final class ReplicaCopies {
 
     /**
      * Reads about a megabyte of applied entries, and keeps the log from there for this reader. Empty if the log begins
-     * later.
+     * later. {@code unapplied} reads on to the end of the log, and keeps nothing.
      */
-    public Optional<List<LoggedEntry>> readLog(TabletId tablet, long from, String reader) throws IOException {
+    public Optional<List<LoggedEntry>> readLog(TabletId tablet, long from, boolean unapplied, String reader)
+            throws IOException {
         HostedTablet found = find(tablet);
         RaftServer.Division division = found.stateMachine().division();
         if (division == null) {
             throw new IOException("the replica of " + tablet + " is not running");
         }
-        found.retention().readers().needs(reader, from);
-        long applied = found.stateMachine().applied().index();
+        if (!unapplied) {
+            found.retention().readers().needs(reader, from);
+        }
+        long last = unapplied
+                ? division.getRaftLog().getFlushIndex()
+                : found.stateMachine().applied().index();
         List<LoggedEntry> entries = new ArrayList<>();
         int bytes = 0;
-        for (long index = from; index <= applied && bytes < READ_BYTES && entries.size() < READ_ENTRIES_MAX; index++) {
+        for (long index = from; index <= last && bytes < READ_BYTES && entries.size() < READ_ENTRIES_MAX; index++) {
             LogEntryProto entry = division.getRaftLog().get(index);
             if (entry == null) {
                 found.retention().readers().needs(reader, Long.MAX_VALUE);

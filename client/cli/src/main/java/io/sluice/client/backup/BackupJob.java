@@ -116,8 +116,7 @@ public final class BackupJob {
         takenNanos = System.nanoTime();
         BackupManifest manifest = repository.manifest(backup.id());
         results.accept(new Taken(backup.id(), BackupReader.bytes(manifest), writer.storedBytes()));
-        // An earlier backup may have the only copy of what an incomplete one lacks.
-        if (options.keep > 0 && repository.lastCompleteTime(backup.id()).isPresent()) {
+        if (options.keep > 0) {
             repository
                     .keepNewest(manifest.getClusterId(), options.keep)
                     .forEach(id -> out.accept("deleted backup " + id));

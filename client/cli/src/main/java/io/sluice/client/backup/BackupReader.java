@@ -143,6 +143,9 @@ public final class BackupReader {
                 break;
             }
         }
+        for (int tablet = 0; tablet < point.getLogsCount(); tablet++) {
+            copy(point.getLogs(tablet).getTailChunksList(), tablet + "/log", sink);
+        }
         return point;
     }
 

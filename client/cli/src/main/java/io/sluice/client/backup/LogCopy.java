@@ -83,34 +83,28 @@ final class LogCopy {
         return Optional.of(point.build());
     }
 
-    /** Copies what a remaining replica of a tablet without a leader has applied. */
-    private void copyWhatIsLeft(int tablet, LogRange.Builder range) throws IOException, InterruptedException {
-        long before;
-        do {
-            before = range.getNextIndex();
-        } while (!source.hasNoReplica(tablet)
-                && copy(tablet, range, -1)
-                && range.getNextIndex() > before
-                && range.getChunksCount() < LEFT_CHUNKS_MAX);
+    /** Copies all that a remaining replica has. Without a leader it cannot tell which entries were acknowledged. */
+    private void copyWhatIsLeft(int tablet, LogRange.Builder range) throws IOException {
         range.setCutIndex(range.getNextIndex() - 1);
+        while (!source.hasNoReplica(tablet) && range.getTailChunksCount() < LEFT_CHUNKS_MAX) {
+            ReadLogResponse read = source.readLog(tablet, range.getCutIndex() + 1, true);
+            if (read.getEntriesCount() == 0) {
+                return;
+            }
+            range.addTailChunks(store(read)).setCutIndex(range.getCutIndex() + read.getEntriesCount());
+        }
     }
 
     /** Reads at least once, which makes the node keep the log. */
     private boolean copy(int tablet, LogRange.Builder range, long end) throws IOException, InterruptedException {
         int pauses = 0;
         do {
-            ReadLogResponse read = source.readLog(tablet, range.getNextIndex());
+            ReadLogResponse read = source.readLog(tablet, range.getNextIndex(), false);
             if (read.getPurged()) {
                 return false;
             }
             if (read.getEntriesCount() > 0) {
-                ByteArrayOutputStream chunk = new ByteArrayOutputStream();
-                for (LogEntry entry : read.getEntriesList()) {
-                    entry.writeDelimitedTo(chunk);
-                }
-                range.addChunks(repository.putChunk(chunk.toByteArray()))
-                        .setNextIndex(range.getNextIndex() + read.getEntriesCount());
-                progress.add(chunk.size());
+                range.addChunks(store(read)).setNextIndex(range.getNextIndex() + read.getEntriesCount());
             } else if (range.getNextIndex() <= end) {
                 if (++pauses > PAUSES_MAX) {
                     source.avoid(tablet);
@@ -121,5 +115,14 @@ final class LogCopy {
             }
         } while (range.getNextIndex() <= end);
         return true;
+    }
+
+    private String store(ReadLogResponse read) throws IOException {
+        ByteArrayOutputStream chunk = new ByteArrayOutputStream();
+        for (LogEntry entry : read.getEntriesList()) {
+            entry.writeDelimitedTo(chunk);
+        }
+        progress.add(chunk.size());
+        return repository.putChunk(chunk.toByteArray());
     }
 }

@@ -4,6 +4,7 @@ import com.google.common.hash.Hashing;
 import com.google.protobuf.MessageLite;
 import io.sluice.api.v1.BackupManifest;
 import io.sluice.api.v1.RestorePoint;
+import io.sluice.api.v1.TabletSnapshot;
 import io.sluice.objects.DirectoryStore;
 import io.sluice.objects.ObjectStore;
 import io.sluice.objects.S3Store;
@@ -18,9 +19,12 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -30,6 +34,9 @@ import java.util.regex.Pattern;
  * Everything that is read is checked against its SHA-256.
  */
 public final class Repository implements AutoCloseable {
+    /** The higher bits of a log index count how often its tablet was abandoned. */
+    private static final int GENERATION_SHIFT = 40;
+
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final Pattern NAMES = Pattern.compile("\\d{8}T\\d{6}\\.\\d{3}Z");
@@ -155,7 +162,7 @@ public final class Repository implements AutoCloseable {
                 own.add(id);
             }
         }
-        List<String> old = own.subList(0, Math.max(0, own.size() - count));
+        List<String> old = expired(own, count);
         if (old.isEmpty()) {
             return old;
         }
@@ -180,13 +187,41 @@ public final class Repository implements AutoCloseable {
         return old;
     }
 
+    /**
+     * Only complete backups count. The last backup before a tablet was abandoned never expires, nor does the last
+     * complete one, because nothing else has that tablet's data.
+     */
+    private List<String> expired(List<String> ids, int count) throws IOException {
+        List<String> complete = new ArrayList<>();
+        Set<String> kept = new HashSet<>();
+        Map<Integer, Long> generations = new HashMap<>();
+        for (int i = 0; i < ids.size(); i++) {
+            for (TabletSnapshot tablet : manifest(ids.get(i)).getTabletsList()) {
+                long generation = Math.max(0, tablet.getIndex()) >> GENERATION_SHIFT;
+                if (generation
+                        > Objects.requireNonNullElse(generations.put(tablet.getTabletId(), generation), generation)) {
+                    kept.add(ids.get(i - 1));
+                    kept.addAll(complete.subList(Math.max(0, complete.size() - 1), complete.size()));
+                }
+            }
+            if (lastCompleteTime(ids.get(i)).isPresent()) {
+                complete.add(ids.get(i));
+            }
+        }
+        int end = complete.size() < count ? 0 : ids.indexOf(complete.get(complete.size() - count));
+        return ids.subList(0, end).stream().filter(id -> !kept.contains(id)).toList();
+    }
+
     private Set<String> chunksOf(String id) throws IOException {
         Set<String> chunks = new HashSet<>();
         manifest(id)
                 .getTabletsList()
                 .forEach(tablet -> tablet.getFilesList().forEach(file -> chunks.addAll(file.getChunksList())));
         for (Instant time : times(id)) {
-            point(id, time).getLogsList().forEach(range -> chunks.addAll(range.getChunksList()));
+            point(id, time).getLogsList().forEach(range -> {
+                chunks.addAll(range.getChunksList());
+                chunks.addAll(range.getTailChunksList());
+            });
         }
         return chunks;
     }

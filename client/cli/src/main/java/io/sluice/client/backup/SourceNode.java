@@ -130,13 +130,14 @@ final class SourceNode implements AutoCloseable {
                 .handle((answer, thrown) -> true);
     }
 
-    ReadLogResponse readLog(int tablet, long from) {
+    ReadLogResponse readLog(int tablet, long from, boolean unapplied) {
         return call(
                 BackupServiceGrpc.getReadLogMethod(),
                 ReadLogRequest.newBuilder()
                         .setReaderId(reader)
                         .setTabletId(tablet)
                         .setFromIndex(from)
+                        .setIncludeUnapplied(unapplied)
                         .build(),
                 CALL);
     }

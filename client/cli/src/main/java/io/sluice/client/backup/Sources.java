@@ -71,14 +71,14 @@ final class Sources implements AutoCloseable {
     }
 
     /** Reads from the tablet's node, or from another if that has given it away or purged the entries. */
-    ReadLogResponse readLog(int tablet, long from) {
+    ReadLogResponse readLog(int tablet, long from, boolean unapplied) {
         List<SourceNode> others = new ArrayList<>(holding(tablet));
         boolean holds = others.remove(byTablet.getOrDefault(tablet, main));
         ReadLogResponse read = holds || others.isEmpty()
-                ? call(tablet, node -> node.readLog(tablet, from))
-                : others.remove(0).readLog(tablet, from);
+                ? call(tablet, node -> node.readLog(tablet, from, unapplied))
+                : others.remove(0).readLog(tablet, from, unapplied);
         while (read.getPurged() && !others.isEmpty()) {
-            read = others.remove(0).readLog(tablet, from);
+            read = others.remove(0).readLog(tablet, from, unapplied);
         }
         return read;
     }

@@ -157,6 +157,7 @@ public record BackupEndpoint(
         Optional<List<LoggedEntry>> entries = copies.readLog(
                 AdminBinder.tablet(request.getTabletId()).orThrow(),
                 request.getFromIndex(),
+                request.getIncludeUnapplied(),
                 reader(request.getReaderId()));
         return ReadLogResponse.newBuilder()
                 .setPurged(entries.isEmpty())
