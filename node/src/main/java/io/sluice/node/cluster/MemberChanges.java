@@ -71,7 +71,7 @@ public record MemberChanges(Membership current, Map<NodeId, StatusResponse> stat
     /** Takes the vote of a member that does not run, if three others keep theirs and a majority of them runs. */
     public Membership suspend(PeerId peer) {
         List<PeerId> remaining = new ArrayList<>(current.in(MemberState.ACTIVE));
-        return remaining.remove(peer)
+        return (remaining.remove(peer) || current.in(MemberState.JOINING).contains(peer))
                         && remaining.size() >= VOTERS_MIN
                         && !Statuses.isRunning(peer, statuses)
                         && Statuses.hasMajority(remaining, statuses)
@@ -150,8 +150,11 @@ public record MemberChanges(Membership current, Map<NodeId, StatusResponse> stat
     private boolean hasReturned(ClusterMember member, int format) {
         StatusResponse status = statuses.get(member.node());
         return status != null
-                && Statuses.isRunning(member.peer(), statuses)
-                && status.getReplicasCount() > 0
+                && status.getIncarnation().equals(member.incarnation())
+                // A new node may have died before it learned of its admission.
+                && (status.getFormed()
+                        ? status.getReplicasCount() > 0
+                        : !member.incarnation().isEmpty())
                 && canJoin(status, format);
     }
 

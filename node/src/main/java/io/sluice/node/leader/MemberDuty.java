@@ -85,7 +85,7 @@ public final class MemberDuty {
     private void suspendDeadMembers() {
         if (host.leads(TabletId.CATALOG)
                 && host.format(TabletId.CATALOG) >= Format.SUSPENDED_MEMBERS
-                && members.voters().size() > MemberChanges.VOTERS_MIN) {
+                && members.membership().targetVoters().size() > MemberChanges.VOTERS_MIN) {
             for (PeerId dead : repairedAway.get()) {
                 administration.change(now -> now.suspend(dead), System.nanoTime() + ROUND_NANOS);
             }

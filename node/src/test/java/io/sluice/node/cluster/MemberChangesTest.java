@@ -98,6 +98,9 @@ final class MemberChangesTest {
         assertThat(running(four, 1, 2, 3, 4).suspend(third)).isEqualTo(four);
         assertThat(running(four, 1).suspend(third)).isEqualTo(four);
 
+        Membership rejoining = four.with(four.members().get(2).withState(MemberState.JOINING));
+        assertThat(running(rejoining, 1, 2).suspend(third).stateOf(third)).contains(MemberState.SUSPENDING);
+
         Membership suspending = running(four, 1, 2, 4).suspend(third);
         assertThat(advance(suspending, "n1 n2 n3 n4", "n1 n2 n4").voters()).contains(third);
         Membership suspended = advance(suspending, "n1 n2 n4", "n1 n2 n4");

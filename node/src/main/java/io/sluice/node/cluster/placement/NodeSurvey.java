@@ -6,6 +6,7 @@ import io.sluice.node.command.CatalogReply;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.model.catalog.ClusterMember;
+import io.sluice.node.model.catalog.MemberState;
 import io.sluice.node.model.catalog.Membership;
 import io.sluice.peer.v1.StatusResponse;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** Turns statuses into what the planner sees, and tracks for how long each member has been silent. Thread-safe. */
 public final class NodeSurvey {
@@ -37,7 +39,10 @@ public final class NodeSurvey {
     /** Must be called regularly, so that it notices when a node falls silent. */
     Layout layout(CatalogReply.Cluster cluster, Map<NodeId, StatusResponse> statuses) {
         Membership membership = members.membership();
-        silentSinceNanos.keySet().retainAll(membership.voters());
+        silentSinceNanos
+                .keySet()
+                .removeIf(peer -> !membership.voters().contains(peer)
+                        && !membership.targetVoters().contains(peer));
         if (!Statuses.hasMajority(membership.voters(), statuses)) {
             silentSinceNanos.clear(); // this node may be the one that is cut off
         }
@@ -50,6 +55,13 @@ public final class NodeSurvey {
                     .orElseGet(() -> NodeView.absent(new PeerId(voter.node(), ""), NodeView.Health.SILENT, false)));
         }
         return new Layout(cluster.placement(), nodes);
+    }
+
+    /** The members that are joining, which no layout has. */
+    Stream<NodeView> joining(Map<NodeId, StatusResponse> statuses) {
+        return members.membership().members().stream()
+                .filter(member -> member.state() == MemberState.JOINING)
+                .map(member -> view(member, false, statuses));
     }
 
     boolean hasStableMembers() {

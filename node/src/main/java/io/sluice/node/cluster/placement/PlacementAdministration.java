@@ -12,7 +12,9 @@ import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.raft.api.ProposeFailure;
+import io.sluice.peer.v1.StatusResponse;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -91,7 +93,8 @@ public record PlacementAdministration(PlacementCatalog catalog, StatusPoll statu
         if (!cluster.placement().hasSets()) {
             return List.of();
         }
-        return survey.layout(cluster, statusPoll.latest()).nodes().stream()
+        Map<NodeId, StatusResponse> statuses = statusPoll.latest();
+        return Stream.concat(survey.layout(cluster, statuses).nodes().stream(), survey.joining(statuses))
                 .filter(node -> node.health() == NodeView.Health.DEAD && !node.leaving())
                 .map(NodeView::peer)
                 .filter(peer -> !cluster.placement().includes(peer)
