@@ -42,6 +42,7 @@ If several nodes survive, keep them stopped, and add a copy of each data directo
 """;
 
     private final Path dataDir;
+    private final List<Path> damaged = new ArrayList<>();
     private final List<StoredReplica> replicas = new ArrayList<>();
     private final List<Machine.Applied> ends = new ArrayList<>();
 
@@ -61,6 +62,9 @@ If several nodes survive, keep them stopped, and add a copy of each data directo
                 throw new IOException(directory + " is no data directory of this cluster");
             }
             all.addAll(StoredReplica.list(directory.resolve("raft"), clusterId));
+            StoreFiles.list(directory.resolve("raft")).stream()
+                    .filter(folder -> folder.toString().endsWith(".damaged"))
+                    .forEach(damaged::add);
             placements.add(new PlacedVoters(directory.resolve("raft")));
         }
         try (StoreEngine engine = new StoreEngine(store)) {
@@ -137,6 +141,7 @@ If several nodes survive, keep them stopped, and add a copy of each data directo
             text.append("tablet %d: this copy ends at index %d, written %s\n"
                     .formatted(tablet, end.index(), end.millis() == 0 ? "never" : Instant.ofEpochMilli(end.millis())));
         }
+        damaged.forEach(folder -> text.append(folder + " is damaged and not used, though it may be newer\n"));
         return text + WARNING;
     }
 

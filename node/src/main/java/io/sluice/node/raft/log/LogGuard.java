@@ -6,15 +6,18 @@ import io.sluice.node.raft.api.LogPosition;
 import io.sluice.node.raft.ratis.RaftSettings;
 import io.sluice.node.storage.file.SmallFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 
 /**
  * Checks a replica's log before Ratis opens it. A replica applies an entry only after writing it to its own disk. So a
@@ -22,6 +25,7 @@ import org.apache.ratis.server.storage.RaftStorage;
  * not vote any more. An incomplete tail of unacknowledged entries is normal after a crash; Ratis truncates it.
  */
 public final class LogGuard {
+    private static final int HEADER_BYTES = 8;
     private static final Pattern START = Pattern.compile("log_(?:inprogress_)?([0-9]+)(?:-[0-9]+)?");
     private static final Pattern CLOSED_END = Pattern.compile("log_[0-9]+-([0-9]+)");
 
@@ -77,14 +81,20 @@ public final class LogGuard {
             return LogPosition.START.index();
         }
         LogSegmentPath last = segments.get(segments.size() - 1);
+        AtomicInteger offset = new AtomicInteger(HEADER_BYTES);
         int entries = LogSegment.readSegmentFile(
                 last.getPath().toFile(),
                 last.getStartEnd(),
                 RaftSettings.APPEND_BYTES_MAX,
                 CorruptionPolicy.WARN_AND_RETURN,
                 null,
-                entry -> {});
-        return number(START, last.getPath()) + entries - 1;
+                entry -> offset.addAndGet(CodedOutputStream.computeMessageSizeNoTag(entry) + Integer.BYTES));
+        long next = number(START, last.getPath()) + entries;
+        if (LogTail.isAltered(Files.readAllBytes(last.getPath()), offset.get(), next)) {
+            throw new DamagedLogException(
+                    last.getPath() + " is damaged at entry " + next + ", which may be acknowledged");
+        }
+        return next - 1;
     }
 
     private static long number(Pattern which, Path segment) throws IOException {

@@ -3,6 +3,7 @@ package io.sluice.node.raft.ratis;
 import io.sluice.node.storage.file.SmallFile;
 import java.io.IOException;
 import java.io.Reader;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,6 +93,8 @@ public final class VoteRecord {
         Properties properties = new Properties();
         try (Reader in = Files.newBufferedReader(record, StandardCharsets.UTF_8)) {
             properties.load(in);
+        } catch (CharacterCodingException | IllegalArgumentException altered) {
+            properties.clear();
         }
         return properties;
     }

@@ -115,6 +115,29 @@ public class RecoveryTest {
     }
 
     @Test
+    void anAlteredEntryThatTheRowsDoNotHaveYetIsNoTornTail() throws Exception {
+        try (TestCluster cluster = new TestCluster(folder).startAll(LIMITS)) {
+            NodeId follower = cluster.followers().get(0);
+            for (int i = 0; i < 20; i++) {
+                cluster.proposeMany(cluster.leader(), 1, 10);
+            }
+            awaitCount(cluster, follower, 20);
+            cluster.images.losing.set(true);
+            cluster.stop(follower);
+            cluster.images.losing.set(false);
+            Path log = lastSegment(cluster.directory(follower));
+            byte[] bytes = Files.readAllBytes(log);
+            bytes[20] ^= 1;
+            Files.write(log, bytes);
+            Files.write(log.resolveSibling(VoteRecord.FILE), new byte[] {(byte) 0xf4});
+
+            cluster.start(follower, LIMITS);
+
+            assertThat(cluster.host(follower).lifecycle().damaged()).containsExactly(TABLET);
+        }
+    }
+
+    @Test
     void aFollowerBehindThePurgedLogGetsACheckpoint() throws Exception {
         RaftLimits eager = new RaftLimits(
                         4L << 20,
