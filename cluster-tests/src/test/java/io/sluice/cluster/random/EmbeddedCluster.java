@@ -138,7 +138,7 @@ final class EmbeddedCluster implements AutoCloseable {
         } else if (line.startsWith("sluice-node: ") || line.contains("fatal error")) {
             deaths.add(node + " " + line);
         }
-        for (Trigger trigger : triggers) {
+        for (Trigger trigger : List.copyOf(triggers)) {
             if (line.contains(trigger.line) && triggers.remove(trigger)) {
                 note("hit " + node + " at '" + trigger.line + "'");
                 trigger.fault.accept(node);

@@ -24,9 +24,10 @@ final class ReplicaFailures implements Consumer<Throwable> {
     private final Consumer<Throwable> fatal;
     private final AtomicReference<@Nullable Damage> damage = new AtomicReference<>();
 
-    /** What is known to be damaged. */
     enum Damage {
-        ROWS,
+        /** A file cannot be read. The log may be whole, which reading it will show. */
+        FILE,
+        /** The log is known to lack entries. */
         LOG
     }
 
@@ -48,7 +49,7 @@ final class ReplicaFailures implements Consumer<Throwable> {
         boolean ofLog = Throwables.getCausalChain(thrown).stream().anyMatch(DamagedLogException.class::isInstance);
         if ((ofLog || StoreFailure.isDamage(thrown))
                 && config.peers().get().addresses().size() > 1
-                && damage.compareAndSet(null, ofLog ? Damage.LOG : Damage.ROWS)) {
+                && damage.compareAndSet(null, ofLog ? Damage.LOG : Damage.FILE)) {
             LOG.error(
                     "a replica is damaged, closing it until it is copied from another node tablet={}", tablet, thrown);
         }

@@ -7,7 +7,6 @@ import io.sluice.node.machine.ApplyResult;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.model.LaterFormatException;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.raft.api.DamagedLogException;
 import io.sluice.node.raft.api.LogPosition;
 import io.sluice.node.raft.log.EntrySlice;
 import io.sluice.node.raft.log.LogFile;
@@ -16,8 +15,10 @@ import io.sluice.node.raft.log.LogPurge;
 import io.sluice.node.raft.log.LogRetention;
 import io.sluice.node.raft.propose.Batch;
 import io.sluice.node.raft.propose.LogClock;
+import io.sluice.node.raft.ratis.LogLoads;
 import io.sluice.node.state.Tx;
 import io.sluice.node.storage.buffer.EntryLocation;
+import io.sluice.node.storage.file.StoreFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.segmented.CachedEntries;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
@@ -71,6 +73,9 @@ public final class TabletStateMachine extends BaseStateMachine {
 
     /** Position flushed outside the updater thread, and not yet reported to Ratis. */
     private volatile @Nullable LogPosition flushedAhead;
+
+    /** Null until the replica has a leader for the first time. */
+    private volatile RaftServer.@Nullable Division opened;
 
     private volatile long writtenIndex;
     private final AtomicLong appliedBytes = new AtomicLong();
@@ -183,6 +188,10 @@ public final class TabletStateMachine extends BaseStateMachine {
             }
             appliedBytes.addAndGet(data.size());
             throttle.applied(log.getIndex());
+            RaftServer.Division division = opened;
+            if (division != null) {
+                LogLoads.prepareNext(division, log.getIndex());
+            }
         } catch (Throwable thrown) {
             fail("cannot apply entry " + log.getTerm() + ":" + log.getIndex(), thrown);
         }
@@ -344,6 +353,13 @@ public final class TabletStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
+        RaftServer.Division division = opened == null ? division() : null;
+        if (division != null && division.getInfo().getLifeCycleState().isRunning()) {
+            // Ratis has cached the last file of the log, but the replay that follows needs it last.
+            CachedEntries.evictThrough(
+                    division.getRaftLog(), division.getRaftLog().getFlushIndex());
+            opened = division;
+        }
         if (!member.getPeerId().equals(leader)) {
             notifier.lost(hooks::leadLost);
         }
@@ -351,7 +367,7 @@ public final class TabletStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
-        fail(cause instanceof DamagedLogException ? "the log cannot be read" : "the log cannot be written", cause);
+        fail(cause instanceof StoreFailure ? "the log cannot be read" : "the log cannot be written", cause);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.sluice.node.raft.ratis;
 
-import io.sluice.node.raft.api.DamagedLogException;
+import io.sluice.node.storage.file.StoreFailure;
 import java.util.function.ToLongFunction;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -10,6 +10,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.server.raftlog.segmented.CachedEntries;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,6 +103,14 @@ final class FollowerAppender extends GrpcLogAppender {
     /** Ratis would try to read a damaged entry for ever, and the follower would never catch up. */
     private @Nullable AppendEntriesRequestProto read(long callId, boolean heartbeat) throws RaftLogIOException {
         try {
+            long next = getFollower().getNextIndex();
+            if (!heartbeat
+                    && getHeartbeatWaitTimeMs() > 0
+                    && CachedEntries.isOnlyOnDisk(getRaftLog(), next)
+                    && (hasPendingDataRequests() || !LogLoads.tryLoad(getServer(), next))) {
+                holding = true;
+                return null;
+            }
             AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
             if (!hasAppendEntries() || (request != null && request.getEntriesCount() > 0)) {
                 failedReads = 0;
@@ -111,7 +120,10 @@ final class FollowerAppender extends GrpcLogAppender {
             int failures = failedReads + 1;
             failedReads = failures;
             if (failures == FAILED_READS_MAX) {
-                getServer().getStateMachine().event().notifyLogFailed(new DamagedLogException(e.toString()), null);
+                getServer()
+                        .getStateMachine()
+                        .event()
+                        .notifyLogFailed(StoreFailure.damaged("an entry cannot be read", e), null);
             }
             return super.newAppendEntriesRequest(callId, true);
         }

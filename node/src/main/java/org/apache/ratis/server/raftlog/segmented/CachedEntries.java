@@ -24,4 +24,22 @@ public final class CachedEntries {
             }
         }
     }
+
+    /** Whether reading this entry would load its whole file. */
+    public static boolean isOnlyOnDisk(RaftLog raftLog, long index) {
+        LogSegment file = ((SegmentedRaftLog) raftLog).getRaftLogCache().getSegment(index);
+        LogSegment.LogRecord record = file == null ? null : file.getLogRecord(index);
+        return file != null && record != null && file.getEntryFromCache(record.getTermIndex()) == null;
+    }
+
+    public static long bytes(RaftLog raftLog) {
+        SegmentedRaftLogCache files = ((SegmentedRaftLog) raftLog).getRaftLogCache();
+        long bytes = 0;
+        for (LogSegment file = files.getSegment(files.getEndIndex());
+                file != null;
+                file = files.getSegment(file.getStartIndex() - 1)) {
+            bytes += file.getTotalCacheSize();
+        }
+        return bytes;
+    }
 }
