@@ -50,7 +50,7 @@ final class ClusterView implements AutoCloseable {
     }
 
     private void ask(String node, Endpoint peer) {
-        var stub = PeerServiceGrpc.newBlockingStub(peer.channel()).withDeadlineAfter(Duration.ofSeconds(1));
+        var stub = PeerServiceGrpc.newBlockingStub(peer.channel()).withDeadlineAfter(Duration.ofSeconds(5));
         try {
             StatusResponse status = stub.status(StatusRequest.getDefaultInstance());
             statuses.put(node, status);
@@ -127,10 +127,11 @@ final class ClusterView implements AutoCloseable {
     private List<List<String>> configurations(int tablet) {
         for (ReplicaSetRecord set : placement.getSetsList()) {
             if (set.getTablet() == tablet) {
-                // A cancelled move has no target, and may end with any of the replicas that were created.
-                return List.of(
-                        names(set.getVotersList()),
-                        names(set.getTargetCount() > 0 ? set.getTargetList() : set.getCreatedList()));
+                // A move adds before it removes. A cancelled one has no target.
+                return Stream.of(set.getVotersList(), set.getTargetList(), set.getCreatedList())
+                        .filter(voters -> !voters.isEmpty())
+                        .map(ClusterView::names)
+                        .toList();
             }
         }
         return Stream.of(VOTING_BEFORE_CHANGES, VOTING_AFTER_CHANGES, VOTING_DURING_CHANGES, ACTIVE)

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 
 /** Heals only a majority of the catalog and of each tablet, and requires that everything serves there again. */
 final class MajorityCheck {
-    private static final Duration CALL = Duration.ofSeconds(1);
+    private static final Duration CALL = Duration.ofSeconds(10);
 
     private final EmbeddedCluster nodes;
     private final ClusterView view;

@@ -370,6 +370,7 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
     void checkForStandstill(RaftServer.Division division) throws IOException {
         standstill.check(division, stateMachine.applied().index(), installer.isInstalling());
         progress.check(division, votingNodes());
+        voters.endInterruptedChange(division);
     }
 
     boolean isStuckWith(NodeId node) {

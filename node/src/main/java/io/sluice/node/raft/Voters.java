@@ -1,13 +1,17 @@
 package io.sluice.node.raft;
 
+import com.google.common.collect.Sets;
+import io.sluice.node.model.Invariant;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.node.raft.api.RaftConfig;
+import io.sluice.node.raft.log.Follower;
 import io.sluice.node.raft.propose.Failures;
 import io.sluice.node.raft.propose.LogSubmit;
 import io.sluice.node.raft.ratis.GroupIds;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -15,10 +19,14 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and changes the voters of one tablet. Ratis brings a new replica up to date before it lets it vote, and then
  * changes the voters by joint consensus.
+ *
+ * <p>Only one voter changes at a time. In Ratis 3.3.0 a leader that is elected during a change leaves the joint
+ * configuration at once, even if it is not committed. That is safe only if every old majority overlaps every new one.
  */
 final class Voters {
     private final TabletStateMachine stateMachine;
@@ -39,6 +47,25 @@ final class Voters {
     /** The voters in order; empty unless this replica leads and no change is running. */
     List<PeerId> committed() {
         RaftServer.Division division = stateMachine.division();
+        List<PeerId> voters = stable(division);
+        return division != null && hasFormerVoters(division, voters) ? List.of() : voters;
+    }
+
+    /**
+     * A leader that was elected during a removal goes on replicating to the removed voter. It could never add that
+     * node again, and would fill a new replica there without a snapshot. So the change ends only with the next term.
+     */
+    void endInterruptedChange(RaftServer.Division division) throws IOException {
+        if (hasFormerVoters(division, stable(division)) && !stable(division).isEmpty()) {
+            submit.stepDown(division);
+        }
+    }
+
+    private static boolean hasFormerVoters(RaftServer.Division division, List<PeerId> voters) {
+        return !voters.isEmpty() && Follower.of(division.getInfo()).size() >= voters.size();
+    }
+
+    private List<PeerId> stable(RaftServer.@Nullable Division division) {
         if (division == null
                 || !division.getInfo().isLeaderReady()
                 || changingTerm.get() == division.getInfo().getCurrentTerm()) {
@@ -72,6 +99,9 @@ final class Voters {
     }
 
     CompletableFuture<Void> change(List<PeerId> before, List<PeerId> after) {
+        Invariant.check(
+                Sets.symmetricDifference(Set.copyOf(before), Set.copyOf(after)).size() <= 1,
+                "one voter changes at a time");
         RaftServer.Division division = stateMachine.division();
         if (division == null) {
             return CompletableFuture.failedFuture(ProposeFailure.unknown("the replica is closed"));

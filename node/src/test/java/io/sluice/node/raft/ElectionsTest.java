@@ -3,6 +3,7 @@ package io.sluice.node.raft;
 import static io.sluice.node.raft.TestCluster.LIMITS;
 import static io.sluice.node.raft.TestCluster.TABLET;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.node.fixture.Ports;
@@ -46,9 +47,14 @@ final class ElectionsTest {
                     founders.stream().filter(node -> !node.equals(leader)).toList();
             NodeId away = others.get(0);
             cluster.stop(away);
-            cluster.host(leader)
-                    .changeVoters(TABLET, peers(founders), peers(List.of(leader, away, RECEIVER)))
-                    .join();
+            RaftHost host = cluster.host(leader);
+            List<PeerId> all = peers(List.copyOf(cluster.peers.keySet()));
+            List<PeerId> target = peers(List.of(leader, away, RECEIVER));
+            assertThatThrownBy(() ->
+                            host.changeVoters(TABLET, peers(founders), target).join())
+                    .hasMessageContaining("one voter changes at a time");
+            host.changeVoters(TABLET, peers(founders), all).join();
+            host.changeVoters(TABLET, all, target).join();
             long acknowledged = cluster.proposeAnywhere();
             List.of(others.get(1), RECEIVER, leader).forEach(cluster::stop);
 

@@ -61,7 +61,7 @@ record PlacementChanges(Layout layout) {
         Placement placement = layout.placement();
         require(placement.unavailable().contains(tablet), tablet + " has a leader, or had one a moment ago");
         require(
-                !isHeldByMajority(tablet, lost.voters()) || !isHeldByMajority(tablet, lost.planned()),
+                !lost.configurations().stream().allMatch(voters -> isHeldByMajority(tablet, voters)),
                 "a majority of the replicas of " + tablet + " runs, and will elect a leader");
         require(placement.generation(tablet) < Generation.MAX, tablet + " was abandoned too often");
         List<NodeView> running =

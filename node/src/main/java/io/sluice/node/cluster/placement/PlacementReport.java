@@ -52,7 +52,7 @@ public record PlacementReport(
     }
 
     private static String state(ReplicaSet set, Layout layout) {
-        for (List<PeerId> voters : List.of(set.voters(), set.planned())) {
+        for (List<PeerId> voters : set.configurations()) {
             if (!layout.hasMajority(voters)) {
                 return "waits for a majority of "
                         + voters.stream().map(PeerId::node).toList();

@@ -81,8 +81,9 @@ public record ReplicaMover(
     private CompletableFuture<Void> begin(
             ReplicaSet set, Tablets.Replica replica, Map<NodeId, StatusResponse> statuses) {
         if (set.target().contains(members.peer())) {
-            LOG.info("changing voters tablet={} from={} to={}", set.tablet(), replica.voters(), set.target());
-            return host.changeVoters(set.tablet(), replica.voters(), set.target());
+            List<PeerId> next = replica.voters().containsAll(set.target()) ? set.target() : set.widest();
+            LOG.info("changing voters tablet={} from={} to={}", set.tablet(), replica.voters(), next);
+            return host.changeVoters(set.tablet(), replica.voters(), next);
         }
         PeerId successor = set.target().stream()
                 .filter(replica.voters()::contains)

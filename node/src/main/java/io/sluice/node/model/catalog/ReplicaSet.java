@@ -39,6 +39,20 @@ public record ReplicaSet(TabletId tablet, long epoch, List<PeerId> voters, List<
         return isCancelled() ? voters : target;
     }
 
+    /** The voters in the middle of the running move, which adds one before it removes another. */
+    public List<PeerId> widest() {
+        return Stream.of(voters, target, created)
+                .flatMap(List::stream)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Each list of voters that the tablet may have now. */
+    public List<List<PeerId>> configurations() {
+        return List.of(voters, planned(), widest());
+    }
+
     public Optional<PeerId> incoming() {
         return target.stream().filter(peer -> !voters.contains(peer)).findFirst();
     }
