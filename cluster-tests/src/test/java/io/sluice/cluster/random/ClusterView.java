@@ -116,8 +116,7 @@ final class ClusterView implements AutoCloseable {
 
     /** A damaged replica is closed, and no part of a majority. */
     private boolean lacks(String node, int tablet) {
-        return replicas(node).findAny().isPresent()
-                && replicas(node).noneMatch(replica -> replica.getTablet() == tablet);
+        return statuses.containsKey(node) && replicas(node).noneMatch(replica -> replica.getTablet() == tablet);
     }
 
     private Stream<ReplicaReport> replicas(String node) {
