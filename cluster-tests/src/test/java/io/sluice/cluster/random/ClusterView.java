@@ -114,6 +114,19 @@ final class ClusterView implements AutoCloseable {
                 .toList();
     }
 
+    /** The tablets that are not moving, and whose leader among these nodes has other voters than the catalog. */
+    List<Integer> misplacedAmong(Set<String> nodes) {
+        return placement.getSetsList().stream()
+                .filter(set -> set.getTargetCount() == 0 && set.getCreatedCount() == 0)
+                .filter(set -> nodes.stream()
+                        .flatMap(this::replicas)
+                        .filter(replica -> replica.getTablet() == set.getTablet())
+                        .flatMap(replica -> replica.getVotersList().stream())
+                        .anyMatch(peer -> !names(set.getVotersList()).contains(peer.replaceFirst("[.].*", ""))))
+                .map(ReplicaSetRecord::getTablet)
+                .toList();
+    }
+
     /** A damaged replica is closed, and no part of a majority. */
     private boolean lacks(String node, int tablet) {
         return statuses.containsKey(node) && replicas(node).noneMatch(replica -> replica.getTablet() == tablet);

@@ -81,8 +81,10 @@ final class MajorityCheck {
                 .filter(node -> !absent.contains(node.id()))
                 .toList();
         nodes.network().heal(healed);
-        assertThat(view.leaderlessAmong(healed.stream().map(NodeProcess::id).collect(Collectors.toSet())))
-                .as("tablets without a leader")
+        Set<String> names = healed.stream().map(NodeProcess::id).collect(Collectors.toSet());
+        assertThat(view.leaderlessAmong(names)).as("tablets without a leader").isEmpty();
+        assertThat(view.misplacedAmong(names))
+                .as("tablets with voters that the catalog does not name")
                 .isEmpty();
         healed.stream().filter(node -> view.activeMembers().contains(node.id())).forEach(this::assertServes);
     }

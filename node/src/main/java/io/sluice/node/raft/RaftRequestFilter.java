@@ -2,10 +2,10 @@ package io.sluice.node.raft;
 
 import io.sluice.node.model.Generation;
 import io.sluice.node.model.PeerId;
+import io.sluice.node.raft.ratis.ConfigurationGuard;
 import io.sluice.node.raft.ratis.Elections;
 import io.sluice.node.raft.ratis.GroupIds;
 import io.sluice.node.raft.ratis.ResponseFilter;
-import io.sluice.node.raft.ratis.VotersRecord;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
@@ -34,13 +34,13 @@ import org.jspecify.annotations.Nullable;
  * with an error; after a pause of at most half a second the leader opens a new one, starting at the first entry that
  * the replica lacks. Heartbeats always pass, so no election starts and the leader does not step down.
  *
- * <p>Also refuses requests that are addressed to another peer, and removes a configuration that the replica has already
- * from each request to install a snapshot. Ratis 3.3.0 would drop it and set it again, and a replica whose election
- * timer fires in between finds itself no voter and closes. Requests for votes pass {@link Elections} first.
+ * <p>Also refuses requests that are addressed to another peer. Requests for votes pass {@link Elections} first, all
+ * others {@link ConfigurationGuard}.
  */
 final class RaftRequestFilter implements ServerInterceptor {
     private final ByteString self;
     private final Elections elections = new Elections();
+    private final ConfigurationGuard configurations = new ConfigurationGuard();
     private final Function<RaftGroupId, Optional<TabletStateMachine>> replicas;
     private final Predicate<RaftGroupId> opening;
 
@@ -75,13 +75,6 @@ final class RaftRequestFilter implements ServerInterceptor {
                 : ((RequestVoteRequestProto) request).getCandidateTerm();
     }
 
-    private boolean hasKnownConfiguration(InstallSnapshotRequestProto install) {
-        return replicas.apply(group(install.getServerRequest()))
-                .map(TabletStateMachine::division)
-                .filter(replica -> VotersRecord.isCurrent(replica, install.getLastRaftConfigurationLogEntryProto()))
-                .isPresent();
-    }
-
     private Optional<RaftServer.Division> division(RaftGroupId group) {
         return replicas.apply(group).map(TabletStateMachine::division);
     }
@@ -93,16 +86,19 @@ final class RaftRequestFilter implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        return new Limited<>(call, next.startCall(new ResponseFilter<>(call, this::division), headers));
+        ResponseFilter<Q, R> responses = new ResponseFilter<>(call, this::division);
+        return new Limited<>(call, responses, next.startCall(responses, headers));
     }
 
     private final class Limited<Q, R> extends SimpleForwardingServerCallListener<Q> {
         private final ServerCall<Q, R> call;
+        private final ResponseFilter<Q, R> responses;
         private boolean refused;
 
-        Limited(ServerCall<Q, R> call, ServerCall.Listener<Q> ratis) {
+        Limited(ServerCall<Q, R> call, ResponseFilter<Q, R> responses, ServerCall.Listener<Q> ratis) {
             super(ratis);
             this.call = call;
+            this.responses = responses;
         }
 
         @Override
@@ -126,7 +122,7 @@ final class RaftRequestFilter implements ServerInterceptor {
             } else if (message instanceof RequestVoteRequestProto vote) {
                 vote(vote, message);
             } else {
-                super.onMessage(withoutKnownConfiguration(message));
+                deliver(header, message);
             }
         }
 
@@ -149,13 +145,13 @@ final class RaftRequestFilter implements ServerInterceptor {
             }
         }
 
-        @SuppressWarnings("unchecked") // the copy has the type of the message
-        private Q withoutKnownConfiguration(Q message) {
-            return message instanceof InstallSnapshotRequestProto install && hasKnownConfiguration(install)
-                    ? (Q) install.toBuilder()
-                            .clearLastRaftConfigurationLogEntryProto()
-                            .build()
-                    : message;
+        private void deliver(@Nullable RaftRpcRequestProto header, Q message) {
+            Optional<RaftServer.Division> replica = header == null ? Optional.empty() : division(group(header));
+            if (replica.isPresent()) {
+                configurations.deliver(replica.get(), message, responses, super::onMessage);
+            } else {
+                super.onMessage(message);
+            }
         }
 
         private @Nullable RaftRpcRequestProto header(Q message) {

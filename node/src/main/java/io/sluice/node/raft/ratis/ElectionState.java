@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
@@ -21,6 +23,7 @@ final class ElectionState {
     private final Method getVotedFor;
     private final Method grantVote;
     private final Method persistMetadata;
+    private final Method updateConfiguration;
 
     ElectionState() {
         try {
@@ -34,6 +37,7 @@ final class ElectionState {
             getVotedFor = method(getState.getReturnType(), "getVotedFor");
             grantVote = method(getState.getReturnType(), "grantVote", RaftPeerId.class);
             persistMetadata = method(getState.getReturnType(), "persistMetadata");
+            updateConfiguration = method(getState.getReturnType(), "updateConfiguration", List.class);
         } catch (ReflectiveOperationException e) {
             throw new LinkageError("this version of Ratis keeps its votes differently", e);
         }
@@ -63,6 +67,10 @@ final class ElectionState {
         call(grantVote, state, candidate);
         call(persistMetadata, state);
         return true;
+    }
+
+    void adoptConfiguration(RaftServer.Division replica, LogEntryProto entry) throws IOException {
+        call(updateConfiguration, call(getState, replica), List.of(entry));
     }
 
     private static Method method(Class<?> type, String name, Class<?>... parameters) throws NoSuchMethodException {

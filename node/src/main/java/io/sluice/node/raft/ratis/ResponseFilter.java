@@ -1,6 +1,8 @@
 package io.sluice.node.raft.ratis;
 
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
@@ -11,9 +13,10 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 
-/** Corrects two kinds of response of Ratis 3.3.0 before they leave this node. */
+/** Corrects responses of Ratis 3.3.0 before they leave this node. */
 public final class ResponseFilter<Q, R> extends SimpleForwardingServerCall<Q, R> {
     private final Function<RaftGroupId, Optional<RaftServer.Division>> replicas;
+    private final Map<Long, Long> lastIndexByCall = new ConcurrentHashMap<>();
 
     public ResponseFilter(ServerCall<Q, R> call, Function<RaftGroupId, Optional<RaftServer.Division>> replicas) {
         super(call);
@@ -23,14 +26,36 @@ public final class ResponseFilter<Q, R> extends SimpleForwardingServerCall<Q, R>
     @Override
     @SuppressWarnings("unchecked") // each copy has the type of the message
     public void sendMessage(R message) {
-        if (message instanceof AppendEntriesReplyProto append && isPremature(append)) {
+        if (message instanceof AppendEntriesReplyProto response) {
+            AppendEntriesReplyProto append = restoreAppend(response);
             super.sendMessage((R)
-                    append.toBuilder().setMatchIndex(RaftLog.INVALID_LOG_INDEX).build());
+                    (isPremature(append)
+                            ? append.toBuilder()
+                                    .setMatchIndex(RaftLog.INVALID_LOG_INDEX)
+                                    .build()
+                            : append));
         } else if (message instanceof RequestVoteReplyProto vote && isFromEmptyFounder(vote)) {
             super.sendMessage((R) vote.toBuilder().clearLastEntry().build());
         } else {
             super.sendMessage(message);
         }
+    }
+
+    /** The leader sent entries up to this index, but Ratis gets the call as a heartbeat. */
+    void respondAsAppend(long callId, long lastIndex) {
+        lastIndexByCall.put(callId, lastIndex);
+    }
+
+    private AppendEntriesReplyProto restoreAppend(AppendEntriesReplyProto response) {
+        Long lastIndex = lastIndexByCall.remove(response.getServerReply().getCallId());
+        if (lastIndex == null) {
+            return response;
+        }
+        AppendEntriesReplyProto.Builder append = response.toBuilder().setIsHearbeat(false);
+        if (response.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS) {
+            append.setMatchIndex(lastIndex).setNextIndex(lastIndex + 1);
+        }
+        return append.build();
     }
 
     /** Ratis acknowledges a repeated entry at once, even if its first copy still waits for the fsync. */
