@@ -26,6 +26,7 @@ import io.sluice.node.raft.propose.LogClock;
 import io.sluice.node.raft.propose.LogSubmit;
 import io.sluice.node.raft.propose.Proposer;
 import io.sluice.node.raft.propose.TabletMeters;
+import io.sluice.node.raft.ratis.LogLoads;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +80,8 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
             CallbackThread callbacks,
             Executor fetching,
             ScanExecutor scans,
-            FreeSpace space) {
+            FreeSpace space,
+            LogLoads loads) {
         this.tablet = tablet;
         this.group = group;
         this.failures = new ReplicaFailures(tablet, config, parts.fatal());
@@ -95,8 +97,8 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
         this.installer = new Installer(tablet, this.parts, fetching);
         this.retention = new LogRetention(config.limits(), space::isLow);
         this.notifier = new TabletNotifier(tablet, parts.listener(), callbacks);
-        this.stateMachine =
-                new TabletStateMachine(tablet, machine, store, clock, installer, retention, notifier, failures, this);
+        this.stateMachine = new TabletStateMachine(
+                tablet, machine, store, clock, installer, retention, loads, notifier, failures, this);
         this.meters = new TabletMeters(parts.meters(), config.node(), tablet);
         this.proposer = new Proposer(this, config.limits(), clock, callbacks, meters);
         this.voters = new Voters(stateMachine, config, submit);

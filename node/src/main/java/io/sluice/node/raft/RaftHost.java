@@ -18,6 +18,7 @@ import io.sluice.node.raft.api.Tablets;
 import io.sluice.node.raft.propose.Failures;
 import io.sluice.node.raft.propose.LogSubmit;
 import io.sluice.node.raft.ratis.GroupIds;
+import io.sluice.node.raft.ratis.LogLoads;
 import io.sluice.node.raft.ratis.PeerConnections;
 import io.sluice.node.raft.ratis.PeerResolver;
 import io.sluice.node.raft.ratis.RaftSettings;
@@ -90,6 +91,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
     private final AtomicBoolean closed = new AtomicBoolean();
     private final ScanExecutor scans;
     private final FreeSpace space;
+    private final LogLoads loads = new LogLoads();
     private final PeerConnections connections = new PeerConnections();
     private final PeerResolver resolver;
     private final RaftServer server;
@@ -117,7 +119,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
         RaftProperties settings = RaftSettings.of(config);
         Parameters parameters = RaftSettings.parameters(
                 config, new RaftRequestFilter(config.peers().get().self(), this::stateMachineOf, creating::contains));
-        connections.register(settings, parameters);
+        connections.register(settings, parameters, loads);
         this.server = RaftServer.newBuilder()
                 .setServerId(GroupIds.peerId(config.peers().get().self()))
                 .setProperties(settings)
@@ -432,7 +434,8 @@ public final class RaftHost implements Tablets, AutoCloseable {
                         .find(tablet)
                         .filter(voters -> !voters.contains(config.peers().get().self()))
                         .isPresent());
-        HostedTablet made = new HostedTablet(tablet, group, config, parts, submit, callbacks, fetches, scans, space);
+        HostedTablet made =
+                new HostedTablet(tablet, group, config, parts, submit, callbacks, fetches, scans, space, loads);
         hosted.put(tablet, made);
         return made.stateMachine();
     }

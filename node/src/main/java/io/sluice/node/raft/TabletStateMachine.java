@@ -61,6 +61,7 @@ public final class TabletStateMachine extends BaseStateMachine {
     private final LogClock clock;
     private final Installer installer;
     private final LogRetention retention;
+    private final LogLoads loads;
     private final TabletNotifier notifier;
     private final ReplicaFailures failures;
     private final Hooks hooks;
@@ -88,6 +89,7 @@ public final class TabletStateMachine extends BaseStateMachine {
             LogClock clock,
             Installer installer,
             LogRetention retention,
+            LogLoads loads,
             TabletNotifier notifier,
             ReplicaFailures failures,
             Hooks hooks) {
@@ -97,6 +99,7 @@ public final class TabletStateMachine extends BaseStateMachine {
         this.clock = clock;
         this.installer = installer;
         this.retention = retention;
+        this.loads = loads;
         this.notifier = notifier;
         this.failures = failures;
         this.hooks = hooks;
@@ -190,7 +193,7 @@ public final class TabletStateMachine extends BaseStateMachine {
             throttle.applied(log.getIndex());
             RaftServer.Division division = opened;
             if (division != null) {
-                LogLoads.prepareNext(division, log.getIndex());
+                loads.prepareNext(division, log.getIndex());
             }
         } catch (Throwable thrown) {
             fail("cannot apply entry " + log.getTerm() + ":" + log.getIndex(), thrown);

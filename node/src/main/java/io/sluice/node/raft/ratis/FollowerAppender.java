@@ -29,6 +29,7 @@ final class FollowerAppender extends GrpcLogAppender {
     private static final int FAILED_READS_MAX = 50;
 
     private final LeavingVoterLast order;
+    private final LogLoads loads;
     private final LostAcknowledgement acknowledgement;
     private final CommitNotice notice;
     private final AppendBackoff backoff;
@@ -40,8 +41,10 @@ final class FollowerAppender extends GrpcLogAppender {
             RaftServer.Division server,
             LeaderState leader,
             FollowerInfo follower,
+            LogLoads loads,
             ToLongFunction<RaftPeerId> matchIndexes) {
         super(server, leader, follower);
+        this.loads = loads;
         this.order = new LeavingVoterLast(peer ->
                 peer.equals(server.getId()) ? server.getRaftLog().getFlushIndex() : matchIndexes.applyAsLong(peer));
         this.acknowledgement = new LostAcknowledgement(follower);
@@ -107,7 +110,7 @@ final class FollowerAppender extends GrpcLogAppender {
             if (!heartbeat
                     && getHeartbeatWaitTimeMs() > 0
                     && CachedEntries.isOnlyOnDisk(getRaftLog(), next)
-                    && (hasPendingDataRequests() || !LogLoads.tryLoad(getServer(), next))) {
+                    && (hasPendingDataRequests() || !loads.tryLoad(getServer(), next))) {
                 holding = true;
                 return null;
             }

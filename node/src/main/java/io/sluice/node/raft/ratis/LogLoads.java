@@ -12,8 +12,8 @@ import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.server.raftlog.segmented.CachedEntries;
 
 /**
- * Paces the log files that all replicas load into the heap, to replay them or to send them to a follower. After a
- * restart every tablet does so at once. The state is static because the heap is the process's. Thread-safe.
+ * Paces the log files that a node's replicas load into the heap, to replay them or to send them to a follower. After a
+ * restart every tablet does so at once. Thread-safe.
  */
 public final class LogLoads {
     private static final long CACHED_BYTES_MAX = Runtime.getRuntime().maxMemory() / 8;
@@ -22,14 +22,12 @@ public final class LogLoads {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final ReentrantLock LOADING = new ReentrantLock();
-    private static final Set<RaftLog> LOADED = Collections.newSetFromMap(new WeakHashMap<>());
-    private static long loadedNanos = System.nanoTime();
-
-    private LogLoads() {}
+    private final ReentrantLock loading = new ReentrantLock();
+    private final Set<RaftLog> loaded = Collections.newSetFromMap(new WeakHashMap<>());
+    private long loadedNanos = System.nanoTime();
 
     /** Called after an entry was applied. Blocks if the next one is due and not cached, until it may be loaded. */
-    public static void prepareNext(RaftServer.Division replica, long applied) {
+    public void prepareNext(RaftServer.Division replica, long applied) {
         RaftLog log = replica.getRaftLog();
         if (applied < log.getLastCommittedIndex() && CachedEntries.isOnlyOnDisk(log, applied + 1)) {
             CachedEntries.evictThrough(log, applied);
@@ -44,21 +42,21 @@ public final class LogLoads {
     }
 
     /** Loads the file of an entry, unless that must wait. */
-    static boolean tryLoad(RaftServer.Division replica, long index) throws RaftLogIOException {
-        if (!LOADING.tryLock()) {
+    boolean tryLoad(RaftServer.Division replica, long index) throws RaftLogIOException {
+        if (!loading.tryLock()) {
             return false;
         }
         try {
             if (System.nanoTime() - loadedNanos < PAUSE_NANOS
-                    && LOADED.stream().mapToLong(CachedEntries::bytes).sum() > CACHED_BYTES_MAX) {
+                    && loaded.stream().mapToLong(CachedEntries::bytes).sum() > CACHED_BYTES_MAX) {
                 return false;
             }
             replica.getRaftLog().get(index);
-            LOADED.add(replica.getRaftLog());
+            loaded.add(replica.getRaftLog());
             loadedNanos = System.nanoTime();
             return true;
         } finally {
-            LOADING.unlock();
+            loading.unlock();
         }
     }
 }

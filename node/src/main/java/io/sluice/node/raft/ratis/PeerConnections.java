@@ -76,9 +76,10 @@ public final class PeerConnections implements AutoCloseable {
     private Map<PeerId, String> addresses = Map.of();
 
     /** Makes Ratis pass its connections to this object. */
-    public void register(RaftProperties settings, Parameters parameters) {
+    public void register(RaftProperties settings, Parameters parameters, LogLoads loads) {
         RaftConfigKeys.Rpc.setType(settings, new Rpc());
         parameters.put(KEY, this, PeerConnections.class);
+        parameters.put(LogLoads.class.getName(), loads, LogLoads.class);
     }
 
     /** Records that a node answered on its peer port, and replaces Ratis's connections to it if they are stuck. */
@@ -163,6 +164,7 @@ public final class PeerConnections implements AutoCloseable {
         @Override
         public RpcFactory newFactory(Parameters parameters) {
             PeerConnections connections = parameters.getNonNull(KEY, PeerConnections.class);
+            LogLoads loads = parameters.getNonNull(LogLoads.class.getName(), LogLoads.class);
             return new GrpcFactory(parameters) {
                 /** Those of the latest term in which this node led each group. */
                 private final Map<RaftGroupMemberId, FollowerInfo> followers = new ConcurrentHashMap<>();
@@ -172,7 +174,7 @@ public final class PeerConnections implements AutoCloseable {
                         RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
                     RaftGroupId group = server.getMemberId().getGroupId();
                     followers.put(RaftGroupMemberId.valueOf(follower.getId(), group), follower);
-                    return new FollowerAppender(server, leader, follower, peer -> matchIndex(peer, group));
+                    return new FollowerAppender(server, leader, follower, loads, peer -> matchIndex(peer, group));
                 }
 
                 private long matchIndex(RaftPeerId peer, RaftGroupId group) {
