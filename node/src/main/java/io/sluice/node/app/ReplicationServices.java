@@ -378,9 +378,10 @@ final class ReplicationServices {
         var placement = new PlacementAdministration(new PlacementCatalog(on.router), status, survey);
         new PlacementTasks(members, on.host, on.catalog, placement)
                 .start(on.tasks::every, on.spares, disk, on.formation.foundingFormat(), meters);
-        Supplier<List<PeerId>> repairedAway =
-                () -> on.catalog.cluster().map(placement::repairedAway).orElse(List.of());
-        on.tasks.every(MEMBERS_MILLIS, "members", new MemberDuty(members, on.host, changes, repairedAway)::round);
+        Supplier<List<PeerId>> deadWithoutReplicas =
+                () -> on.catalog.cluster().map(placement::deadWithoutReplicas).orElse(List.of());
+        on.tasks.every(
+                MEMBERS_MILLIS, "members", new MemberDuty(members, on.host, changes, deadWithoutReplicas)::round);
         return placement;
     }
 

@@ -4,11 +4,11 @@ import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.sluice.node.cluster.peer.Addressee;
 import io.sluice.node.cluster.peer.ClusterClock;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.peer.PeerContexts;
 import io.sluice.node.cluster.peer.Reachability;
+import io.sluice.node.cluster.peer.TargetNodeCheck;
 import io.sluice.node.cluster.replica.CheckpointSender;
 import io.sluice.node.cluster.replica.CheckpointTransfers;
 import io.sluice.node.cluster.replica.Repairs;
@@ -89,7 +89,7 @@ public final class PeerServer implements AutoCloseable {
                 new InetSocketAddress(bindHost, members.address(members.self()).peerPort()));
         tls.map(PeerContexts::server).ifPresent(builder::sslContext);
         this.server = builder.addService(service)
-                .intercept(new Addressee(members.self()))
+                .intercept(new TargetNodeCheck(members.self()))
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX)
                 .permitKeepAliveTime(PING_SECONDS_MIN, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)

@@ -36,13 +36,16 @@ public final class MemberDuty {
 
     private final Members members;
     private final RaftHost host;
-    private final Supplier<List<PeerId>> repairedAway;
+    private final Supplier<List<PeerId>> deadWithoutReplicas;
     private final MemberAdministration administration;
 
-    /** {@code repairedAway} gives the dead members that hold no data tablet any more. */
+    /** {@code deadWithoutReplicas} gives the dead members that hold no data tablet any more. */
     public MemberDuty(
-            Members members, RaftHost host, MemberAdministration administration, Supplier<List<PeerId>> repairedAway) {
-        this.repairedAway = repairedAway;
+            Members members,
+            RaftHost host,
+            MemberAdministration administration,
+            Supplier<List<PeerId>> deadWithoutReplicas) {
+        this.deadWithoutReplicas = deadWithoutReplicas;
         this.members = members;
         this.host = host;
         this.administration = administration;
@@ -86,7 +89,7 @@ public final class MemberDuty {
         if (host.leads(TabletId.CATALOG)
                 && host.format(TabletId.CATALOG) >= Format.SUSPENDED_MEMBERS
                 && members.membership().targetVoters().size() > MemberChanges.VOTERS_MIN) {
-            for (PeerId dead : repairedAway.get()) {
+            for (PeerId dead : deadWithoutReplicas.get()) {
                 administration.change(now -> now.suspend(dead), System.nanoTime() + ROUND_NANOS);
             }
         }

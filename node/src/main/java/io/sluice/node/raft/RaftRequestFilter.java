@@ -93,7 +93,7 @@ final class RaftRequestFilter implements ServerInterceptor {
     private final class Limited<Q, R> extends SimpleForwardingServerCallListener<Q> {
         private final ServerCall<Q, R> call;
         private final ResponseFilter<Q, R> responses;
-        private boolean refused;
+        private boolean closed;
 
         Limited(ServerCall<Q, R> call, ResponseFilter<Q, R> responses, ServerCall.Listener<Q> ratis) {
             super(ratis);
@@ -103,7 +103,7 @@ final class RaftRequestFilter implements ServerInterceptor {
 
         @Override
         public void onMessage(Q message) {
-            if (refused) {
+            if (closed) {
                 return;
             }
             RaftRpcRequestProto header = header(message);
@@ -136,7 +136,7 @@ final class RaftRequestFilter implements ServerInterceptor {
                     super.onMessage(message);
                     return;
                 }
-                refused = true;
+                closed = true;
                 call.sendHeaders(new Metadata());
                 call.sendMessage((R) response.get());
                 call.close(Status.OK, new Metadata());
@@ -165,7 +165,7 @@ final class RaftRequestFilter implements ServerInterceptor {
         }
 
         private void refuse(RaftRpcRequestProto header, String reason) {
-            refused = true;
+            closed = true;
             super.onCancel(); // Ratis sends nothing more on this call
             StatusRuntimeException error =
                     GrpcUtil.wrapException(new ResourceUnavailableException(reason), header.getCallId());
@@ -175,21 +175,21 @@ final class RaftRequestFilter implements ServerInterceptor {
 
         @Override
         public void onHalfClose() {
-            if (!refused) {
+            if (!closed) {
                 super.onHalfClose();
             }
         }
 
         @Override
         public void onCancel() {
-            if (!refused) {
+            if (!closed) {
                 super.onCancel();
             }
         }
 
         @Override
         public void onComplete() {
-            if (!refused) {
+            if (!closed) {
                 super.onComplete();
             }
         }

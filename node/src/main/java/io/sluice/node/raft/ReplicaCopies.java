@@ -121,11 +121,7 @@ public final class ReplicaCopies {
         if (division == null) {
             throw new IOException("the replica of " + tablet + " is not running");
         }
-        return Files.readAllBytes(division.getRaftStorage()
-                .getStorageDir()
-                .getCurrentDir()
-                .toPath()
-                .resolve(VotersRecord.FILE));
+        return Files.readAllBytes(VotersRecord.file(division));
     }
 
     /** Replaces the rows of a replica with a copy of another node's while it serves. Does not block. */

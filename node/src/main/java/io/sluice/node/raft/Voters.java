@@ -56,6 +56,7 @@ final class Voters {
      * node again, and would fill a new replica there without a snapshot. So the change ends only with the next term.
      */
     void endInterruptedChange(RaftServer.Division division) throws IOException {
+        // Read twice: a change that begins in between has more followers than voters too.
         if (hasFormerVoters(division, stable(division)) && !stable(division).isEmpty()) {
             submit.stepDown(division);
         }

@@ -31,7 +31,7 @@ import java.util.concurrent.CompletionException;
 /** A node that a backup reads from. Calls fail with {@link SluiceException}. */
 final class SourceNode implements AutoCloseable {
     private static final Duration CALL = Duration.ofSeconds(10);
-    private static final Duration PRECAUTION = Duration.ofSeconds(1);
+    private static final Duration KEEP_LOG_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration SNAPSHOT = Duration.ofSeconds(60);
 
     private final String nodeId;
@@ -126,7 +126,7 @@ final class SourceNode implements AutoCloseable {
                 .setFromIndex(from)
                 .setKeepOnly(true);
         return transport
-                .call(BackupServiceGrpc.getReadLogMethod(), request.build(), CallSpec.prompt("", PRECAUTION))
+                .call(BackupServiceGrpc.getReadLogMethod(), request.build(), CallSpec.prompt("", KEEP_LOG_TIMEOUT))
                 .handle((answer, thrown) -> true);
     }
 

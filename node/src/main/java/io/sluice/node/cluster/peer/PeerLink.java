@@ -64,7 +64,7 @@ public final class PeerLink implements AutoCloseable {
         tls.ifPresentOrElse(builder::sslContext, builder::usePlaintext);
         this.channel = builder.directExecutor()
                 .disableRetry()
-                .intercept(new Addressee(address.node()).onCalls())
+                .intercept(new TargetNodeCheck(address.node()).onCalls())
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX)
                 .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)

@@ -89,7 +89,7 @@ public record PlacementAdministration(PlacementCatalog catalog, StatusPoll statu
     }
 
     /** The dead members whose replicas have all been rebuilt elsewhere. A drained one is expected back. */
-    public List<PeerId> repairedAway(CatalogReply.Cluster cluster) {
+    public List<PeerId> deadWithoutReplicas(CatalogReply.Cluster cluster) {
         if (!cluster.placement().hasSets()) {
             return List.of();
         }

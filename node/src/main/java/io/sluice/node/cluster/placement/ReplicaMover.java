@@ -81,7 +81,7 @@ public record ReplicaMover(
     private CompletableFuture<Void> begin(
             ReplicaSet set, Tablets.Replica replica, Map<NodeId, StatusResponse> statuses) {
         if (set.target().contains(members.peer())) {
-            List<PeerId> next = replica.voters().containsAll(set.target()) ? set.target() : set.widest();
+            List<PeerId> next = replica.voters().containsAll(set.target()) ? set.target() : set.intermediateVoters();
             LOG.info("changing voters tablet={} from={} to={}", set.tablet(), replica.voters(), next);
             return host.changeVoters(set.tablet(), replica.voters(), next);
         }

@@ -40,7 +40,7 @@ public record ReplicaSet(TabletId tablet, long epoch, List<PeerId> voters, List<
     }
 
     /** The voters in the middle of the running move, which adds one before it removes another. */
-    public List<PeerId> widest() {
+    public List<PeerId> intermediateVoters() {
         return Stream.of(voters, target, created)
                 .flatMap(List::stream)
                 .distinct()
@@ -50,7 +50,7 @@ public record ReplicaSet(TabletId tablet, long epoch, List<PeerId> voters, List<
 
     /** Each list of voters that the tablet may have now. */
     public List<List<PeerId>> configurations() {
-        return List.of(voters, planned(), widest());
+        return List.of(voters, planned(), intermediateVoters());
     }
 
     public Optional<PeerId> incoming() {

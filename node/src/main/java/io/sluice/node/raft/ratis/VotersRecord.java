@@ -60,14 +60,19 @@ public final class VotersRecord {
                 group.getPeers());
     }
 
+    /** Where a running replica keeps the record. */
+    public static Path file(RaftServer.Division replica) {
+        return replica.getRaftStorage().getStorageDir().getCurrentDir().toPath().resolve(FILE);
+    }
+
     /** Whether a running replica has this configuration both in force and on its disk. False if that is unknown. */
     public static boolean isCurrent(RaftServer.Division replica, LogEntryProto configuration) {
         if (replica.getRaftConf().getLogEntryIndex() != configuration.getIndex()) {
             return false;
         }
-        Path folder = replica.getRaftStorage().getStorageDir().getCurrentDir().toPath();
+
         try {
-            return read(folder.resolve(FILE))
+            return read(file(replica))
                     .filter(stored -> areEqual(stored, configuration))
                     .isPresent();
         } catch (IOException unreadable) {

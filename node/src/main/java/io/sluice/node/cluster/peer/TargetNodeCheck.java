@@ -15,7 +15,7 @@ import io.sluice.peer.v1.PeerServiceGrpc;
  * one that was opened at a former address would lead to the wrong node for good. A status is served all the same,
  * because it tells the caller who is here. Earlier releases name no addressee.
  */
-public record Addressee(NodeId node) implements ServerInterceptor {
+public record TargetNodeCheck(NodeId node) implements ServerInterceptor {
     private static final Metadata.Key<String> HEADER = Metadata.Key.of("sluice-to", Metadata.ASCII_STRING_MARSHALLER);
 
     ClientInterceptor onCalls() {
