@@ -27,6 +27,7 @@ import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.CertificateAuthenticator;
+import io.sluice.node.edge.call.PauseDetector;
 import io.sluice.node.edge.definition.DefinitionEndpoint;
 import io.sluice.node.edge.item.ItemEndpoint;
 import io.sluice.node.edge.keys.AccessKeyOperations;
@@ -109,7 +110,7 @@ final class ApiServers {
         shutdown.add("edge-rounds", tasks::close);
         AccessSetup access = AccessSetup.of(config, edge, dataDir, running, random, tasks);
         Authenticator callers = known(tls, edge.account(), NodeSettings.scopes(config.tls()), access.callers());
-        ServiceParts parts = parts(edge, running, callers, new CallIds(random), timer(shutdown));
+        ServiceParts parts = parts(edge, running, callers, callIds(running, random, tasks), timer(shutdown));
         MemoryMeters.register(running.memory(), meters);
         tasks.every(TimeUnit.SECONDS.toMillis(1), "memory-budget", running.memory()::tick);
         http.metricsAccess().use(access.callers(), edge.account());
@@ -400,5 +401,15 @@ final class ApiServers {
                         running.lastBackup(),
                         binder,
                         executor));
+    }
+
+    /** Nobody has executed retries while a cluster's only node was paused. */
+    private static CallIds callIds(ReplicationServices.Running running, SecureRandom random, PeriodicTasks tasks) {
+        PauseDetector pauses = new PauseDetector(System::nanoTime);
+        tasks.every(PauseDetector.TICK_MILLIS, "pause-detector", pauses::tick);
+        return new CallIds(
+                random,
+                running.cipher()::fingerprint,
+                () -> pauses.hasJustResumed() && !running.members().others().isEmpty());
     }
 }

@@ -122,7 +122,13 @@ public enum RejectionCode {
     /** The shard has been assigned anew. */
     FENCED(144),
     /** The detail is their number. The catalog's leader adds them and repeats the command. */
-    SPARE_TABLETS_NEEDED(145);
+    SPARE_TABLETS_NEEDED(145),
+    /** The request id was used for a request with other content. */
+    REQUEST_ID_REUSED(146),
+    /** The request was executed, but its reply is no longer kept. */
+    REQUEST_ID_EXPIRED(147),
+    /** The tablet cannot remember another request id. */
+    REQUEST_IDS_FULL(148);
 
     private final int number;
 

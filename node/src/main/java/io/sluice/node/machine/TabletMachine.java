@@ -69,7 +69,7 @@ public final class TabletMachine implements Machine {
         for (Entry.Item item : entry.items()) {
             replies.add(answer(item, context));
         }
-        window.end(tx);
+        window.end(tx, before.format());
         tx.put(TabletTables.APPLIED, new Keys.Only(), new AppliedRow(term, index, millis, context.nextFormat()));
         format = context.nextFormat();
         return new ApplyResult(replies, context.effects());
@@ -135,7 +135,7 @@ public final class TabletMachine implements Machine {
         if (first.isPresent() && !wasUndone(first.get(), requestId, context)) {
             return first.get();
         }
-        Reply reply = run(item.command(), context);
+        Reply reply = window.refusal(requestId).orElseGet(() -> run(item.command(), context));
         if (first.isEmpty() && reply.isKept()) {
             window.keep(requestId, reply);
         }

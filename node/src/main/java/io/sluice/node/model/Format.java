@@ -50,8 +50,14 @@ public final class Format {
     /** A dead member loses its vote on the catalog until it returns. */
     public static final int SUSPENDED_MEMBERS = NINTH;
 
+    /** Adds the features below. */
+    public static final int TENTH = 10;
+
+    /** A request id is bound to its content, and is remembered after its reply. */
+    public static final int CHECKED_REQUEST_IDS = TENTH;
+
     /** The newest version that this release supports. */
-    public static final int NEWEST = NINTH;
+    public static final int NEWEST = TENTH;
 
     private Format() {}
 

@@ -8,6 +8,8 @@ public enum TableId {
     REPLIES(2, true),
     /** Format version of the tablet if it is not the first; at most one row. */
     FORMAT(3, false),
+    /** Hashes of the request ids whose replies were dropped, by the log index that dropped them. */
+    EXECUTED_REQUESTS(4, true),
     /** Cluster identity and id counters; one row. */
     CLUSTER(16, false),
     /** Nodes by id. */

@@ -78,7 +78,8 @@ public final class TabletRouter implements Router {
 
     @Override
     public CompletableFuture<Reply> execute(
-            TabletId tablet, RequestId requestId, Command command, long deadlineNanos, OptionalLong waitMillis) {
+            TabletId tablet, RequestId given, Command command, long deadlineNanos, OptionalLong waitMillis) {
+        RequestId requestId = format(tablet) >= Format.CHECKED_REQUEST_IDS ? given : given.bare();
         if (!isUnderstood(tablet, command.formatMin())) {
             return laterFormat(tablet, command.formatMin());
         }

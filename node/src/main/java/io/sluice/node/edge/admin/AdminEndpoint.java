@@ -161,7 +161,7 @@ public final class AdminEndpoint implements BindableService {
             return ApiFailure.future(AdminBinder.invalid(
                     "Value " + count + " for parameter count is invalid. Reason: Must be between 1 and 16."));
         }
-        return ids.of(request.getRequestId(), ApiOperation.ADD_TABLETS)
+        return ids.of(call, request.getRequestId(), ApiOperation.ADD_TABLETS)
                 .compose(id -> call.await(administration.addTablets(count, id.only(), call.deadlineNanos())))
                 .thenApply(AdminEndpoint::added);
     }

@@ -23,6 +23,7 @@ public final class ApiCall {
     private final Reservation memory;
     private volatile Map<String, String> conditionKeys = Map.of();
     private volatile boolean cancelled;
+    private volatile int requestChecksum;
     private volatile @Nullable CompletableFuture<?> awaited;
     private volatile @Nullable TabletId tablet;
     private final AtomicReference<@Nullable Runnable> undo = new AtomicReference<>();
@@ -164,5 +165,14 @@ public final class ApiCall {
     /** This call as a request for another permission. */
     public ApiCall as(Action other) {
         return new ApiCall(deadlineNanos, caller, other, origin, grpc, memory);
+    }
+
+    /** See {@link RequestChecksum}. */
+    int requestChecksum() {
+        return requestChecksum;
+    }
+
+    void setRequestChecksum(int checksum) {
+        requestChecksum = checksum;
     }
 }

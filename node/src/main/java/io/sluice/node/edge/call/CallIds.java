@@ -1,11 +1,14 @@
 package io.sluice.node.edge.call;
 
+import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceName;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongUnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
@@ -35,9 +38,23 @@ public final class CallIds {
     private final long client;
     private final AtomicLong last = new AtomicLong();
     private final MessageDigest sha256;
+    private final LongUnaryOperator fingerprints;
+    private final BooleanSupplier justResumed;
 
     /** Draws this node's client number, the first half of new ids, from {@code random}. */
     public CallIds(RandomGenerator random) {
+        this(random, content -> Integer.toUnsignedLong(Long.hashCode(content)), () -> false);
+    }
+
+    /**
+     * For a node that may encrypt, and may be paused.
+     *
+     * @param fingerprints turns a checksum into {@link RequestId#fingerprint}
+     * @param justResumed see {@link PauseDetector}
+     */
+    public CallIds(RandomGenerator random, LongUnaryOperator fingerprints, BooleanSupplier justResumed) {
+        this.fingerprints = fingerprints;
+        this.justResumed = justResumed;
         this.client = random.nextLong();
         try {
             this.sha256 = MessageDigest.getInstance("SHA-256");
@@ -52,16 +69,43 @@ public final class CallIds {
     }
 
     /** The id of a call on a resource, from the request id that the caller chose. */
-    public Validated<CallId> of(String chosen, ApiOperation operation, ResourceName scope) {
-        return of(chosen, operation, scope.account(), scope.name());
+    public Validated<CallId> of(ApiCall call, String chosen, ApiOperation operation, ResourceName scope) {
+        return of(chosen, operation, scope.account(), scope.name())
+                .then(id -> withContent(
+                        id,
+                        call,
+                        chosen,
+                        operation,
+                        scope.account().hashCode() ^ scope.name().hashCode()));
     }
 
     /** The id of a call that does not concern a resource. */
-    public Validated<CallId> of(String chosen, ApiOperation operation) {
-        return of(chosen, operation, "", "");
+    public Validated<CallId> of(ApiCall call, String chosen, ApiOperation operation) {
+        return of(chosen, operation, "", "").then(id -> withContent(id, call, chosen, operation, 0));
     }
 
-    private Validated<CallId> of(String chosen, ApiOperation operation, String account, String name) {
+    private Validated<CallId> withContent(CallId id, ApiCall call, String chosen, ApiOperation operation, int scope) {
+        if (chosen.isEmpty()) {
+            return Validated.good(id);
+        }
+        if (justResumed.getAsBoolean()) {
+            return Validated.bad(new ApiError(
+                    ErrorShape.SERVICE_UNAVAILABLE,
+                    "This node was paused, so this attempt may be outdated. Try again."));
+        }
+        // A receive that runs again stores nothing twice. A transaction's id is its ClientRequestToken.
+        boolean generated = operation != ApiOperation.RECEIVE_MESSAGE
+                && (isNumbered(chosen) || (!call.isGrpc() && operation != ApiOperation.WRITE_ITEMS));
+        // With the id, so that a fingerprint does not show which requests are equal.
+        long content = id.client()
+                ^ id.call()
+                ^ ((long) scope << Integer.SIZE)
+                ^ Integer.toUnsignedLong(call.requestChecksum());
+        long fingerprint = call.requestChecksum() == 0 ? 0 : fingerprints.applyAsLong(content);
+        return Validated.good(new CallId(id.client(), id.call(), fingerprint, generated));
+    }
+
+    Validated<CallId> of(String chosen, ApiOperation operation, String account, String name) {
         if (chosen.isEmpty()) {
             return Validated.good(fresh(operation));
         }

@@ -42,6 +42,8 @@ public enum ErrorShape {
     UNRECOGNIZED_CLIENT("UnrecognizedClientException", "InvalidClientTokenId", true),
     /** An idempotency key was reused with different content. Not an SQS error; other AWS services use this name. */
     IDEMPOTENT_PARAMETER_MISMATCH("IdempotentParameterMismatch", "IdempotentParameterMismatch", true),
+    /** The request was executed too long ago to repeat its response. Not an AWS error. */
+    REQUEST_ID_EXPIRED("RequestIdExpired", "RequestIdExpired", true),
     /** A part of the signature is missing. Not in AWS's model. */
     INCOMPLETE_SIGNATURE("IncompleteSignatureException", "IncompleteSignature", true),
     /** The signature does not match. Not in AWS's model. */

@@ -61,6 +61,7 @@ public final class StatusMapping {
                     TAG_LIMIT_EXCEEDED,
                     LIMIT_EXCEEDED,
                     EXPIRED_ITERATOR,
+                    REQUEST_ID_EXPIRED,
                     INVALID_STATE,
                     REPLAY_LIMIT_EXCEEDED,
                     ENDPOINT_DISABLED,

@@ -1,5 +1,6 @@
 package io.sluice.node.edge.call;
 
+import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -90,6 +91,7 @@ public final class UnaryCalls<Q, R> implements ServerCallHandler<Q, R> {
 
     private CompletableFuture<R> execute(Q request, ApiCall begun) {
         try {
+            begun.setRequestChecksum(RequestChecksum.of((Message) request));
             return operation.run(begun, request);
         } catch (RuntimeException e) {
             // Outermost frame of the call: the caller must get a response even after a bug.

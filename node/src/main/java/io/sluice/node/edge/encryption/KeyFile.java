@@ -1,5 +1,6 @@
 package io.sluice.node.edge.encryption;
 
+import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
 import com.google.crypto.tink.AccessesPartialKey;
 import com.google.crypto.tink.Aead;
@@ -12,6 +13,7 @@ import com.google.crypto.tink.aead.XAesGcmParameters;
 import com.google.crypto.tink.util.SecretBytes;
 import io.sluice.node.edge.file.SavedText;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -34,8 +36,8 @@ final class KeyFile {
     private KeyFile() {}
 
     /** The keys by id, in the order of the file; {@code known} ones are reused. Errors never quote the file. */
-    static Map<String, Aead> read(Path file, Map<String, Aead> known) throws IOException {
-        Map<String, Aead> keys = new LinkedHashMap<>();
+    static Map<String, DataKey> read(Path file, Map<String, DataKey> known) throws IOException {
+        Map<String, DataKey> keys = new LinkedHashMap<>();
         List<String> lines = SavedText.read(file, FILE_BYTES_MAX)
                 .lines()
                 .map(line -> line.replaceFirst("#.*", "").strip())
@@ -47,7 +49,10 @@ final class KeyFile {
                         .hashString("sluice key id", StandardCharsets.UTF_8)
                         .asInt();
                 String hex = HexFormat.of().toHexDigits(id);
-                keys.put(hex, Objects.requireNonNullElseGet(known.get(hex), () -> cipher(id, secret)));
+                keys.put(
+                        hex,
+                        Objects.requireNonNullElseGet(
+                                known.get(hex), () -> new DataKey(id, cipher(id, secret), hash(secret))));
             } else if (!lines.get(i).isEmpty()) {
                 throw new IOException(
                         file + ": line " + (i + 1) + " is not 32 bytes in base64, as from 'openssl rand -base64 32'");
@@ -74,5 +79,12 @@ final class KeyFile {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java has AES", e);
         }
+    }
+
+    private static HashFunction hash(byte[] secret) {
+        ByteBuffer derived = ByteBuffer.wrap(Hashing.hmacSha256(secret)
+                .hashString("sluice request fingerprints", StandardCharsets.UTF_8)
+                .asBytes());
+        return Hashing.sipHash24(derived.getLong(), derived.getLong());
     }
 }

@@ -1,6 +1,5 @@
 package io.sluice.node.edge.encryption;
 
-import com.google.crypto.tink.Aead;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.node.model.catalog.EncryptionKeys;
@@ -31,7 +30,7 @@ public final class NodeKeys {
     private final PayloadCipher cipher = new PayloadCipher();
 
     /** A key that leaves the file by mistake keeps working until the process ends. */
-    private final Map<String, Aead> loaded = new HashMap<>();
+    private final Map<String, DataKey> loaded = new HashMap<>();
 
     private volatile List<String> held = List.of();
     private volatile EncryptionKeys used = EncryptionKeys.NONE;
@@ -98,7 +97,7 @@ public final class NodeKeys {
     }
 
     private void load() throws IOException {
-        Map<String, Aead> read = keyFile.isPresent() ? KeyFile.read(keyFile.get(), loaded) : Map.of();
+        Map<String, DataKey> read = keyFile.isPresent() ? KeyFile.read(keyFile.get(), loaded) : Map.of();
         read.forEach(loaded::putIfAbsent);
         requireAll(used.ids(), loaded.keySet());
         cipher.use(loaded, used.active());

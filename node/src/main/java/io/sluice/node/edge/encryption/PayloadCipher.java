@@ -33,11 +33,11 @@ public final class PayloadCipher {
     private static final int KEY_ID_END = 5;
 
     private static final byte[] NO_CONTEXT = {};
-    private volatile Map<String, Aead> keys = Map.of();
-    private volatile Optional<Aead> active = Optional.empty();
+    private volatile Map<String, DataKey> keys = Map.of();
+    private volatile Optional<DataKey> active = Optional.empty();
 
     /** Keys are only ever added, and an active one is only ever replaced. */
-    void use(Map<String, Aead> all, Optional<String> activeId) {
+    void use(Map<String, DataKey> all, Optional<String> activeId) {
         keys = Map.copyOf(all);
         active = activeId.map(id -> Objects.requireNonNull(all.get(id)));
     }
@@ -48,6 +48,13 @@ public final class PayloadCipher {
         copy.active = active;
         copy.keys = keys;
         return copy;
+    }
+
+    /** The active key's id, then a hash. A plain checksum in the log would confirm a guessed message. */
+    public long fingerprint(long checksum) {
+        return active.map(key -> ((long) key.id() << Integer.SIZE)
+                        | Integer.toUnsignedLong(key.hash().hashLong(checksum).asInt()))
+                .orElse(Integer.toUnsignedLong(Long.hashCode(checksum)));
     }
 
     public boolean isActive() {
@@ -64,6 +71,7 @@ public final class PayloadCipher {
             int size = 0;
             for (int from = 0; from < plain.size(); from += FRAME_BYTES) {
                 byte[] frame = active.get()
+                        .cipher()
                         .encrypt(
                                 plain.slice(from, Math.min(plain.size(), from + FRAME_BYTES))
                                         .array(),
@@ -107,11 +115,11 @@ public final class PayloadCipher {
 
     private Aead keyOf(byte[] frame) {
         String id = HexFormat.of().formatHex(Arrays.copyOf(frame, KEY_ID_END), 1, KEY_ID_END);
-        Aead key = keys.get(id);
+        DataKey key = keys.get(id);
         if (key == null) {
             throw unreadable("this node's encryption.keyFile lacks the key " + id);
         }
-        return key;
+        return key.cipher();
     }
 
     private static ApiFailure unreadable(String why) {

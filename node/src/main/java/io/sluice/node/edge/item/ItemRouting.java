@@ -12,6 +12,7 @@ import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.call.RequestIdErrors;
 import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.ServiceParts;
 import io.sluice.node.model.Format;
@@ -90,12 +91,13 @@ final class ItemRouting {
     CompletableFuture<Reply> execute(
             ApiCall call, String table, ApiOperation operation, String requestId, Command command) {
         RequestId id = parts.ids()
-                .of(requestId, operation, resource(call, table))
+                .of(call, requestId, operation, resource(call, table))
                 .orThrow()
                 .only();
         return permit(call, table)
                 .thenCompose(allowed -> call.await(
-                        parts.router().execute(TABLET, id, command, call.deadlineNanos(), OptionalLong.empty())))
+                                parts.router().execute(TABLET, id, command, call.deadlineNanos(), OptionalLong.empty()))
+                        .thenApply(RequestIdErrors::check))
                 .thenApply(ItemErrors::accepted);
     }
 

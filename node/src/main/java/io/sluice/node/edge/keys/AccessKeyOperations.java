@@ -22,6 +22,7 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.call.RequestIdErrors;
 import io.sluice.node.edge.call.Validated;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.RequestId;
@@ -66,7 +67,7 @@ public final class AccessKeyOperations {
             throw ProposeFailure.laterFormat(TabletId.CATALOG, Format.SEVENTH, router.format(TabletId.CATALOG));
         }
         return checked(account, request)
-                .then(good -> ids.of(request.getRequestId(), ApiOperation.CREATE_ACCESS_KEY))
+                .then(good -> ids.of(call, request.getRequestId(), ApiOperation.CREATE_ACCESS_KEY))
                 .compose(id -> execute(call, id.only(), new CatalogCommand.PutKey(made(account, request))))
                 .thenApply(reply -> created(((CatalogReply.Keys) reply).keys().get(0)));
     }
@@ -179,6 +180,7 @@ public final class AccessKeyOperations {
 
     private CompletableFuture<Reply> execute(ApiCall call, RequestId id, Command command) {
         return call.await(router.execute(TabletId.CATALOG, id, command, call.deadlineNanos(), OptionalLong.empty()))
+                .thenApply(RequestIdErrors::check)
                 .thenApply(reply -> {
                     if (reply instanceof Reply.Rejected rejected) {
                         throw new ApiFailure(error(rejected));

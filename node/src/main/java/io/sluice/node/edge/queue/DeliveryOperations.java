@@ -39,7 +39,7 @@ final class DeliveryOperations {
             }
             Optional<Boolean> paused = request.hasPaused() ? Optional.of(request.getPaused()) : Optional.empty();
             return limits(request)
-                    .compose(limits -> ids.of(request.getRequestId(), ApiOperation.SET_DELIVERY, queue.name())
+                    .compose(limits -> ids.of(call, request.getRequestId(), ApiOperation.SET_DELIVERY, queue.name())
                             .compose(id -> routing.execute(
                                     call, queue, id.only(), new QueueCommand.SetDelivery(queue.id(), paused, limits))))
                     .thenApply(reply -> QueueRouting.expect(Reply.class, reply, queue.name()))

@@ -82,7 +82,7 @@ final class QueueLifecycle {
         return name(call.account(), request)
                 .then(name -> QueueAttributes.forCreate(request.getAttributesMap(), Names.isFifo(name.name()))
                         .then(attributes -> QueueTags.check(request.getTagsMap(), name)
-                                .then(tags -> ids.of(request.getRequestId(), ApiOperation.CREATE_QUEUE, name)
+                                .then(tags -> ids.of(call, request.getRequestId(), ApiOperation.CREATE_QUEUE, name)
                                         .then(id -> Validated.good(new Plan(name, attributes, tags, id))))));
     }
 
@@ -167,7 +167,7 @@ final class QueueLifecycle {
 
     CompletableFuture<DeleteQueueResponse> delete(ApiCall call, DeleteQueueRequest request) {
         return routing.locate(call, request.getQueueUrl())
-                .thenCompose(queue -> ids.of(request.getRequestId(), ApiOperation.DELETE_QUEUE, queue.name())
+                .thenCompose(queue -> ids.of(call, request.getRequestId(), ApiOperation.DELETE_QUEUE, queue.name())
                         .compose(id -> routing.delete(call, queue, id))
                         .thenApply(reply -> {
                             QueueRouting.expect(Reply.class, reply, queue.name());
@@ -177,7 +177,7 @@ final class QueueLifecycle {
 
     CompletableFuture<PurgeQueueResponse> purge(ApiCall call, PurgeQueueRequest request) {
         return routing.locate(call, request.getQueueUrl())
-                .thenCompose(queue -> ids.of(request.getRequestId(), ApiOperation.PURGE_QUEUE, queue.name())
+                .thenCompose(queue -> ids.of(call, request.getRequestId(), ApiOperation.PURGE_QUEUE, queue.name())
                         .compose(id -> routing.execute(call, queue, id.only(), purge(queue)))
                         .thenApply(reply -> {
                             QueueRouting.expect(Reply.class, reply, queue.name());

@@ -52,7 +52,10 @@ final class QueueSettings {
             }
             return QueueAttributes.forSet(request.getAttributesMap(), locatedQueue.isFifo())
                     .compose(attributes -> ids.of(
-                                    request.getRequestId(), ApiOperation.SET_QUEUE_ATTRIBUTES, locatedQueue.name())
+                                    call,
+                                    request.getRequestId(),
+                                    ApiOperation.SET_QUEUE_ATTRIBUTES,
+                                    locatedQueue.name())
                             .compose(id -> targets.find(call, attributes, locatedQueue.name())
                                     .thenCompose(redrive -> set(call, locatedQueue, id, attributes, redrive))));
         });

@@ -28,7 +28,7 @@ final class TagOperations {
     CompletableFuture<TagQueueResponse> tag(ApiCall call, TagQueueRequest request) {
         return routing.locate(call, request.getQueueUrl())
                 .thenCompose(queue -> QueueTags.given(request.getTagsMap(), queue.name())
-                        .compose(tags -> ids.of(request.getRequestId(), ApiOperation.TAG_QUEUE, queue.name())
+                        .compose(tags -> ids.of(call, request.getRequestId(), ApiOperation.TAG_QUEUE, queue.name())
                                 .compose(id -> routing.execute(
                                         call, queue, id.only(), new QueueCommand.Tag(queue.id(), tags))))
                         .thenApply(reply -> {
@@ -40,7 +40,7 @@ final class TagOperations {
     CompletableFuture<UntagQueueResponse> untag(ApiCall call, UntagQueueRequest request) {
         return routing.locate(call, request.getQueueUrl())
                 .thenCompose(queue -> QueueTags.keys(request.getTagKeysList())
-                        .compose(keys -> ids.of(request.getRequestId(), ApiOperation.UNTAG_QUEUE, queue.name())
+                        .compose(keys -> ids.of(call, request.getRequestId(), ApiOperation.UNTAG_QUEUE, queue.name())
                                 .compose(id -> routing.execute(
                                         call, queue, id.only(), new QueueCommand.Untag(queue.id(), keys))))
                         .thenApply(reply -> {

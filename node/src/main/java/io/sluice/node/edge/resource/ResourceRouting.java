@@ -13,6 +13,7 @@ import io.sluice.node.command.TabletCommand;
 import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.CallId;
+import io.sluice.node.edge.call.RequestIdErrors;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
@@ -116,7 +117,8 @@ public class ResourceRouting {
 
     /** Sends a command to a tablet. The reply may be a rejection. */
     public CompletableFuture<Reply> execute(ApiCall call, TabletId tablet, RequestId id, Command command) {
-        return call.await(router.execute(tablet, id, command, call.deadlineNanos(), OptionalLong.empty()));
+        return call.await(router.execute(tablet, id, command, call.deadlineNanos(), OptionalLong.empty()))
+                .thenApply(RequestIdErrors::check);
     }
 
     /** The format version of a tablet's log, which limits the commands that can be sent to it. */

@@ -43,7 +43,7 @@ record ConsumerOperations(StreamRouting routing, Targets targets) {
             throw StreamErrors.violation("consumerName", "satisfy regular expression pattern: " + StreamRouting.NAME);
         }
         SortedMap<String, String> tags = StreamTags.check(request.getTagsMap());
-        CallId id = routing.id(request.getRequestId(), ApiOperation.REGISTER_CONSUMER, name);
+        CallId id = routing.id(call, request.getRequestId(), ApiOperation.REGISTER_CONSUMER, name);
         return routing.locate(call, name)
                 .thenCompose(stream -> routing.execute(
                                 call,

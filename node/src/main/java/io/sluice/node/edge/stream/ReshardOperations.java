@@ -155,7 +155,7 @@ record ReshardOperations(StreamRouting routing, LocalShards local, LongSupplier 
             String requestId,
             Function<ResourceId, Command> command,
             UnaryOperator<String> invalid) {
-        CallId id = routing.id(requestId, ApiOperation.RESHARD, name);
+        CallId id = routing.id(call, requestId, ApiOperation.RESHARD, name);
         return routing.locate(call, name)
                 .thenCompose(stream -> routing.describe(call, stream, false)
                         .thenCompose(found -> {

@@ -45,7 +45,7 @@ final class StreamLifecycle {
         int shards = shardCount(request);
         SortedMap<String, String> settings = StreamSettings.initial(request);
         SortedMap<String, String> tags = StreamTags.check(request.getTagsMap());
-        CallId id = routing.id(request.getRequestId(), ApiOperation.CREATE_STREAM, name);
+        CallId id = routing.id(call, request.getRequestId(), ApiOperation.CREATE_STREAM, name);
         return routing.reserve(call, name, DedicatedTag.tablets(tags, shards, ErrorShape.INVALID_ARGUMENT), id)
                 .thenCompose(reply -> {
                     CatalogReply.Placed placed = StreamErrors.expect(CatalogReply.Placed.class, reply, name);
@@ -82,7 +82,7 @@ final class StreamLifecycle {
 
     CompletableFuture<DeleteStreamResponse> delete(ApiCall call, DeleteStreamRequest request) {
         ResourceName name = routing.name(call, request.getStreamName(), request.getStreamArn());
-        CallId id = routing.id(request.getRequestId(), ApiOperation.DELETE_STREAM, name);
+        CallId id = routing.id(call, request.getRequestId(), ApiOperation.DELETE_STREAM, name);
         return routing.locate(call, name)
                 .thenCompose(stream -> routing.consumers(call, stream).thenCompose(consumers -> {
                     if (!consumers.isEmpty() && !request.getEnforceConsumerDeletion()) {
@@ -104,7 +104,7 @@ final class StreamLifecycle {
     CompletableFuture<IncreaseStreamRetentionPeriodResponse> increaseRetention(
             ApiCall call, IncreaseStreamRetentionPeriodRequest request) {
         ResourceName name = routing.name(call, request.getStreamName(), request.getStreamArn());
-        CallId id = routing.id(request.getRequestId(), ApiOperation.INCREASE_RETENTION, name);
+        CallId id = routing.id(call, request.getRequestId(), ApiOperation.INCREASE_RETENTION, name);
         return changeRetention(call, name, id, request.getRetentionPeriodHours(), true)
                 .thenApply(done -> IncreaseStreamRetentionPeriodResponse.getDefaultInstance());
     }
@@ -112,7 +112,7 @@ final class StreamLifecycle {
     CompletableFuture<DecreaseStreamRetentionPeriodResponse> decreaseRetention(
             ApiCall call, DecreaseStreamRetentionPeriodRequest request) {
         ResourceName name = routing.name(call, request.getStreamName(), request.getStreamArn());
-        CallId id = routing.id(request.getRequestId(), ApiOperation.DECREASE_RETENTION, name);
+        CallId id = routing.id(call, request.getRequestId(), ApiOperation.DECREASE_RETENTION, name);
         return changeRetention(call, name, id, request.getRetentionPeriodHours(), false)
                 .thenApply(done -> DecreaseStreamRetentionPeriodResponse.getDefaultInstance());
     }

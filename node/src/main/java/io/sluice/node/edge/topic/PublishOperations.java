@@ -54,7 +54,7 @@ final class PublishOperations {
         return routing.locate(call, arn).thenCompose(topic -> {
             List<Publication> messages =
                     List.of(publications.of(entry, topic.isFifo(), call.account(), "", request.getTraceHeader()));
-            CallId id = routing.id(request.getRequestId(), ApiOperation.PUBLISH, topic.name());
+            CallId id = routing.id(call, request.getRequestId(), ApiOperation.PUBLISH, topic.name());
             return append(call, topic, id, messages, () -> TopicErrors.invalid("Message too long"))
                     .thenApply(numbers -> PublishResponse.newBuilder()
                             .setMessageId(routing.messageIds().of(topic.id(), numbers.get(0)))
@@ -95,7 +95,7 @@ final class PublishOperations {
                         entry.getId(), TopicErrors.invalid("Subject").error()));
             }
         }
-        CallId id = routing.id(request.getRequestId(), ApiOperation.PUBLISH_BATCH, topic.name());
+        CallId id = routing.id(call, request.getRequestId(), ApiOperation.PUBLISH_BATCH, topic.name());
         return append(call, topic, id, messages, tooLong).thenApply(numbers -> {
             for (int i = 0; i < numbers.size(); i++) {
                 response.getSuccessfulBuilder(i)

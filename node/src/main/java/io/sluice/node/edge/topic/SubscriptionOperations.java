@@ -145,7 +145,7 @@ record SubscriptionOperations(
 
     CompletableFuture<UnsubscribeResponse> unsubscribe(ApiCall call, UnsubscribeRequest request) {
         TopicArns.SubscriptionName name = routing.arns().subscription(request.getSubscriptionArn());
-        CallId id = routing.id(request.getRequestId(), ApiOperation.UNSUBSCRIBE, name.topic());
+        CallId id = routing.id(call, request.getRequestId(), ApiOperation.UNSUBSCRIBE, name.topic());
         boolean byLink = call.caller().identity().isAnonymous();
         return (byLink
                         ? routing.subscription(call, name, routing.findListed(call, name.topic()))

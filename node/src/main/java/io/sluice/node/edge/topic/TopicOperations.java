@@ -71,7 +71,7 @@ final class TopicOperations {
         attributes.replaceAll(routing::storable);
         TopicSettings settings = new TopicSettings(name.account(), name.name(), attributes);
         SortedMap<String, String> tags = checked(request.getTagsList());
-        CallId id = routing.id(request.getRequestId(), ApiOperation.CREATE_TOPIC, name);
+        CallId id = routing.id(call, request.getRequestId(), ApiOperation.CREATE_TOPIC, name);
         return routing.reserve(call, name, DedicatedTag.tablets(tags, 1, ErrorShape.INVALID_PARAMETER), id)
                 .thenApply(reply -> TopicErrors.expect(CatalogReply.Placed.class, reply))
                 .thenCompose(placed ->
@@ -108,7 +108,7 @@ final class TopicOperations {
 
     CompletableFuture<DeleteTopicResponse> delete(ApiCall call, DeleteTopicRequest request) {
         ResourceName name = arns.topic(call, request.getTopicArn(), "TopicArn");
-        CallId id = routing.id(request.getRequestId(), ApiOperation.DELETE_TOPIC, name);
+        CallId id = routing.id(call, request.getRequestId(), ApiOperation.DELETE_TOPIC, name);
         return routing.find(call, call.action(), name)
                 .thenCompose(
                         found -> Futures.each(found.stream().toList(), topic -> deleteUnlessArchived(call, topic, id)))

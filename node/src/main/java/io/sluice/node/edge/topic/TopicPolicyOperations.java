@@ -57,7 +57,7 @@ record TopicPolicyOperations(TopicRouting routing) {
                     return edit(
                             call,
                             topic,
-                            routing.id(request.getRequestId(), ApiOperation.ADD_TOPIC_PERMISSION, topic.name()),
+                            routing.id(call, request.getRequestId(), ApiOperation.ADD_TOPIC_PERMISSION, topic.name()),
                             statements -> {
                                 if (PolicyStatements.position(statements, request.getLabel()) < 0) {
                                     statements.add(statement);
@@ -77,7 +77,7 @@ record TopicPolicyOperations(TopicRouting routing) {
                 .thenCompose(topic -> edit(
                         call,
                         topic,
-                        routing.id(request.getRequestId(), ApiOperation.REMOVE_TOPIC_PERMISSION, topic.name()),
+                        routing.id(call, request.getRequestId(), ApiOperation.REMOVE_TOPIC_PERMISSION, topic.name()),
                         statements -> statements.remove(PolicyStatements.position(statements, request.getLabel())),
                         ATTEMPTS_MAX))
                 .thenApply(changed -> RemoveTopicPermissionResponse.getDefaultInstance());

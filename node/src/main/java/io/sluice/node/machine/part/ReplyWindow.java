@@ -1,6 +1,8 @@
 package io.sluice.node.machine.part;
 
+import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.state.Keys;
@@ -19,6 +21,7 @@ import java.util.Optional;
  */
 public final class ReplyWindow {
     private final RequestRing ring = new RequestRing();
+    private final ExecutedRequests executed = new ExecutedRequests();
     private final List<RepliesRow.Kept> current = new ArrayList<>();
     private long currentIndex = -1;
     private long currentMillis;
@@ -26,6 +29,7 @@ public final class ReplyWindow {
     /** Loads the window from the rows. */
     public void open(View view) {
         ring.clear();
+        executed.open(view);
         current.clear();
         view.scan(TabletTables.REPLIES, new Keys.OfNumber(0), new Keys.OfNumber(-1L), (key, row) -> {
             row.replies().forEach(kept -> ring.add(kept.requestId(), key.value(), row.millis()));
@@ -39,12 +43,20 @@ public final class ReplyWindow {
         currentMillis = millis;
     }
 
-    /** Whether the window has the first answer to a request. */
+    /** Whether a request is known to have been executed. */
     public boolean knows(RequestId requestId) {
-        return ring.find(requestId) >= 0;
+        return ring.find(requestId) >= 0 || executed.contains(requestId, currentMillis);
     }
 
-    /** The first answer to a request, if the window still has it. */
+    /** Why a request without a kept reply must not run. */
+    public Optional<Reply> refusal(RequestId requestId) {
+        if (executed.contains(requestId, currentMillis)) {
+            return Optional.of(new Reply.Rejected(RejectionCode.REQUEST_ID_EXPIRED));
+        }
+        return executed.isFull() ? Optional.of(new Reply.Rejected(RejectionCode.REQUEST_IDS_FULL)) : Optional.empty();
+    }
+
+    /** The first answer to a request, if the window still has it; a rejection if that had other content. */
     public Optional<Reply> find(View view, RequestId requestId) {
         long index = ring.find(requestId);
         if (index < 0) {
@@ -56,8 +68,10 @@ public final class ReplyWindow {
                         .map(RepliesRow::replies)
                         .orElseThrow(() -> new IllegalStateException("replies of entry " + index + " are gone"));
         return replies.stream()
-                .filter(kept -> kept.requestId().equals(requestId))
-                .map(RepliesRow.Kept::reply)
+                .filter(kept -> kept.requestId().compareTo(requestId) == 0)
+                .map(kept -> kept.requestId().hasOtherContentThan(requestId)
+                        ? new Reply.Rejected(RejectionCode.REQUEST_ID_REUSED)
+                        : kept.reply())
                 .findFirst();
     }
 
@@ -68,7 +82,7 @@ public final class ReplyWindow {
     }
 
     /** Ends the entry: stores its replies, and removes entries that are too old or too many. */
-    public void end(Tx tx) {
+    public void end(Tx tx, int format) {
         if (!current.isEmpty()) {
             tx.insert(TabletTables.REPLIES, new Keys.OfNumber(currentIndex), new RepliesRow(currentMillis, current));
             current.clear();
@@ -78,8 +92,14 @@ public final class ReplyWindow {
                 && (ring.size() > Limits.REPLIES_KEPT_MAX
                         || ring.oldestMillis() < currentMillis - Limits.REPLY_KEPT_MILLIS)) {
             tx.delete(TabletTables.REPLIES, new Keys.OfNumber(ring.oldestIndex()));
-            ring.removeOldestEntry();
+            long millis = ring.oldestMillis();
+            ring.removeOldestEntry(id -> {
+                if (format >= Format.CHECKED_REQUEST_IDS) {
+                    executed.add(id, millis, currentMillis);
+                }
+            });
         }
+        executed.end(tx, currentIndex, currentMillis);
         currentIndex = -1;
     }
 }

@@ -3,10 +3,11 @@ package io.sluice.node.machine.part;
 import io.sluice.node.model.Invariant;
 import io.sluice.node.model.RequestId;
 import java.util.Arrays;
+import java.util.function.Consumer;
 
 /**
  * Request ids in order of arrival, each with the log index that answered it; lookup takes constant time. Uses flat
- * arrays, because a busy tablet keeps hundreds of thousands: about 45 bytes each.
+ * arrays, because a busy tablet keeps hundreds of thousands: about 50 bytes each.
  */
 final class RequestRing {
     private static final int INITIAL_CAPACITY = 1024;
@@ -14,6 +15,7 @@ final class RequestRing {
 
     private long[] clients = new long[INITIAL_CAPACITY];
     private long[] calls = new long[INITIAL_CAPACITY];
+    private long[] fingerprints = new long[INITIAL_CAPACITY];
     private long[] indexes = new long[INITIAL_CAPACITY];
     private long[] millis = new long[INITIAL_CAPACITY];
     /** Hash table of ring positions plus one; 0 marks a free slot. Twice the ring's capacity. */
@@ -40,6 +42,7 @@ final class RequestRing {
         int position = head + size & clients.length - 1;
         clients[position] = id.client();
         calls[position] = id.call();
+        fingerprints[position] = id.fingerprint();
         indexes[position] = logIndex;
         millis[position] = logMillis;
         size++;
@@ -71,9 +74,10 @@ final class RequestRing {
     }
 
     /** Removes all ids that were answered at the oldest log index. */
-    void removeOldestEntry() {
+    void removeOldestEntry(Consumer<RequestId> removed) {
         long index = oldestIndex();
         while (size > 0 && indexes[head] == index) {
+            removed.accept(new RequestId(clients[head], calls[head], fingerprints[head], false));
             unplace(head);
             head = head + 1 & clients.length - 1;
             size--;
@@ -112,6 +116,7 @@ final class RequestRing {
         int capacity = clients.length;
         clients = unrolled(clients);
         calls = unrolled(calls);
+        fingerprints = unrolled(fingerprints);
         indexes = unrolled(indexes);
         millis = unrolled(millis);
         head = 0;

@@ -4,6 +4,7 @@ import io.sluice.codegen.GenerateCodec;
 import io.sluice.node.command.codec.MessageCodec;
 import io.sluice.node.command.codec.QueueValueCodec;
 import io.sluice.record.v1.AppliedRecord;
+import io.sluice.record.v1.ExecutedRequestsRecord;
 import io.sluice.record.v1.FormatRecord;
 import io.sluice.record.v1.InboxRecord;
 import io.sluice.record.v1.LaneRecord;
@@ -24,4 +25,6 @@ interface TabletRowsCodec extends QueueValueCodec {
     MessageCodec<FormatRow, FormatRecord> format();
 
     MessageCodec<RepliesRow, RepliesRecord> replies();
+
+    MessageCodec<ExecutedRequestsRow, ExecutedRequestsRecord> executedRequests();
 }

@@ -38,7 +38,15 @@ public final class TabletTables {
     public static final Table<Keys.Only, FormatRow> FORMAT =
             new Table<>(TableId.FORMAT, Keys.ONLY, ProtobufRowCodec.of(CODEC.format()));
 
-    public static final List<Table<?, ?>> ALL = List.of(APPLIED, REPLIES, OUTBOX_CHANNELS, OUTBOX, INBOX, FORMAT);
+    /** Request ids whose replies were dropped, by the log index that dropped them. */
+    public static final Table<Keys.OfNumber, ExecutedRequestsRow> EXECUTED_REQUESTS = new Table<>(
+            TableId.EXECUTED_REQUESTS,
+            Keys.NUMBER,
+            ProtobufRowCodec.of(
+                    CODEC.executedRequests(), row -> 64 + 28 * row.hashes().size()));
+
+    public static final List<Table<?, ?>> ALL =
+            List.of(APPLIED, REPLIES, EXECUTED_REQUESTS, OUTBOX_CHANNELS, OUTBOX, INBOX, FORMAT);
 
     private TabletTables() {}
 

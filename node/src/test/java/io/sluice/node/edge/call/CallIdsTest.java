@@ -17,7 +17,7 @@ final class CallIdsTest {
     private final CallIds ids = new CallIds(new Random(7));
 
     private CallId id(String chosen, ApiOperation operation, ResourceName scope) {
-        return ids.of(chosen, operation, scope).match(good -> good, bad -> {
+        return ids.of(chosen, operation, scope.account(), scope.name()).match(good -> good, bad -> {
             throw new AssertionError(bad.text());
         });
     }
@@ -93,7 +93,7 @@ final class CallIdsTest {
     void takesSixtyFourCharactersAndNoMore() {
         String longest = "x".repeat(CallIds.CHARS_MAX);
 
-        assertThat(ids.of(longest, ApiOperation.SEND_MESSAGE, JOBS)).isInstanceOf(Validated.Good.class);
-        assertThat(ids.of(longest + "x", ApiOperation.SEND_MESSAGE, JOBS)).isInstanceOf(Validated.Bad.class);
+        assertThat(ids.of(longest, ApiOperation.SEND_MESSAGE, "", "jobs")).isInstanceOf(Validated.Good.class);
+        assertThat(ids.of(longest + "x", ApiOperation.SEND_MESSAGE, "", "jobs")).isInstanceOf(Validated.Bad.class);
     }
 }

@@ -33,7 +33,7 @@ final class RequestRingTest {
                 long oldest = ring.oldestIndex();
                 assertThat(ring.oldestMillis()).isEqualTo(oldest * 10);
                 assertThat(oldest).isEqualTo(expected.values().iterator().next());
-                ring.removeOldestEntry();
+                ring.removeOldestEntry(removed -> {});
                 expected.values().removeIf(one -> one == oldest);
             }
             RequestId asked = new RequestId(random.nextInt(3), random.nextInt(20_000));

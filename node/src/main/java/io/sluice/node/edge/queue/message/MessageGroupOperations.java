@@ -154,7 +154,7 @@ public final class MessageGroupOperations {
                 return ApiFailure.future(QueueErrors.noGroups());
             }
             return read.apply(queue)
-                    .compose(change -> ids.of(requestId, operation, queue.name())
+                    .compose(change -> ids.of(call, requestId, operation, queue.name())
                             .compose(id -> routing.execute(
                                     call, queue, id.only(), new QueueCommand.ChangeGroups(queue.id(), change))))
                     .thenApply(reply -> QueueRouting.expect(QueueReply.GroupChanged.class, reply, queue.name()));

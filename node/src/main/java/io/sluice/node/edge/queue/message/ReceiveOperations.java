@@ -49,7 +49,7 @@ public final class ReceiveOperations {
             if (error != null) {
                 return ApiFailure.future(error);
             }
-            return ids.of(request.getRequestId(), ApiOperation.RECEIVE_MESSAGE, queue.name())
+            return ids.of(call, request.getRequestId(), ApiOperation.RECEIVE_MESSAGE, queue.name())
                     .compose(id -> views.view(
                                     request.getMessageSystemAttributeNamesList(),
                                     request.getAttributeNamesList(),

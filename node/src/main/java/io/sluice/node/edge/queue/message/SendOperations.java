@@ -43,7 +43,7 @@ public final class SendOperations {
 
     public CompletableFuture<SendMessageResponse> send(ApiCall call, SendMessageRequest request) {
         return routing.locate(call, request.getQueueUrl())
-                .thenCompose(queue -> ids.of(request.getRequestId(), ApiOperation.SEND_MESSAGE, queue.name())
+                .thenCompose(queue -> ids.of(call, request.getRequestId(), ApiOperation.SEND_MESSAGE, queue.name())
                         .compose(id -> validator
                                 .of(call.account(), request, queue.isFifo())
                                 .compose(message -> send(call, queue, id, message))));
@@ -74,7 +74,7 @@ public final class SendOperations {
             if (error != null) {
                 return ApiFailure.future(error);
             }
-            return ids.of(request.getRequestId(), ApiOperation.SEND_MESSAGE_BATCH, queue.name())
+            return ids.of(call, request.getRequestId(), ApiOperation.SEND_MESSAGE_BATCH, queue.name())
                     .compose(id -> sendBatch(call, queue, id, entries));
         });
     }

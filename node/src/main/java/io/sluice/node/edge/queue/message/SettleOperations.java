@@ -48,7 +48,7 @@ public final class SettleOperations {
             ApiError error = receipts.unready();
             return error != null
                     ? ApiFailure.future(error)
-                    : ids.of(requestId, operation, queue.name())
+                    : ids.of(call, requestId, operation, queue.name())
                             .then(id -> Validated.good(new Begun(queue, id)))
                             .compose(CompletableFuture::completedFuture);
         });

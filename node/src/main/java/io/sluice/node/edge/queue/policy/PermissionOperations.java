@@ -49,7 +49,7 @@ public final class PermissionOperations {
         return routing.locate(call, request.getQueueUrl())
                 .thenCompose(locatedQueue -> Grant.of(request)
                         .compose(grant -> ids.of(
-                                        request.getRequestId(), ApiOperation.ADD_PERMISSION, locatedQueue.name())
+                                        call, request.getRequestId(), ApiOperation.ADD_PERMISSION, locatedQueue.name())
                                 .compose(id -> change(
                                         call,
                                         locatedQueue,
@@ -64,7 +64,10 @@ public final class PermissionOperations {
         return routing.locate(call, request.getQueueUrl())
                 .thenCompose(locatedQueue -> Grant.label(request.getLabel())
                         .compose(label -> ids.of(
-                                        request.getRequestId(), ApiOperation.REMOVE_PERMISSION, locatedQueue.name())
+                                        call,
+                                        request.getRequestId(),
+                                        ApiOperation.REMOVE_PERMISSION,
+                                        locatedQueue.name())
                                 .compose(id -> change(
                                         call,
                                         locatedQueue,

@@ -127,7 +127,7 @@ public final class MoveOperations {
             Optional<Destination> destination) {
         call.concerns(source.tablet());
         var command = new QueueCommand.StartMove(source.id(), destination, request.getMaxNumberOfMessagesPerSecond());
-        return ids.of(request.getRequestId(), ApiOperation.START_MESSAGE_MOVE_TASK, source.name())
+        return ids.of(call, request.getRequestId(), ApiOperation.START_MESSAGE_MOVE_TASK, source.name())
                 .compose(id -> routing.startMove(call, source, id, command))
                 .thenApply(reply -> QueueRouting.expect(QueueReply.MoveStarted.class, reply, source.name()))
                 .thenApply(started -> StartMessageMoveTaskResponse.newBuilder()
@@ -201,7 +201,7 @@ public final class MoveOperations {
 
     private CompletableFuture<CancelMessageMoveTaskResponse> cancel(
             ApiCall call, String requestId, LocatedResource source, long number) {
-        return ids.of(requestId, ApiOperation.CANCEL_MESSAGE_MOVE_TASK, source.name())
+        return ids.of(call, requestId, ApiOperation.CANCEL_MESSAGE_MOVE_TASK, source.name())
                 .compose(id ->
                         routing.execute(call, source, id.only(), new QueueCommand.CancelMove(source.id(), number)))
                 .thenApply(reply -> QueueRouting.expect(QueueReply.MoveCancelled.class, reply, source.name()))

@@ -158,7 +158,7 @@ public final class RedriveOperations {
         call.concerns(source.tablet());
         var command = new QueueCommand.StartMove(
                 source.id(), destination, request.getMaxNumberOfMessagesPerSecond(), Optional.of(filter));
-        return ids.of(request.getRequestId(), ApiOperation.REDRIVE_DEAD_LETTERS, source.name())
+        return ids.of(call, request.getRequestId(), ApiOperation.REDRIVE_DEAD_LETTERS, source.name())
                 .compose(id -> routing.startMove(call, source, id, command))
                 .thenApply(reply -> QueueRouting.expect(QueueReply.MoveStarted.class, reply, source.name()))
                 .thenApply(started -> RedriveDeadLettersResponse.newBuilder()

@@ -4,6 +4,7 @@ import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.call.RequestIdErrors;
 import io.sluice.node.edge.resource.MessageText;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.QueueAttribute;
@@ -301,6 +302,8 @@ public final class QueueErrors {
             case SCHEDULE_EXISTS, SCHEDULE_MISSING, SCHEDULES_FULL, SCHEDULED_TOO_FAR -> scheduling(rejected, queue);
             case DEDUPLICATION_REQUIRED -> deduplication();
             case BROWSE_BUSY, EXPRESSION_INVALID -> looking(rejected, queue);
+            case REQUEST_ID_REUSED, REQUEST_ID_EXPIRED, REQUEST_IDS_FULL ->
+                RequestIdErrors.of(rejected.code()).orElseThrow();
             case KEY_REUSED, KEYS_FULL, LIFETIME_TOO_LONG -> sending(rejected, queue);
             default -> throw new IllegalStateException("not a rejection of queues: " + rejected);
         };

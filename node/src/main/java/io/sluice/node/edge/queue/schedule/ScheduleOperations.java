@@ -73,7 +73,7 @@ public final class ScheduleOperations {
 
     public CompletableFuture<ScheduleMessageResponse> schedule(ApiCall call, ScheduleMessageRequest request) {
         return routing.locate(call, request.getQueueUrl())
-                .thenCompose(queue -> ids.of(request.getRequestId(), ApiOperation.SCHEDULE_MESSAGE, queue.name())
+                .thenCompose(queue -> ids.of(call, request.getRequestId(), ApiOperation.SCHEDULE_MESSAGE, queue.name())
                         .then(id -> checked(call.account(), request, queue, id))
                         .compose(plan -> schedule(call, queue, plan)));
     }
@@ -157,7 +157,8 @@ public final class ScheduleOperations {
     public CompletableFuture<CancelScheduleResponse> cancel(ApiCall call, CancelScheduleRequest request) {
         return routing.locate(call, request.getQueueUrl())
                 .thenCompose(queue -> id(request.getScheduleId())
-                        .compose(schedule -> ids.of(request.getRequestId(), ApiOperation.CANCEL_SCHEDULE, queue.name())
+                        .compose(schedule -> ids.of(
+                                        call, request.getRequestId(), ApiOperation.CANCEL_SCHEDULE, queue.name())
                                 .compose(id -> routing.execute(
                                         call, queue, id.only(), new ScheduleCommand.Cancel(queue.id(), schedule))))
                         .thenApply(reply -> {
@@ -170,7 +171,8 @@ public final class ScheduleOperations {
         return routing.locate(call, request.getQueueUrl())
                 .thenCompose(queue -> id(request.getScheduleId())
                         .then(unused -> when(request))
-                        .compose(when -> ids.of(request.getRequestId(), ApiOperation.RESCHEDULE_MESSAGE, queue.name())
+                        .compose(when -> ids.of(
+                                        call, request.getRequestId(), ApiOperation.RESCHEDULE_MESSAGE, queue.name())
                                 .compose(id -> routing.execute(
                                         call,
                                         queue,

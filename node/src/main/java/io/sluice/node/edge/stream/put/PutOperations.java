@@ -66,8 +66,8 @@ public record PutOperations(StreamRouting routing, LocalShards local, StreamMete
 
     private CompletableFuture<PutRecordsResponse> append(
             ApiCall call, ResourceName name, PutRecordsRequest request, boolean single) {
-        CallId id =
-                routing.id(request.getRequestId(), single ? ApiOperation.PUT_RECORD : ApiOperation.PUT_RECORDS, name);
+        CallId id = routing.id(
+                call, request.getRequestId(), single ? ApiOperation.PUT_RECORD : ApiOperation.PUT_RECORDS, name);
         Function<ShardMap, CompletableFuture<PutRecordsResponse>> attempt = map -> {
             IncomingRecords incoming = IncomingRecords.of(request);
             RecordBatcher records = new RecordBatcher(

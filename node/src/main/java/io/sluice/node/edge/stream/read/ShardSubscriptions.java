@@ -77,7 +77,7 @@ public final class ShardSubscriptions {
         if (open.get() >= OPEN_MAX) {
             throw new ApiFailure(ErrorShape.LIMIT_EXCEEDED, "A node serves at most " + OPEN_MAX + " subscriptions.");
         }
-        CallId id = routing.id("", ApiOperation.SUBSCRIBE_TO_SHARD, stream.name());
+        CallId id = routing.id(call, "", ApiOperation.SUBSCRIBE_TO_SHARD, stream.name());
         StreamCommand.Claim claim = new StreamCommand.Claim(stream.id(), shard, consumer.consumer(), id.number(0));
         return routing.maps()
                 .get(stream, call.deadlineNanos())

@@ -51,8 +51,8 @@ public final class StreamRouting extends ResourceRouting {
         return Arn.of(region, stream);
     }
 
-    public CallId id(String requestId, ApiOperation operation, ResourceName stream) {
-        return ids.of(requestId, operation, stream).orThrow();
+    public CallId id(ApiCall call, String requestId, ApiOperation operation, ResourceName stream) {
+        return ids.of(call, requestId, operation, stream).orThrow();
     }
 
     /** The stream that a request gives by name, by ARN or by both. */
@@ -136,7 +136,7 @@ public final class StreamRouting extends ResourceRouting {
         return execute(
                         call,
                         TabletId.CATALOG,
-                        id(requestId, operation, stream.name()).only(),
+                        id(call, requestId, operation, stream.name()).only(),
                         command)
                 .thenApply(reply -> {
                     maps.forget(stream.id());

@@ -49,8 +49,8 @@ public final class TopicRouting extends ResourceRouting {
         return arns;
     }
 
-    public CallId id(String requestId, ApiOperation operation, ResourceName topic) {
-        return ids.of(requestId, operation, topic).orThrow();
+    public CallId id(ApiCall call, String requestId, ApiOperation operation, ResourceName topic) {
+        return ids.of(call, requestId, operation, topic).orThrow();
     }
 
     public CompletableFuture<LocatedResource> locate(ApiCall call, String topicArn) {
@@ -68,7 +68,7 @@ public final class TopicRouting extends ResourceRouting {
     /** Executes the only command of a call; a rejection fails the future. */
     public CompletableFuture<Reply> change(
             ApiCall call, LocatedResource topic, String requestId, ApiOperation operation, TopicCommand command) {
-        return execute(call, topic, id(requestId, operation, topic.name()).only(), command)
+        return execute(call, topic, id(call, requestId, operation, topic.name()).only(), command)
                 .thenApply(reply -> TopicErrors.expect(Reply.class, reply));
     }
 
