@@ -94,6 +94,8 @@ func (s *session) take(ctx context.Context, response *apiv1.ConsumeStreamRespons
 	case *apiv1.ConsumeStreamResponse_Assigned:
 		s.owned[step.Assigned.ShardId] = step.Assigned.FencingNumber
 		s.poll(step.Assigned)
+	case *apiv1.ConsumeStreamResponse_Stalled:
+		warn("cannot read a shard, will retry", &Error{Code: "ServiceUnavailable", Message: step.Stalled.Reason})
 	case *apiv1.ConsumeStreamResponse_Lost:
 		delete(s.owned, step.Lost.ShardId)
 	case *apiv1.ConsumeStreamResponse_Revoking:

@@ -118,6 +118,8 @@ class GroupMember:
                 case "assigned":
                     owned[response.assigned.shard_id] = response.assigned.fencing_number
                     session.requests.put(Request(poll=response.assigned))
+                case "stalled":
+                    _log.warning("cannot read a shard, will retry: %s", response.stalled.reason)
                 case "lost":
                     owned.pop(response.lost.shard_id, None)
                 case "revoking" if owned.pop(response.revoking.shard_id, None):

@@ -55,10 +55,12 @@ class Session {
     const heartbeats = setInterval(() => this.call.write({ heartbeat: {} }), HEARTBEAT_MS);
     try {
       while (this.unanswered || !signal?.aborted) {
-        const { assigned, lost, revoking, checkpointed, records: batch } = await this.receive();
+        const { assigned, lost, stalled, revoking, checkpointed, records: batch } = await this.receive();
         if (assigned) {
           this.owned.set(assigned.shardId, assigned.fencingNumber);
           this.call.write({ poll: assigned });
+        } else if (stalled) {
+          warn('cannot read a shard, will retry', new SluiceError('ServiceUnavailable', stalled.reason));
         } else if (lost) {
           this.owned.delete(lost.shardId);
         } else if (revoking && this.owns(revoking)) {

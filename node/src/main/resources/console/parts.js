@@ -171,6 +171,7 @@ export function tabs(views, props) {
   }));
   const open = all.find(({ id }) => id === props.tab) ?? all[0];
   return [
+    props.resource.readFailure && notice('bad', props.resource.readFailure),
     html`<nav class="tabs" aria-label="Views">
       ${all.map((tab) => html`<a href=${href([props.section, props.name, tab.id])} aria-current=${tab === open && 'page'}>${tab.title}</a>`)}
     </nav>`,

@@ -64,6 +64,7 @@ async function listAll(order, limit) {
  * @returns {{tone: 'bad' | 'warn', label: string, tab: string, text: string}}
  */
 function problem(one) {
+  if (one.readFailure) return { tone: 'bad', label: 'Unreadable data', tab: '', text: one.readFailure };
   if (one.failingSubscriptions)
     return {
       tone: 'bad',

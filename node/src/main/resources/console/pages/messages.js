@@ -68,7 +68,7 @@ export function Messages({ name: queueUrl, query: { search, mode, state, reason,
       table(
         messages,
         {
-          Body: (one) => link(here({ open: one.messageId }), clipped(one.body)),
+          Body: (one) => link(here({ open: one.messageId }), clipped(one.unreadable || one.body)),
           State: (one) => [
             badge(one.state === 'MESSAGE_STATE_VISIBLE' ? 'muted' : 'warn', STATES[one.state]),
             ' ',
@@ -167,7 +167,7 @@ function details(queueUrl, one) {
     deadLetter &&
       notice('warn', 'Dead letter from ', resourceLink('queue', deadLetter.sourceQueue), `: ${deadLetter.reason}`),
     columns(
-      card('Body', body(one.body)),
+      card(one.unreadable ? 'Unreadable' : 'Body', body(one.unreadable || one.body)),
       card(
         'Message',
         [

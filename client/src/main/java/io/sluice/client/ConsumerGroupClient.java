@@ -6,6 +6,7 @@ import io.sluice.api.v1.CreatePipeRequest;
 import io.sluice.api.v1.DeleteConsumerGroupRequest;
 import io.sluice.api.v1.DeletePipeRequest;
 import io.sluice.api.v1.DescribeConsumerGroupRequest;
+import io.sluice.api.v1.GroupShard;
 import io.sluice.api.v1.ListConsumerGroupsRequest;
 import io.sluice.api.v1.ListPipesRequest;
 import io.sluice.api.v1.ResetConsumerGroupRequest;
@@ -65,6 +66,16 @@ public final class ConsumerGroupClient {
                                 shard.getLagRecords(),
                                 Duration.ofMillis(shard.getLagMillis())))
                         .toList());
+    }
+
+    /** For each shard of the group that stands at an unreadable record, the reason. */
+    public List<String> readFailures(String stream, String group) {
+        var request =
+                DescribeConsumerGroupRequest.newBuilder().setStreamName(stream).setGroupName(group);
+        return call(ConsumerGroupServiceGrpc.getDescribeConsumerGroupMethod(), request.build()).getShardsList().stream()
+                .map(GroupShard::getFailure)
+                .filter(reason -> !reason.isEmpty())
+                .toList();
     }
 
     /** Moves the checkpoint of one shard, or of all for an empty {@code shardId}. Members go on from there. */

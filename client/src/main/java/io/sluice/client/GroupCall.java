@@ -88,6 +88,10 @@ final class GroupCall implements StreamListener<ConsumeStreamResponse> {
                 worker(response.getCheckpointed().getCheckpoint().getLease())
                         .filter(worker -> response.getCheckpointed().getFenced())
                         .ifPresent(ShardWorker::lose);
+            case STALLED ->
+                options.errors()
+                        .accept(new SluiceException.Unavailable(
+                                response.getStalled().getReason()));
             case HEARTBEAT, STEP_NOT_SET -> {}
         }
     }

@@ -237,7 +237,7 @@ final class Node {
         } catch (IOException e) {
             throw new StartException(ExitCode.CONFIG, String.valueOf(e.getMessage()), e);
         }
-        keys.measure(registry);
+        keys.measure(registry); keys.cipher().failures().start(() -> running.statusPoll().latest().values(), registry);
         readiness.note(keys::notice);
         running.tasks().every(NodeKeys.RELOAD_MILLIS, "encryption-keys", () -> {
             keys.reload();

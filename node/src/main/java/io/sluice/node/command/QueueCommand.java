@@ -26,6 +26,8 @@ public sealed interface QueueCommand extends Command {
 
     /** Visitor with one rule per command. */
     interface Rules<T, R> {
+        R reportUnreadable(ReportUnreadable command, T context);
+
         R create(Create command, T context);
 
         R configure(Configure command, T context);
@@ -441,6 +443,27 @@ public sealed interface QueueCommand extends Command {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.continueMove(this, context);
+        }
+    }
+
+    /**
+     * Tells that received messages were not handed to their receiver. On a standard queue each is unreadable, and stays
+     * in flight with this reason. On a FIFO queue the first is: its message group is parked, and all are returned without
+     * counting the receive.
+     */
+    record ReportUnreadable(ResourceId queue, List<Receipt> receipts, String reason) implements QueueCommand {
+        @Override
+        public int formatMin() {
+            return Format.UNREADABLE_MESSAGES;
+        }
+
+        public ReportUnreadable {
+            receipts = List.copyOf(receipts);
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.reportUnreadable(this, context);
         }
     }
 }

@@ -31,6 +31,8 @@ public sealed interface TopicCommand extends Command {
 
     /** Visitor with one method per command. */
     interface Rules<T, R> {
+        R failReplay(FailReplay command, T context);
+
         R create(Create command, T context);
 
         R configure(Configure command, T context);
@@ -294,6 +296,19 @@ public sealed interface TopicCommand extends Command {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.changeEntries(this, context);
+        }
+    }
+
+    /** Ends a replay at a message that cannot be read. Its subscription gets nothing until it has a new policy. */
+    record FailReplay(ResourceId topic, long subscription, long replay, String reason) implements TopicCommand {
+        @Override
+        public int formatMin() {
+            return Format.UNREADABLE_MESSAGES;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.failReplay(this, context);
         }
     }
 }

@@ -56,7 +56,10 @@ public final class Format {
     /** A request id is bound to its content, and is remembered after its reply. */
     public static final int CHECKED_REQUEST_IDS = TENTH;
 
-    /** The newest version that this release supports. */
+    /** A message that cannot be decrypted parks its message group, or fails its replay. */
+public static final int UNREADABLE_MESSAGES = TENTH;
+
+/** The newest version that this release supports. */
     public static final int NEWEST = TENTH;
 
     private Format() {}

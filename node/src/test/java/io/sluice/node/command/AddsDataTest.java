@@ -62,7 +62,7 @@ class AddsDataTest {
             "Configure",
             "ConfirmReplica",
             "Delete",
-            "DropKey",
+            "DropKey", "FailReplay", "ReportUnreadable",
             "DropResource",
             "Forget",
             "Form",

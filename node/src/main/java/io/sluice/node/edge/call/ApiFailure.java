@@ -3,7 +3,7 @@ package io.sluice.node.edge.call;
 import java.util.concurrent.CompletableFuture;
 
 /** Carries an {@link ApiError} through a future. It has no stack trace, because it is a response and not a bug. */
-public final class ApiFailure extends RuntimeException {
+public class ApiFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final transient ApiError error;

@@ -44,7 +44,9 @@ public enum ErrorShape {
     IDEMPOTENT_PARAMETER_MISMATCH("IdempotentParameterMismatch", "IdempotentParameterMismatch", true),
     /** The request was executed too long ago to repeat its response. Not an AWS error. */
     REQUEST_ID_EXPIRED("RequestIdExpired", "RequestIdExpired", true),
-    /** A part of the signature is missing. Not in AWS's model. */
+    /** A receive has found only messages that cannot be decrypted. Not an AWS error. */
+MESSAGE_UNREADABLE("MessageUnreadable", "MessageUnreadable", false),
+/** A part of the signature is missing. Not in AWS's model. */
     INCOMPLETE_SIGNATURE("IncompleteSignatureException", "IncompleteSignature", true),
     /** The signature does not match. Not in AWS's model. */
     INVALID_SIGNATURE("InvalidSignatureException", "SignatureDoesNotMatch", true),

@@ -60,7 +60,7 @@ public final class StatusMapping {
                     FILTER_POLICY_LIMIT_EXCEEDED,
                     TAG_LIMIT_EXCEEDED,
                     LIMIT_EXCEEDED,
-                    EXPIRED_ITERATOR,
+                    EXPIRED_ITERATOR, MESSAGE_UNREADABLE,
                     REQUEST_ID_EXPIRED,
                     INVALID_STATE,
                     REPLAY_LIMIT_EXCEEDED,

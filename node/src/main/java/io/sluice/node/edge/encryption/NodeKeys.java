@@ -84,7 +84,7 @@ public final class NodeKeys {
     }
 
     public void addTo(StatusResponse.Builder status) {
-        status.addAllHeldKeys(held).addAllUsedKeys(used.ids());
+        status.addAllHeldKeys(held).addAllUsedKeys(used.ids()); cipher.failures().addTo(status);
     }
 
     public void measure(MeterRegistry meters) {

@@ -6,6 +6,7 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.call.UnreadableData;
 import io.sluice.node.model.Bytes;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -33,7 +34,8 @@ public final class PayloadCipher {
     private static final int KEY_ID_END = 5;
 
     private static final byte[] NO_CONTEXT = {};
-    private volatile Map<String, DataKey> keys = Map.of();
+    private final ReadFailures failures = new ReadFailures();
+private volatile Map<String, DataKey> keys = Map.of();
     private volatile Optional<DataKey> active = Optional.empty();
 
     /** Keys are only ever added, and an active one is only ever replaced. */
@@ -57,7 +59,10 @@ public final class PayloadCipher {
                 .orElse(Integer.toUnsignedLong(Long.hashCode(checksum)));
     }
 
-    public boolean isActive() {
+    /** Where the users of this cipher report what they could not read. */
+public ReadFailures failures() { return failures; }
+
+public boolean isActive() {
         return active.isPresent();
     }
 
@@ -90,7 +95,7 @@ public final class PayloadCipher {
         }
     }
 
-    /** Returns the same bytes if they were stored in the clear. Throws {@link ApiFailure} if a frame does not open. */
+    /** Returns the same bytes if they were stored in the clear. Throws {@link UnreadableData} for a bad frame. */
     public Bytes decrypt(Bytes stored) {
         if (stored.size() == 0 || stored.buffer().get() != FRAME_TAG) {
             return stored;
@@ -122,7 +127,7 @@ public final class PayloadCipher {
         return key.cipher();
     }
 
-    private static ApiFailure unreadable(String why) {
-        return new ApiFailure(ErrorShape.SERVICE_UNAVAILABLE, "Stored data cannot be decrypted: " + why + ".");
+    private static UnreadableData unreadable(String why) {
+        return new UnreadableData( "Stored data cannot be decrypted: " + why + ".");
     }
 }

@@ -17,6 +17,7 @@ import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.resource.ServiceBinder;
 import io.sluice.node.edge.resource.ServiceEndpoint;
 import io.sluice.node.edge.resource.ServiceParts;
+import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
@@ -32,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -122,6 +124,8 @@ public final class OverviewEndpoint implements ServiceEndpoint, AutoCloseable {
                 .filter(link -> request.getKind().equals("queue"))
                 .map(ResourceLink::getName)
                 .collect(Collectors.toSet());
+        BiFunction<ResourceId, String, String> failures =
+                parts.cipher().failures().reasons();
         String search = request.getSearch().toLowerCase(Locale.ROOT);
         List<ResourceSummary> all = ordered(
                         rows.stream()
@@ -129,7 +133,10 @@ public final class OverviewEndpoint implements ServiceEndpoint, AutoCloseable {
                                         .getName()
                                         .toLowerCase(Locale.ROOT)
                                         .contains(search))
-                                .map(row -> completed(row, deadLetterQueues)),
+                                .map(row -> completed(
+                                        row,
+                                        deadLetterQueues,
+                                        failures.apply(row.resource().id(), ""))),
                         request.getOrder())
                 .toList();
         return ListResourcesResponse.newBuilder()
@@ -142,9 +149,10 @@ public final class OverviewEndpoint implements ServiceEndpoint, AutoCloseable {
                 .build();
     }
 
-    private ResourceSummary completed(Row row, Set<String> deadLetterQueues) {
+    private ResourceSummary completed(Row row, Set<String> deadLetterQueues, String readFailure) {
         RateHistory.Rates rates = history.rates(row.resource().id());
         return row.summary().toBuilder()
+                .setReadFailure(readFailure)
                 .setInPerSecond(rates.in())
                 .setOutPerSecond(rates.out())
                 .setDeadLetterQueue(deadLetterQueues.contains(row.summary().getName()))
@@ -176,6 +184,7 @@ public final class OverviewEndpoint implements ServiceEndpoint, AutoCloseable {
 
     private static boolean needsAttention(ResourceSummary one) {
         return one.getFailingSubscriptions() > 0
+                || !one.getReadFailure().isEmpty()
                 || (one.getBacklog() > 0 && (one.getDeadLetterQueue() || one.getAgeMillis() >= OLD_MILLIS));
     }
 

@@ -2,6 +2,7 @@ package io.sluice.node.edge.resource;
 
 import com.google.protobuf.UnsafeByteOperations;
 import io.sluice.node.command.codec.BytesCodec;
+import io.sluice.node.edge.call.UnreadableData;
 import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.model.Bytes;
 import io.sluice.record.v1.AttributeRecord;
@@ -54,7 +55,7 @@ public final class Payloads {
         try {
             return BytesCodec.parse(PayloadRecord.parser(), cipher.decrypt(payload));
         } catch (IOException e) {
-            throw new IllegalStateException("unreadable payload", e);
+            throw new UnreadableData("A stored message is damaged: " + e.getMessage());
         }
     }
 

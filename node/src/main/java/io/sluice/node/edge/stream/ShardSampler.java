@@ -6,10 +6,12 @@ import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.call.UnreadableData;
 import io.sluice.node.edge.stream.put.RecordBatcher;
 import io.sluice.node.edge.stream.read.StoredBatches;
 import io.sluice.node.edge.stream.shard.LocalShards;
 import io.sluice.node.edge.stream.shard.ShardIds;
+import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.stream.ShardPlacement;
@@ -106,8 +108,7 @@ record ShardSampler(LocalShards local, ResourceId stream, StreamDefinition defin
                                 instanceof StreamReply.Batches stored)
                 ? List.of()
                 : stored.batches().stream()
-                        .flatMap(batch -> StoredBatches.decode(local.cipher().decrypt(batch.records())).stream()
-                                .skip(Math.max(0, from - batch.first())))
+                        .flatMap(batch -> readable(batch).stream().skip(Math.max(0, from - batch.first())))
                         .limit(count)
                         .toList();
     }
@@ -117,5 +118,13 @@ record ShardSampler(LocalShards local, ResourceId stream, StreamDefinition defin
                 .orElseThrow(() -> new ApiFailure(
                         ErrorShape.SERVICE_UNAVAILABLE,
                         "This node cannot read " + ShardIds.of(shard.index()) + " now."));
+    }
+
+    private List<StoredRecord> readable(JournalBatch batch) {
+        try {
+            return StoredBatches.decode(local.cipher().decrypt(batch.records()));
+        } catch (UnreadableData e) {
+            return List.of();
+        }
     }
 }

@@ -30,6 +30,7 @@ final class DeliveryRound {
 
     private final Destinations destinations;
     private final long next;
+    private final Optional<Fanout.Message> stop;
     private final List<Transfer> direct = new ArrayList<>();
 
     /** By route, all messages that pass its filter. */
@@ -39,10 +40,15 @@ final class DeliveryRound {
 
     DeliveryRound(Destinations destinations, List<Fanout.Route> routes, List<JournalBatch> batches) {
         this.destinations = destinations;
-        this.next = batches.isEmpty() ? 0 : batches.get(batches.size() - 1).next();
-        List<Fanout.Message> messages = batches.stream()
+        List<Fanout.Message> opened = batches.stream()
                 .map(batch -> destinations.fanout().open(batch, destinations.replay() != 0))
                 .toList();
+        boolean ordered = !routes.isEmpty() && (destinations.fanout().isFifo() || destinations.replay() != 0);
+        List<Fanout.Message> messages = opened.stream()
+                .takeWhile(message -> !ordered || message.unreadable().isEmpty())
+                .toList();
+        this.next = messages.isEmpty() ? 0 : batches.get(messages.size() - 1).next();
+        this.stop = messages.isEmpty() ? opened.stream().findFirst() : Optional.empty();
         for (Fanout.Route route : routes) {
             List<Fanout.Message> wanted =
                     messages.stream().filter(message -> message.matches(route)).toList();
@@ -81,6 +87,11 @@ final class DeliveryRound {
         long bytes = messages.stream().mapToLong(JournalBatch::size).sum();
         long streams = routes.stream().filter(Destinations::isToStream).count();
         return COPIES * (bytes + Math.min(streams * bytes, Destinations.COPIED_BYTES_MAX));
+    }
+
+    /** The unreadable first message of a replay or of a FIFO topic. Such a round delivers nothing. */
+    Optional<Fanout.Message> stop() {
+        return stop;
     }
 
     /** The number after the last message of this round. */

@@ -25,6 +25,9 @@ public interface Fanout {
 
     Message open(JournalBatch message, boolean replayed);
 
+    /** Whether the topic promises order. */
+    boolean isFifo();
+
     /** Whether the route's messages are signed, which takes far longer than all else. */
     boolean signs(Route route);
 
@@ -52,6 +55,11 @@ public interface Fanout {
         String id();
 
         long millis();
+
+        /** Why its content cannot be read. It then passes every filter, and no subscriber can take it. */
+        default Optional<String> unreadable() {
+            return Optional.empty();
+        }
 
         /** Whether it passes the route's filter. */
         boolean matches(Route route);

@@ -17,7 +17,10 @@ import io.sluice.node.model.TabletId;
 import io.sluice.node.model.topic.AttemptReport;
 import io.sluice.node.model.topic.DeliveryAttempt;
 import io.sluice.node.model.topic.Replay;
+import io.sluice.node.model.topic.SubscriptionVersion;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -26,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +37,7 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -198,14 +203,29 @@ public final class TopicDelivery {
             Fanout compiled, Predicate<Fanout.Route> included, List<JournalBatch> messages, LongConsumer reached) {
         DeliveryRound round = DeliveryRound.live(
                 new Destinations(parts.router(), parts.tablet(), topic, compiled, 0, lagging), included, messages);
+        if (round.stop().isPresent() && isAwaited(compiled, round.stop().get())) {
+            throw ProposeFailure.unknown(round.stop().get().unreadable().orElseThrow());
+        }
         // Earlier rounds are trimmed meanwhile. That may take longer than a round, because it waits behind publishes.
         CompletableFuture<?> room = advancing.size() < ADVANCING_MAX ? CompletableFuture.allOf() : advancing.remove();
         return round.run(parts.meters()).thenCombine(room, (refused, advanced) -> {
             report(refused);
-            reached.accept(round.next());
+            reached.accept(round.stop().map(unwanted -> unwanted.number() + 1).orElse(round.next()));
             trim();
             return true;
         });
+    }
+
+    /** Whether a subscription that the message was published for still exists. */
+    private static boolean isAwaited(Fanout compiled, Fanout.Message message) {
+        List<SubscriptionVersion> versions =
+                compiled.routes().stream().map(Fanout.Route::subscription).toList();
+        Set<Long> current = versions.stream()
+                .filter(version -> version.until() == Long.MAX_VALUE)
+                .map(SubscriptionVersion::id)
+                .collect(Collectors.toSet());
+        return versions.stream()
+                .anyMatch(version -> version.appliesTo(message.number()) && current.contains(version.id()));
     }
 
     private void trim() {
@@ -236,6 +256,18 @@ public final class TopicDelivery {
                 new Destinations(parts.router(), parts.tablet(), topic, compiled, replay.id(), lagging),
                 route,
                 messages);
+        if (round.stop().isPresent()) {
+            Fanout.Message unreadable = round.stop().get();
+            String reason = "Message " + unreadable.id() + " of " + Instant.ofEpochMilli(unreadable.millis()) + ": "
+                    + unreadable.unreadable().orElseThrow();
+            // Live rounds must not use the routes from before, so this waits for the change.
+            return execute(new TopicCommand.FailReplay(
+                            topic,
+                            replay.subscription(),
+                            replay.id(),
+                            reason + ". Nothing is delivered until the ReplayPolicy is set again or cleared"))
+                    .thenApply(failed -> true);
+        }
         return round.run(parts.meters())
                 .thenAccept(this::report)
                 .thenCompose(reported -> execute(

@@ -165,6 +165,20 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
     }
 
     @Override
+    public Reply reportUnreadable(QueueCommand.ReportUnreadable command, ApplyContext context) {
+        return QueueRuleRunner.run(
+                command, context, fifo -> FifoRules.parkAt(command.receipts(), fifo), (ledger, held) -> {
+                    for (Receipt receipt : command.receipts()) {
+                        held.find(receipt.sequence())
+                                .filter(row -> held.leases(receipt))
+                                .ifPresent(
+                                        row -> held.extend(receipt.sequence(), row, row.dueMillis(), command.reason()));
+                    }
+                    return Reply.Done.DONE;
+                });
+    }
+
+    @Override
     public Reply purge(QueueCommand.Purge command, ApplyContext context) {
         return QueueRemoval.purge(command, context);
     }

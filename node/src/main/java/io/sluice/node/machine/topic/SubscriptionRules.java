@@ -7,6 +7,7 @@ import io.sluice.node.command.TopicReply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.part.NamedValues;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.topic.DeliveryKind;
 import io.sluice.node.model.topic.Subscriber;
@@ -18,6 +19,8 @@ import io.sluice.node.state.Tx;
 import io.sluice.node.state.topic.TopicIndexRow;
 import io.sluice.node.state.topic.TopicTables;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -48,8 +51,8 @@ final class SubscriptionRules {
                 tx.get(TopicTables.ENDPOINTS, endpoint).flatMap(row -> topic.subscription(tx, row.number()));
         if (existing.isPresent()) {
             return NamedValues.agree(
-                            WrittenPolicies.withoutTexts(command.attributes()),
-                            WrittenPolicies.withoutTexts(existing.get().attributes()))
+                            WrittenPolicies.withoutTexts(stored(command.attributes())),
+                            WrittenPolicies.withoutTexts(stored(existing.get().attributes())))
                     ? subscribed(existing.get(), !existing.get().isConfirmed())
                     : new Reply.Rejected(RejectionCode.ATTRIBUTES_DIFFER, "Subscription");
         }
@@ -59,7 +62,7 @@ final class SubscriptionRules {
         SubscriptionVersion made = new SubscriptionVersion(
                 topic.state().revision(),
                 command.subscriber(),
-                NamedValues.withoutEmpty(command.attributes()),
+                NamedValues.withoutEmpty(stored(command.attributes())),
                 NEVER,
                 NEVER);
         return tooManyFilters(filters(made)).or(() -> replays.restart(made)).orElseGet(() -> {
@@ -71,7 +74,12 @@ final class SubscriptionRules {
 
     Reply configure(TopicCommand.ConfigureSubscription command) {
         return with(command.subscription(), before -> {
-            SubscriptionVersion after = before.with(command.name(), command.value());
+            SubscriptionVersion after = before.with(command.name(), stored(command.name(), command.value()))
+                    .with(
+                            SubscriptionVersion.REPLAY_ERROR,
+                            command.name().equals(SubscriptionVersion.REPLAY_POLICY)
+                                    ? ""
+                                    : before.attribute(SubscriptionVersion.REPLAY_ERROR));
             return tooManyFilters(filters(after) - filters(before))
                     .or(() -> command.name().equals(SubscriptionVersion.REPLAY_POLICY)
                             ? replays.restart(after)
@@ -129,6 +137,21 @@ final class SubscriptionRules {
             if (version.from() == NEVER && isLive(version)) {
                 revise(version, version);
             }
+            return Reply.Done.DONE;
+        });
+    }
+
+    Reply failReplay(TopicCommand.FailReplay command) {
+        return with(command.subscription(), version -> {
+            tx.get(TopicTables.REPLAYS, topic.key(version.id()))
+                    .filter(replay -> replay.id() == command.replay())
+                    .ifPresent(replay -> {
+                        tx.delete(TopicTables.REPLAYS, topic.key(version.id()));
+                        // Live messages that wait behind the replay must not overtake the one that failed.
+                        revise(
+                                version.applying(NEVER, NEVER),
+                                version.with(SubscriptionVersion.REPLAY_ERROR, command.reason()));
+                    });
             return Reply.Done.DONE;
         });
     }
@@ -194,7 +217,10 @@ final class SubscriptionRules {
     }
 
     private boolean isLive(SubscriptionVersion version) {
-        return version.isConfirmed() && version.replayUntilMillis() == NEVER && !replays.isCatchingUp(version.id());
+        return version.isConfirmed()
+                && version.replayUntilMillis() == NEVER
+                && !replays.isCatchingUp(version.id())
+                && version.attribute(SubscriptionVersion.REPLAY_ERROR).isEmpty();
     }
 
     private Reply with(long id, Function<SubscriptionVersion, Reply> rule) {
@@ -221,5 +247,19 @@ final class SubscriptionRules {
 
     private static int unconfirmed(SubscriptionVersion version) {
         return version.isConfirmed() ? 0 : 1;
+    }
+
+    /** As on AWS, a filter is kept and compared without blanks. */
+    private String stored(String name, String value) {
+        return name.equals(SubscriptionVersion.FILTER_POLICY)
+                        && context.moment().format() >= Format.VALUES_AS_ON_AWS
+                ? WrittenPolicies.compact(value)
+                : value;
+    }
+
+    private SortedMap<String, String> stored(SortedMap<String, String> attributes) {
+        SortedMap<String, String> stored = new TreeMap<>(attributes);
+        stored.replaceAll(this::stored);
+        return stored;
     }
 }

@@ -149,6 +149,12 @@ public final class TopicMachine implements KindRules, TopicCommand.Rules<ApplyCo
     }
 
     @Override
+    public Reply failReplay(TopicCommand.FailReplay command, ApplyContext context) {
+        return StoredTopic.with(
+                context.tx(), command.topic(), topic -> new SubscriptionRules(topic, context).failReplay(command));
+    }
+
+    @Override
     public Reply sendDirect(TopicCommand.SendDirect command, ApplyContext context) {
         return StoredTopic.with(
                 context.tx(), command.topic(), topic -> new OutboundRules(topic, context).sendDirect(command));

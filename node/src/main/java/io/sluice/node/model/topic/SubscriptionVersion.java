@@ -28,6 +28,9 @@ public record SubscriptionVersion(
     /** Set by the rules, to false, if a link may end the subscription. */
     public static final String AUTHENTICATED = "ConfirmationWasAuthenticated";
 
+    /** Set by the rules if the replay has failed: why. */
+    public static final String REPLAY_ERROR = "ReplayError";
+
     public SubscriptionVersion {
         attributes = new TreeMap<>(attributes);
     }

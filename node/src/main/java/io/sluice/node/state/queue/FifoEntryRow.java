@@ -145,4 +145,18 @@ public record FifoEntryRow(
     public ReceiveFailure failedAt(long nowMillis, String reason) {
         return new ReceiveFailure(leases, lastReceivedMillis, nowMillis, history.holder(), reason);
     }
+
+    public FifoEntryRow withOneReceiveLess() {
+        return new FifoEntryRow(
+                state,
+                group,
+                sentMillis,
+                leases - 1,
+                firstReceivedMillis,
+                lastReceivedMillis,
+                dueMillis,
+                next,
+                previous,
+                history);
+    }
 }

@@ -381,4 +381,9 @@ public final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
     void arriveFrom(MessageOrigin other) {
         origin = Optional.of(other);
     }
+
+    @Override
+    public Reply reportUnreadable(QueueCommand.ReportUnreadable command, Object context) {
+        return Reply.Done.DONE;
+    }
 }

@@ -82,7 +82,7 @@ final class BrowsedView {
                 message.groupId(),
                 Integer.toString(message.priority()),
                 Long.toString(message.bodyBytes()),
-                oneLine(message.body()));
+                oneLine(message));
     }
 
     /** Returns the table cells of a dead letter. */
@@ -95,7 +95,7 @@ final class BrowsedView {
                         .substring(message.deadLetterSourceArn().lastIndexOf(':') + 1),
                 story == null ? "" : story.died().toString(),
                 Long.toString(message.receives()),
-                oneLine(message.body()));
+                oneLine(message));
     }
 
     /** Formats a duration in the largest unit that gives at least two. */
@@ -107,7 +107,8 @@ final class BrowsedView {
         return seconds < 7200 ? seconds / 60 + "m" : seconds < 172_800 ? seconds / 3600 + "h" : seconds / 86_400 + "d";
     }
 
-    private static String oneLine(String body) {
+    private static String oneLine(BrowsedMessage message) {
+        String body = message.bodyBytes() == 0 && message.md5OfBody().isEmpty() ? "(unreadable)" : message.body();
         String line = body.replaceAll("\\p{Cntrl}+", " ");
         return line.codePointCount(0, line.length()) <= BODY_CHARS
                 ? line

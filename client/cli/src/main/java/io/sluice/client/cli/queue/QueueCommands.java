@@ -151,6 +151,7 @@ public final class QueueCommands implements TagCommands.Tagged, Runnable {
             return cluster.run((client, out) -> {
                 Map<String, String> attributes =
                         new TreeMap<>(client.queues().attributes(queue.nameOrUrl(), List.of("All")));
+                cluster.warnIfUnreadable(client, "queue", queue.name());
                 out.print(
                         () -> Fields.of("name", queue.name(), "attributes", attributes),
                         () -> Output.table(

@@ -90,6 +90,9 @@ final class ConsumerGroupCommands implements Runnable {
                 List<Map<String, Object>> shards = info.shards().stream()
                         .map(ConsumerGroupCommands::fields)
                         .toList();
+                client.consumerGroups()
+                        .readFailures(named.stream, named.group)
+                        .forEach(reason -> cluster.err().println("warning: " + reason));
                 out.print(
                         () -> Fields.of("members", info.members(), "shards", shards),
                         () -> "members: " + (info.members().isEmpty() ? "none" : String.join(" ", info.members()))

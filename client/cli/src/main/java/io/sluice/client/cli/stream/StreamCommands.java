@@ -117,6 +117,7 @@ public final class StreamCommands implements TagCommands.Tagged, Runnable {
                 fields.put("rate_limits", info.rateLimits());
                 fields.put("permanent_iterators", info.permanentIterators());
                 fields.put("created", info.created().toString());
+                cluster.warnIfUnreadable(client, "stream", stream);
                 out.print(() -> fields, () -> Output.pairs("SETTING", fields));
             });
         }

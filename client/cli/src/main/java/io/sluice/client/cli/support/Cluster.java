@@ -1,6 +1,7 @@
 package io.sluice.client.cli.support;
 
 import io.sluice.client.SluiceClient;
+import io.sluice.client.SluiceException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -70,4 +71,10 @@ public final class Cluster {
     private GlobalOptions global() {
         return GlobalOptions.of(command);
     }
+
+/** Warns if readers of a resource, given by its name, URL or ARN, have lately met data that they cannot read. */
+public void warnIfUnreadable(SluiceClient client, String kind, String resource) {
+try { client.overview().readFailure(kind, resource.replaceFirst(".*[:/]", "")).ifPresent(reason -> err().println("warning: " + reason)); } catch (SluiceException expected) {
+// Earlier releases have no overview, and the description is complete without it.
+} }
 }

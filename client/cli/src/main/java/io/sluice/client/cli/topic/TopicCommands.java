@@ -113,6 +113,7 @@ public final class TopicCommands implements TagCommands.Tagged, Runnable {
             return cluster.run((client, out) -> {
                 TopicInfo info = client.topics().describe(topic);
                 Map<String, String> attributes = new TreeMap<>(info.attributes());
+                cluster.warnIfUnreadable(client, "topic", topic);
                 out.print(
                         () -> Fields.of("attributes", attributes, "undelivered", info.undelivered()),
                         () -> Output.pairs("ATTRIBUTE", attributes) + "\n" + info.undelivered() + " undelivered");

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.sluice.api.v1.BrowsedAttribute;
 import io.sluice.api.v1.BrowsedMessage;
 import io.sluice.api.v1.MessageState;
+import io.sluice.node.edge.call.UnreadableData;
 import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.queue.message.DeadLetterDetails;
 import io.sluice.node.edge.queue.routing.QueueAddresses;
@@ -34,7 +35,19 @@ final class BrowsedMessages {
 
     /** Converts a message and truncates its body to this many bytes. */
     BrowsedMessage show(LocatedResource queue, BrowseEntry one, int bodyBytesMax) {
-        PayloadRecord payload = Payloads.open(one.payload(), cipher);
+        try {
+            return show(queue, one, Payloads.open(one.payload(), cipher), bodyBytesMax)
+                    .build();
+        } catch (UnreadableData e) {
+            cipher.failures().add(queue.id(), queue.name().name(), "Message " + id(queue, one) + ": " + e.reason());
+            return show(queue, one, PayloadRecord.getDefaultInstance(), 0)
+                    .setUnreadable(e.reason())
+                    .build();
+        }
+    }
+
+    private BrowsedMessage.Builder show(
+            LocatedResource queue, BrowseEntry one, PayloadRecord payload, int bodyBytesMax) {
         BrowsedMessage.Builder message = BrowsedMessage.newBuilder()
                 .setMessageId(id(queue, one))
                 .setState(state(one.state()))
@@ -65,7 +78,7 @@ final class BrowsedMessages {
                 .map(origin ->
                         new ResourceName(queue.name().kind(), queue.name().account(), origin.sourceName()))
                 .ifPresent(source -> message.setDeadLetterSourceArn(addresses.arn(source)));
-        return message.build();
+        return message;
     }
 
     /** The message id. A dead letter keeps the id that it got in its first queue. */

@@ -17,6 +17,7 @@ final class ConsumeNotices {
     private final UnsettledMessages held;
     private ThrottleReason reason = ThrottleReason.NOTHING;
     private ConsumeWithheld told = ConsumeWithheld.getDefaultInstance();
+    private String unreadable = "";
     private boolean pausing;
 
     ConsumeNotices(ConsumeServices shared, ConsumeStream stream, UnsettledMessages held) {
@@ -31,12 +32,22 @@ final class ConsumeNotices {
         tell();
     }
 
+    /** The next notice has this text in place of the throttle reason. */
+    void noteUnreadable(String text) {
+        unreadable = text;
+        tell();
+    }
+
     private void tell() {
         ConsumeWithheld now = ConsumeWithheld.newBuilder()
-                .setReason(reason.text())
+                .setReason(unreadable.isEmpty() ? reason.text() : unreadable)
                 .setForgotten(held.forgotten())
                 .build();
-        if (pausing || stream.isOver() || now.equals(told)) {
+        if (pausing || stream.isOver()) {
+            return;
+        }
+        unreadable = "";
+        if (now.equals(told)) {
             return;
         }
         told = now;

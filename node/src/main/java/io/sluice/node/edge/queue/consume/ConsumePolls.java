@@ -12,6 +12,7 @@ import io.sluice.node.edge.call.CallMemory;
 import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.queue.message.MessageView;
 import io.sluice.node.edge.queue.message.OmittedPayloads;
+import io.sluice.node.edge.queue.message.ReadableMessages;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.Limits;
@@ -220,13 +221,18 @@ final class ConsumePolls {
     private void push(QueueReply.Received received) {
         omitted = received.omitted();
         omittedBytes = received.nextReadBytes();
-        if (received.messages().isEmpty()) {
+        ReadableMessages messages = view.show(queue, received.messages(), omitted);
+        if (!messages.withheld().isEmpty()) {
+            withhold(messages);
+        }
+        if (messages.shown().isEmpty()) {
             return;
         }
         ConsumeMessages.Builder batch = ConsumeMessages.newBuilder();
         long batchBytes = 0;
         long allBytes = 0;
-        for (QueueReply.ReceivedOne one : received.messages()) {
+        for (ReadableMessages.Shown shown : messages.shown()) {
+            QueueReply.ReceivedOne one = shown.stored();
             int bytes = one.payload().size();
             // A client may settle a response in one request, which takes at most BATCH_ENTRIES_MAX receipts.
             if (batch.getMessagesCount() == Limits.BATCH_ENTRIES_MAX
@@ -235,7 +241,7 @@ final class ConsumePolls {
                 batch = ConsumeMessages.newBuilder();
                 batchBytes = 0;
             }
-            batch.addMessages(view.show(queue, one));
+            batch.addMessages(shown.message());
             if (held.isSession()) {
                 batch.addFencingNumbers(one.lease());
             }
@@ -245,6 +251,18 @@ final class ConsumePolls {
         memory.countAnyway(allBytes);
         send(batch);
         messagesMax = nextPollSize(received.messages().size(), allBytes);
+    }
+
+    private void withhold(ReadableMessages messages) {
+        QueueCommand.ReportUnreadable report = messages.report(queue);
+        held.settle(report.receipts());
+        credit += report.receipts().size();
+        if (queue.isFifo()) {
+            omitted = List.of();
+        }
+        var unused = shared.send(queue, report, OptionalLong.empty());
+        notices.noteUnreadable(messages.notice());
+        pause(); // with a visibility timeout of 0 they come back at once
     }
 
     /** Polls grow only while they find much, so that a burst at a quiet queue is shared among its consumers. */

@@ -10,6 +10,7 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.CallIds;
+import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.queue.ThrottleReason;
@@ -72,7 +73,8 @@ public final class ReceiveOperations {
         return payloads.admit(call, queue, request.hasMaxNumberOfMessages() ? request.getMaxNumberOfMessages() : 1)
                 .thenCompose(messagesMax -> lease(call, queue, id, request, messagesMax))
                 .thenCompose(received -> payloads.read(call, queue, received)
-                        .thenApply(messages -> show(queue, view, messages, received.reason())));
+                        .thenCompose(messages ->
+                                respond(call, queue, id, view.show(queue, messages, List.of()), received.reason())));
     }
 
     private CompletableFuture<QueueReply.Received> lease(
@@ -102,13 +104,20 @@ public final class ReceiveOperations {
         return request.getWaitTimeSeconds() > 0 ? WaitMode.LONG : WaitMode.SHORT;
     }
 
-    private static ReceiveMessageResponse show(
-            LocatedResource queue, MessageView view, List<QueueReply.ReceivedOne> messages, ThrottleReason reason) {
+    private CompletableFuture<ReceiveMessageResponse> respond(
+            ApiCall call, LocatedResource queue, CallId id, ReadableMessages messages, ThrottleReason reason) {
         ReceiveMessageResponse.Builder response =
                 ReceiveMessageResponse.newBuilder().setWithheld(reason.text());
-        for (QueueReply.ReceivedOne one : messages) {
-            response.addMessages(view.show(queue, one));
+        messages.shown().forEach(one -> response.addMessages(one.message()));
+        if (messages.withheld().isEmpty()) {
+            return CompletableFuture.completedFuture(response.build());
         }
-        return response.build();
+        // If the report fails, the withheld messages come back after their visibility timeout.
+        return routing.execute(call, queue, id.step(1), messages.report(queue)).handle((reported, thrown) -> {
+            if (messages.shown().isEmpty() && !call.isGrpc()) {
+                throw new ApiFailure(ErrorShape.MESSAGE_UNREADABLE, messages.reason());
+            }
+            return response.setWithheld(messages.notice()).build();
+        });
     }
 }

@@ -24,6 +24,7 @@ import io.sluice.node.edge.stream.shard.ShardMap;
 import io.sluice.node.edge.stream.shard.ShardMaps;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.stream.ConsumerGroup;
 import io.sluice.node.model.stream.GroupMember;
 import io.sluice.node.model.stream.Pipe;
@@ -49,6 +50,8 @@ record GroupOperations(GroupServices services) {
 
     CompletableFuture<DescribeConsumerGroupResponse> describe(ApiCall call, DescribeConsumerGroupRequest request) {
         GroupServices.checked("groupName", request.getGroupName().replaceFirst("^" + Pipe.GROUP_PREFIX, ""));
+        BiFunction<ResourceId, String, String> failures =
+                services.local().cipher().failures().reasons();
         return withGroup(
                 call,
                 request.getStreamName(),
@@ -58,7 +61,7 @@ record GroupOperations(GroupServices services) {
                                         .filter(lease -> map.has(lease.shard()))
                                         .toList(),
                                 lease -> lag(call, map, lease.shard(), lease.next())
-                                        .thenApply(lag -> shown(map, found.group(), lease, lag)))
+                                        .thenApply(lag -> shown(map, found.group(), lease, lag, failures)))
                         .thenApply(shards -> DescribeConsumerGroupResponse.newBuilder()
                                 .addAllMemberNames(found.group().members().stream()
                                         .map(GroupMember::name)
@@ -185,8 +188,15 @@ record GroupOperations(GroupServices services) {
                         StreamReply.Lag.class, reply, map.stream().name()));
     }
 
-    private static GroupShard shown(ShardMap map, ConsumerGroup group, ShardLease lease, StreamReply.Lag lag) {
+    private static GroupShard shown(
+            ShardMap map,
+            ConsumerGroup group,
+            ShardLease lease,
+            StreamReply.Lag lag,
+            BiFunction<ResourceId, String, String> failures) {
         return GroupShard.newBuilder()
+                .setFailure(failures.apply(
+                        map.stream().id(), ShardPolls.readerName(group.name(), OwnedShard.leaseOf(lease))))
                 .setShardId(ShardIds.of(lease.shard()))
                 .setState(lease.state().name())
                 .setOwner(group.member(lease.owner()).map(GroupMember::name).orElse(""))

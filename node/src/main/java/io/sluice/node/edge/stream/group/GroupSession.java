@@ -68,7 +68,7 @@ final class GroupSession {
         this.join = join;
         this.peer = peer;
         this.serial = serial;
-        this.polls = new ShardPolls(services, stream, peer, serial);
+        this.polls = new ShardPolls(services, stream, join.group(), peer, serial);
     }
 
     static ApiError unavailable(String why) {

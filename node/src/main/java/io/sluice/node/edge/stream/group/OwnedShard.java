@@ -24,6 +24,7 @@ final class OwnedShard {
     private boolean polled;
     private boolean endSent;
     private boolean released;
+    private OptionalLong stallToldNanos = OptionalLong.empty();
     private OptionalLong revokedMillis = OptionalLong.empty();
     private CompletableFuture<Reply> checkpoints = CompletableFuture.completedFuture(Reply.Done.DONE);
 
@@ -68,6 +69,22 @@ final class OwnedShard {
                             .number()
                     + 1;
         }
+    }
+
+    /** Notes that the next record cannot be read. Returns whether it is time to tell the member. */
+    boolean stall(long nowNanos, long intervalNanos) {
+        boolean due = stallToldNanos.isEmpty() || nowNanos - stallToldNanos.getAsLong() > intervalNanos;
+        if (due) {
+            stallToldNanos = OptionalLong.of(nowNanos);
+        }
+        return due;
+    }
+
+    /** Returns whether it was stalled. */
+    boolean endStall() {
+        boolean stalled = stallToldNanos.isPresent();
+        stallToldNanos = OptionalLong.empty();
+        return stalled;
     }
 
     void revoke(long nowMillis) {

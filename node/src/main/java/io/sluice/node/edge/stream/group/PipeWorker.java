@@ -116,6 +116,14 @@ final class PipeWorker implements SessionPeer {
                         .setRelease(true));
             case CHECKPOINTED ->
                 session.join().poll(response.getCheckpointed().getCheckpoint().getLease());
+            case STALLED -> {
+                services.meters().pipeFailures().increment();
+                LOG.warn(
+                        "a pipe cannot read, will retry stream={} pipe={} reason={}",
+                        stream.name(),
+                        pipe.name(),
+                        response.getStalled().getReason());
+            }
             case LOST, HEARTBEAT, STEP_NOT_SET -> {}
         }
     }

@@ -2,10 +2,14 @@ package io.sluice.node.edge.stream.group;
 
 import io.sluice.api.v1.ConsumeStreamResponse;
 import io.sluice.api.v1.GetRecordsResponse;
+import io.sluice.api.v1.Lease;
 import io.sluice.api.v1.ShardRecords;
+import io.sluice.api.v1.ShardStalled;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.Failures;
+import io.sluice.node.edge.call.UnreadableData;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.stream.ShardPosition;
 import java.util.ArrayList;
@@ -29,7 +33,10 @@ final class ShardPolls {
 
     private static final long RETRY_MILLIS = 500;
 
+    private static final long NOTICE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
     private final GroupServices services;
+    private final String group;
     private final LocatedResource stream;
     private final SessionPeer peer;
     private final Executor serial;
@@ -40,7 +47,8 @@ final class ShardPolls {
 
     private int reading;
 
-    ShardPolls(GroupServices services, LocatedResource stream, SessionPeer peer, Executor serial) {
+    ShardPolls(GroupServices services, LocatedResource stream, String group, SessionPeer peer, Executor serial) {
+        this.group = group;
         this.services = services;
         this.stream = stream;
         this.peer = peer;
@@ -87,6 +95,7 @@ final class ShardPolls {
                                 call.end();
                             }
                             if (thrown != null) {
+                                reportIfUnreadable(shard, thrown);
                                 // A stream that is gone ends the session by its group.
                                 addAfter(change.completeOnTimeout(null, RETRY_MILLIS, TimeUnit.MILLISECONDS), shard);
                             } else if (!shard.takesRecords() || send(shard, read)) {
@@ -98,6 +107,27 @@ final class ShardPolls {
                             resume();
                         },
                         serial);
+    }
+
+    /** Has the fencing number, so that a failure no longer applies after a reset. */
+    static String readerName(String group, Lease lease) {
+        return group + " " + lease.getShardId() + " " + lease.getFencingNumber();
+    }
+
+    private void reportIfUnreadable(OwnedShard shard, Throwable thrown) {
+        if (Failures.cause(thrown) instanceof UnreadableData unreadable && shard.takesRecords()) {
+            services.local()
+                    .cipher()
+                    .failures()
+                    .put(stream.id(), readerName(group, shard.lease()), unreadable.reason());
+            if (shard.stall(System.nanoTime(), NOTICE_NANOS)) {
+                peer.send(ConsumeStreamResponse.newBuilder()
+                        .setStalled(ShardStalled.newBuilder()
+                                .setLease(shard.lease())
+                                .setReason(unreadable.reason()))
+                        .build());
+            }
+        }
     }
 
     /** If the watch fails, the shard is read again when it has been idle for long enough. */
@@ -118,6 +148,9 @@ final class ShardPolls {
     }
 
     private boolean send(OwnedShard shard, Optional<GetRecordsResponse> read) {
+        if (shard.endStall()) {
+            services.local().cipher().failures().remove(stream.id(), readerName(group, shard.lease()));
+        }
         GetRecordsResponse page = read.orElse(GetRecordsResponse.getDefaultInstance());
         boolean end = page.getNextShardIterator().isEmpty();
         if (page.getRecordsCount() == 0 && !end) {

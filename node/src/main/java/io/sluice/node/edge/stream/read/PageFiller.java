@@ -6,6 +6,8 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.Failures;
+import io.sluice.node.edge.call.UnreadableData;
 import io.sluice.node.edge.stream.shard.BacklogPacer;
 import io.sluice.node.edge.stream.shard.LocalShards;
 import io.sluice.node.edge.stream.shard.ShardMap;
@@ -13,13 +15,17 @@ import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamRouting;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.ShardPosition;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
@@ -28,6 +34,10 @@ import java.util.function.Predicate;
  * not be read.
  */
 final class PageFiller {
+    /** A response that has records waits no longer than this for further objects of the tier. */
+    private static final long TIER_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final long beganNanos = System.nanoTime();
     private final StreamRouting routing;
     private final LocalShards local;
     private final ResponseBuffers buffers;
@@ -56,8 +66,13 @@ final class PageFiller {
         this.pages = pages;
     }
 
-    /** The pages that have been read, at least one. */
+    /** The pages that have been read, at least one. Throws if a record cannot be read and there is nothing else. */
     List<RecordPage> reached() {
+        Optional<String> failure =
+                pages.stream().flatMap(page -> page.failure().stream()).findFirst();
+        if (count == 0 && failure.isPresent() && pages.stream().noneMatch(RecordPage::hasEnded)) {
+            throw new UnreadableData(failure.get());
+        }
         return pages.subList(0, reached);
     }
 
@@ -110,7 +125,9 @@ final class PageFiller {
     }
 
     private boolean hasNews() {
-        return count > 0 || pages.stream().anyMatch(RecordPage::hasEnded);
+        return count > 0
+                || pages.stream().anyMatch(RecordPage::hasEnded)
+                || pages.stream().allMatch(page -> page.failure().isPresent());
     }
 
     private CompletableFuture<Void> fillFrom(int first, Predicate<RecordPage> needsLeader) {
@@ -133,7 +150,7 @@ final class PageFiller {
             if (reply instanceof StreamReply.Tiered tiered) {
                 return readTiered(page, tiered, needsLeader);
             }
-            if (!page.hasEnded() && needsLeader.test(page)) {
+            if (!page.hasEnded() && page.failure().isEmpty() && needsLeader.test(page)) {
                 return readAtLeader(page).thenCompose(done -> fillFrom(reached, needsLeader));
             }
         }
@@ -146,25 +163,41 @@ final class PageFiller {
 
     private CompletableFuture<Void> readTiered(
             RecordPage page, StreamReply.Tiered tiered, Predicate<RecordPage> needsLeader) {
-        return batchesOf(page, tiered).thenCompose(batches -> {
-            boolean more = add(page, batches);
+        return addFrom(page, tiered).thenCompose(more -> {
             return more && local.pacer().holds(page.ageMillis())
                     ? local.pacer().turn(bytes, heldMillisMax(page))
                     : fillFrom(more ? reached - 1 : reached, needsLeader);
         });
     }
 
-    private CompletableFuture<StreamReply.Batches> batchesOf(RecordPage page, Reply reply) {
-        return reply instanceof StreamReply.Tiered tiered
-                ? local.tier().read(tiered, page.nextRead().from(), call.deadlineNanos())
-                : CompletableFuture.completedFuture(StreamErrors.expect(
-                        StreamReply.Batches.class, reply, map.stream().name()));
+    /** Completes with whether the same replica has more that fits. */
+    private CompletableFuture<Boolean> addFrom(RecordPage page, Reply reply) {
+        if (!(reply instanceof StreamReply.Tiered tiered)) {
+            return CompletableFuture.completedFuture(add(
+                    page,
+                    StreamErrors.expect(
+                            StreamReply.Batches.class, reply, map.stream().name())));
+        }
+        long deadlineNanos = count == 0 ? call.deadlineNanos() : beganNanos + TIER_NANOS;
+        return local.tier()
+                .read(tiered, page.nextRead().from(), deadlineNanos)
+                .handle((batches, thrown) -> thrown == null ? add(page, batches) : endBefore(page, tiered, thrown));
+    }
+
+    private boolean endBefore(RecordPage page, StreamReply.Tiered tiered, Throwable thrown) {
+        page.endBefore(tiered);
+        if (Failures.cause(thrown) instanceof ProposeFailure failure && failure.kind() == ProposeFailure.Kind.UNKNOWN) {
+            page.fail(String.valueOf(failure.getMessage()));
+        } else if (count == 0) {
+            throw new CompletionException(Failures.cause(thrown));
+        }
+        return false;
     }
 
     private CompletableFuture<Void> readAtLeader(RecordPage page) {
         return routing.query(call, tablet(page), page.nextRead())
-                .thenCompose(reply -> batchesOf(page, reply))
-                .thenCompose(batches -> add(page, batches) ? readOnAtLeader(page) : done());
+                .thenCompose(reply -> addFrom(page, reply))
+                .thenCompose(more -> more ? readOnAtLeader(page) : done());
     }
 
     private CompletableFuture<Void> readOnAtLeader(RecordPage page) {

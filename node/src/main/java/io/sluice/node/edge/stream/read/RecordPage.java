@@ -8,12 +8,15 @@ import io.sluice.api.v1.ShardRecord;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.command.codec.BytesCodec;
+import io.sluice.node.edge.call.UnreadableData;
 import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
+import io.sluice.node.edge.stream.shard.ShardIds;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.record.v1.StoredRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongFunction;
 
 /** Collects the records of one response from several reads. */
@@ -33,6 +36,7 @@ public final class RecordPage {
     private boolean full;
     private boolean ended;
     private boolean ahead = true;
+private Optional<String> failure = Optional.empty();
 
     public RecordPage(ShardIterator start, int limit, String encryption, PayloadCipher cipher) {
         this(start, limit, encryption, false, cipher);
@@ -72,8 +76,10 @@ public final class RecordPage {
             if (full) {
                 break;
             }
-            JournalBatch batch =
-                    StoredBatches.slice(stored, Math.max(next, stored.first()), room - count, bytesMax - bytes, cipher);
+            JournalBatch batch;
+try { batch = StoredBatches.slice(stored, Math.max(next, stored.first()), room - count, bytesMax - bytes, cipher); } catch (UnreadableData e) {
+fail("Records up to " + new SequenceNumber(start.id(), start.shard(), stored.next() - 1).text() + ": " + e.reason());
+break; }
             batches.add(batch);
             next = batch.next();
             count += batch.count();
@@ -85,8 +91,19 @@ public final class RecordPage {
         unread = read.batches().isEmpty() ? 0 : read.next() - next;
         ended = read.closed() && unread == 0;
         ahead = next > read.next();
-        return unread > 0 && !full;
-    }
+        return unread > 0 && !full && failure.isEmpty(); }
+
+/** Ends the page before records that the tier has not sent. */
+void endBefore(StreamReply.Tiered rest) { unread = rest.next() - next; ageMillis = Math.max(1, rest.nowMillis() - rest.blocks().get(0).firstMillis()); }
+
+/** Ends the page before a record that cannot be read. */
+void fail(String reason) {
+failure = Optional.of(ShardIds.of(start.shard()) + ": " + reason);
+
+ageMillis = Math.max(1, ageMillis);
+cipher.failures().add(start.id(), start.stream().name(), failure.get()); }
+
+Optional<String> failure() { return failure; }
 
     boolean isEmpty() {
         return count == 0;

@@ -3,6 +3,7 @@ package io.sluice.node.edge.stream.read;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.sluice.node.command.codec.BytesCodec;
+import io.sluice.node.edge.call.UnreadableData;
 import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.JournalBatch;
@@ -19,7 +20,7 @@ public final class StoredBatches {
         try {
             return BytesCodec.parse(StoredRecords.parser(), decrypted).getRecordsList();
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("unreadable records", e);
+            throw new UnreadableData("Stored records are damaged: " + e.getMessage());
         }
     }
 
@@ -47,7 +48,7 @@ public final class StoredBatches {
             return new JournalBatch(
                     from, count, batch.millis(), batch.records().slice(start, records.getTotalBytesRead()));
         } catch (IOException e) {
-            throw new IllegalStateException("unreadable records", e);
+            throw new UnreadableData("Stored records are damaged: " + e.getMessage());
         }
     }
 }

@@ -8,6 +8,7 @@ import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
+import io.sluice.node.edge.call.UnreadableData;
 import io.sluice.node.edge.out.Answer;
 import io.sluice.node.edge.out.Mailer;
 import io.sluice.node.edge.resource.JsonObjects;
@@ -107,14 +108,20 @@ final class SubscriptionSender implements Sender {
     public CompletableFuture<Sender.Sent> send(
             OutboundDelivery delivery, JournalBatch stored, long nowMillis, Runnable written) {
         long beganMillis = topic.parts().clockMillis().getAsLong();
-        int attempt = delivery.attempts() + 1;
-        OutboundMessage message = OutboundMessage.of(topic, tablet, subscription, delivery.kind(), stored);
+        OutboundMessage message;
+try { message = OutboundMessage.of(topic, tablet, subscription, delivery.kind(), stored); } catch (UnreadableData e) {
+String id = topic.messageIds().ofDelivery(topic.id(), subscription.id(), stored.first());
+topic.parts().cipher().failures().add(topic.id(), topic.settings().name(), "Delivery " + id + ": " + e.reason());
+return conclude(delivery, stored, id, CompletableFuture.completedFuture(Answer.refused(e.reason())), nowMillis, beganMillis); }
         CompletableFuture<Answer> answered = nowMillis - delivery.dueMillis() > OVERDUE_MAX.toMillis()
                 ? CompletableFuture.completedFuture(
                         Answer.refused("it has waited for " + OVERDUE_MAX.toDays() + " days"))
-                : protocol.apply(message, written);
+                : protocol.apply(message, written); return conclude(delivery, stored, message.id(), answered, nowMillis, beganMillis); }
+
+private CompletableFuture<Sender.Sent> conclude(OutboundDelivery delivery, JournalBatch stored, String id, CompletableFuture<Answer> answered, long nowMillis, long beganMillis) {
+int attempt = delivery.attempts() + 1;
         // An endpoint that hangs must not hold the message. If the heap runs short, a last attempt is repeated.
-        String id = message.id();
+        
         SoftReference<Bytes> payload = new SoftReference<>(stored.records());
         if (SubscriptionAttributes.deadLetterQueue(subscription).isEmpty()) {
             payload.clear();

@@ -1,6 +1,7 @@
 package io.sluice.node.edge.topic.delivery;
 
 import io.sluice.node.command.CatalogReply;
+import io.sluice.node.edge.call.UnreadableData;
 import io.sluice.node.edge.filter.FilterPolicy;
 import io.sluice.node.edge.resource.Names;
 import io.sluice.node.edge.resource.Payloads;
@@ -9,6 +10,7 @@ import io.sluice.node.edge.topic.settings.TopicArns;
 import io.sluice.node.edge.topic.settings.TopicAttributes;
 import io.sluice.node.leader.topic.Fanout;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.DeliveryItem;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.topic.Subscriber;
@@ -70,7 +72,22 @@ final class TopicFanout implements Fanout {
 
     @Override
     public Fanout.Message open(JournalBatch message, boolean replayed) {
-        return new OpenedMessage(topic, options, message, replayed);
+        try {
+            return new OpenedMessage(topic, options, message, replayed);
+        } catch (UnreadableData e) {
+            String id = topic.messageIds().of(topic.id(), message.first());
+            topic.parts()
+                    .cipher()
+                    .failures()
+                    .add(topic.id(), topic.settings().name(), "Message " + id + ": " + e.reason());
+            Bytes origin = Payloads.suffix(
+                    NotificationRecord.newBuilder().setTopicArn(topic.arn()).build());
+            return new UnreadableMessage(
+                    id,
+                    message.millis(),
+                    new DeliveryItem(message.first(), message.records().concat(origin), ""),
+                    e.reason());
+        }
     }
 
     @Override
@@ -81,5 +98,10 @@ final class TopicFanout implements Fanout {
     @Override
     public boolean signs(Route route) {
         return options.get(route.index()).signed();
+    }
+
+    @Override
+    public boolean isFifo() {
+        return topic.settings().isFifo();
     }
 }

@@ -78,9 +78,8 @@ public record SubscriptionAttributes(TopicArns arns, Subscriber subscriber) {
         SubscriptionVersion subscription = status.subscription();
         if (shown.containsKey(SubscriptionVersion.REPLAY_POLICY)) {
             shown.put(SubscriptionVersion.REPLAY_POLICY, ArchivePolicies.shownReplay(subscription));
-            shown.put(
-                    "ReplayStatus",
-                    !status.replaying() ? "Completed" : subscription.isConfirmed() ? "In progress" : "Pending");
+            String ended = shown.containsKey(SubscriptionVersion.REPLAY_ERROR) ? "Failed" : "Completed";
+shown.put("ReplayStatus", !status.replaying() ? ended : subscription.isConfirmed() ? "In progress" : "Pending");
         }
         if (subscriber.isHttp()) {
             shown.put(

@@ -124,6 +124,21 @@ public final class FifoRules {
         return new QueueReply.Settled(replies);
     }
 
+    /** Parks the message group of the first receipt, and takes all these receives back. */
+    public static Reply parkAt(List<Receipt> receipts, FifoQueue queue) {
+        FifoMessages messages = queue.messages();
+        messages.find(receipts.get(0).sequence())
+                .map(row -> queue.groups().of(row.group()))
+                .filter(group -> group.parkedMillis == 0)
+                .ifPresent(group -> group.parkedMillis = queue.context().nowMillis());
+        for (Receipt receipt : receipts) {
+            messages.find(receipt.sequence())
+                    .filter(row -> messages.holds(row, receipt.lease()))
+                    .ifPresent(row -> messages.cancelReceive(receipt.sequence(), row));
+        }
+        return Reply.Done.DONE;
+    }
+
     private static boolean leases(Receipt receipt, FifoMessages messages) {
         return messages.find(receipt.sequence())
                 .filter(row -> messages.holds(row, receipt.lease()))
