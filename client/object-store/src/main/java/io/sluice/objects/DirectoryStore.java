@@ -45,7 +45,7 @@ public record DirectoryStore(Path root) implements ObjectStore {
             new DataInputStream(Channels.newInputStream(file.position(offset))).readFully(content);
             return content;
         } catch (NoSuchFileException e) {
-            throw new IOException(key + " is missing in " + root, e);
+            throw new Missing(key + " is missing in " + root, e);
         }
     }
 

@@ -1,7 +1,10 @@
 package io.sluice.objects;
 
 import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** Where backups and tiered records are kept. Keys are relative paths with slashes. Thread-safe. */
 public interface ObjectStore extends AutoCloseable {
@@ -15,6 +18,26 @@ public interface ObjectStore extends AutoCloseable {
         Unavailable(String message, Throwable cause) {
             super(message, cause);
         }
+    }
+
+    /** The store has answered, and has no such object. */
+    final class Missing extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        Missing(String message, Throwable cause) {
+            super(message, cause);
+        }
+    }
+
+    /** Opens a directory, or {@code s3://BUCKET/PREFIX} at AWS or at another endpoint. */
+    static ObjectStore open(String location, Optional<URI> s3Endpoint) {
+        if (location.startsWith("s3://")) {
+            return new S3Store(location, s3Endpoint);
+        }
+        if (location.isBlank() || location.contains("://")) {
+            throw new IllegalArgumentException("a location is a directory or s3://BUCKET/PREFIX");
+        }
+        return new DirectoryStore(Path.of(location));
     }
 
     /** Stores an object durably, whole or not at all. */

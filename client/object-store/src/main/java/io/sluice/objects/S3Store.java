@@ -106,10 +106,14 @@ public final class S3Store implements ObjectStore {
 
     @Override
     public void delete(String key) throws IOException {
-        call(
-                "delete",
-                key,
-                () -> s3.deleteObject(request -> request.bucket(bucket).key(prefix + key)));
+        try {
+            call(
+                    "delete",
+                    key,
+                    () -> s3.deleteObject(request -> request.bucket(bucket).key(prefix + key)));
+        } catch (Missing expected) {
+            // Some compatible servers refuse to delete what is not there.
+        }
     }
 
     @Override
@@ -122,6 +126,9 @@ public final class S3Store implements ObjectStore {
             return call.get();
         } catch (SdkException e) {
             String text = "cannot " + verb + " s3://" + bucket + "/" + prefix + key + ": " + e.getMessage();
+            if (e instanceof SdkServiceException response && response.statusCode() == HttpStatusCode.NOT_FOUND) {
+                throw new Missing(text, e);
+            }
             throw mayPass(e) ? new Unavailable(text, e) : new IOException(text, e);
         }
     }

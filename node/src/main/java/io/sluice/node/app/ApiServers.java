@@ -23,6 +23,7 @@ import io.sluice.node.edge.admin.BackupEndpoint;
 import io.sluice.node.edge.admin.ClusterEndpoint;
 import io.sluice.node.edge.admin.EncryptionEndpoint;
 import io.sluice.node.edge.admin.PlacementEndpoint;
+import io.sluice.node.edge.admin.TierEndpoint;
 import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallIds;
@@ -121,8 +122,8 @@ final class ApiServers {
         prepareWhenIdle(deliveries.signer(), tasks);
         TopicEndpoint topics =
                 new TopicEndpoint(parts, deliveries, config.edge().showAddedAttributes());
-        StreamEndpoint streams =
-                streams(parts, running, tier(config.tier(), running, meters, tasks, shutdown), meters, tasks, shutdown);
+        TierSetup tier = TierSetup.start(config.tier(), dataDir, running, meters, shutdown);
+StreamEndpoint streams = streams(parts, running, tier.reader(), meters, tasks, shutdown);
         GroupEndpoint groups = streams.groups(running.members().self(), QueueRouting.POLICIES, meters);
         ItemEndpoint items = new ItemEndpoint(parts);
         IdentityEndpoint identity = new IdentityEndpoint(parts);
@@ -136,7 +137,7 @@ final class ApiServers {
                 identity,
                 new DefinitionEndpoint(parts, queues, providers),
                 overview(parts, running, tasks, shutdown));
-        List<BindableService> administration = administration(parts, running, access, shutdown);
+        List<BindableService> administration = administration(parts, running, access, tier, shutdown);
         EdgeServer server = new EdgeServer(edge, tls, services, administration, metrics, running.memory());
         listen(server, edge, shutdown);
         groups.start();
@@ -280,35 +281,7 @@ final class ApiServers {
         return delivery;
     }
 
-    private static TierReader tier(
-            TierSettings settings,
-            ReplicationServices.Running running,
-            MeterRegistry meters,
-            PeriodicTasks tasks,
-            ShutdownSequence shutdown) {
-        MeteredStore store = new MeteredStore(settings.openStore(), meters);
-        shutdown.add("tier", store::close);
-        TierDuty duty = new TierDuty(
-                running.members().self(),
-                () -> Sets.intersection(
-                        running.statusPoll().latest().keySet(),
-                        Set.copyOf(running.members().voters())),
-                running.tablets(),
-                store,
-                new TabletTier.Policy(
-                        running.logEnds().clusterId(),
-                        settings.adoptedClusters(),
-                        settings.deleteDelay().toMillis()));
-        duty.measure(meters);
-        if (store.isConfigured()) {
-            tasks.every(TierDuty.ROUND_MILLIS, "tier-survey", duty::survey);
-            tasks.every(TierDuty.ROUND_MILLIS, "tier-transfer", duty::transfer);
-        }
-        ExecutorService readers =
-                Executors.newFixedThreadPool(TierReader.THREADS, new DefaultThreadFactory("tier-reader", true));
-        shutdown.add("tier-readers", readers::shutdownNow);
-        return new TierReader(store, readers);
-    }
+    
 
     private static StreamEndpoint streams(
             ServiceParts parts,
@@ -371,7 +344,7 @@ final class ApiServers {
     }
 
     private static List<BindableService> administration(
-            ServiceParts parts, ReplicationServices.Running running, AccessSetup access, ShutdownSequence shutdown) {
+            ServiceParts parts, ReplicationServices.Running running, AccessSetup access, TierSetup tier, ShutdownSequence shutdown) {
 
         ExecutorService executor = new ThreadPoolExecutor(
                 0,
@@ -392,7 +365,7 @@ final class ApiServers {
                 new AdminEndpoint(running.administration(), parts.ids(), binder, access.mode(), keys),
                 new EncryptionEndpoint(
                         running.members(), running.memberAdministration(), running.statusPoll(), binder, executor),
-                new PlacementEndpoint(running.placement(), binder),
+                new TierEndpoint(tier.description(), tier.objects(), running.statusPoll(), binder, executor), new PlacementEndpoint(running.placement(), binder),
                 new ClusterEndpoint(running.memberAdministration(), running.placement(), binder, executor),
                 new BackupEndpoint(
                         running.snapshots(),

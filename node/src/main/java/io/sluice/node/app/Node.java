@@ -110,7 +110,7 @@ final class Node {
         watchKeys(keys, running);
         readiness.require(running.serving()::obstacle);
         readiness.note(running.disks()::notice);
-        readiness.note(formerMembers::notice);
+        readiness.note(formerMembers::notice); readiness.note(() -> running.tierReport().problems().isEmpty() ? Optional.empty() : Optional.of("the tier has a problem; see 'sluice tier status'"));
         readiness.note(running.serving()::notice);
         readiness.note(running.serving()::damageNotice);
         EdgeServer edge = ApiServers.start(config, tls.edge(), dataDir.path(), running, registry, shutdown, http);

@@ -59,6 +59,7 @@ import io.sluice.node.leader.queue.QueueDuties;
 import io.sluice.node.leader.stream.ShardWatch;
 import io.sluice.node.leader.stream.StreamDuties;
 import io.sluice.node.leader.stream.tier.TierReader;
+import io.sluice.node.leader.stream.tier.TierReport;
 import io.sluice.node.leader.topic.DeliveryMeters;
 import io.sluice.node.leader.topic.Fanout;
 import io.sluice.node.leader.topic.TopicDuties;
@@ -74,6 +75,7 @@ import io.sluice.node.raft.api.Tablets;
 import io.sluice.node.state.StateDigest;
 import io.sluice.node.storage.SegmentTransfer;
 import io.sluice.node.storage.StoreEngine;
+import io.sluice.peer.v1.StatusResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -85,6 +87,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -136,6 +139,7 @@ final class ReplicationServices {
     private final ShutdownSequence shutdown;
     private final ShardWatch shardWatch = new ShardWatch();
     private final MemoryBudget memory;
+    private final TierReport tierReport = new TierReport();
     private final long beganNanos = System.nanoTime();
     private volatile Optional<Formation> formation = Optional.empty();
     private final CompletableFuture<Tablets> tabletsLater = new CompletableFuture<>();
@@ -160,7 +164,8 @@ final class ReplicationServices {
         this.formerMembers = formerMembers;
         this.tls = tls;
         this.dataDir = dataDir;
-        this.disk = new DiskStatus(dataDir, config.cluster().zone(), keys::addTo, new LastBackup(dataDir, meters));
+        List<Consumer<StatusResponse.Builder>> reports = List.of(keys::addTo, tierReport::addTo);
+        this.disk = new DiskStatus(dataDir, config.cluster().zone(), reports, new LastBackup(dataDir, meters));
         this.copies = new CopyPolicy(
                 members,
                 () -> catalogLater.join().placement(),
@@ -192,6 +197,7 @@ final class ReplicationServices {
             MemoryBudget memory,
             CompletableFuture<Fanout.Factory> fanouts,
             PayloadCipher cipher,
+            TierReport tierReport,
             ServingState serving) {}
 
     /** What the startup is waiting for, if it waits for other nodes or for an operator. */
@@ -370,6 +376,7 @@ final class ReplicationServices {
                 memory,
                 fanoutsLater,
                 cipher,
+                tierReport,
                 new ServingState(members, on.host, on.catalog, on.router, on.reachability, System.nanoTime()));
     }
 

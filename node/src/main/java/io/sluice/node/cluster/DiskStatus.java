@@ -9,6 +9,7 @@ import io.sluice.peer.v1.StatusResponse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -25,7 +26,7 @@ public final class DiskStatus {
     private static final long REPLICA_HEAP_BYTES = 16L << 20;
 
     private final String zone;
-    private final Consumer<StatusResponse.Builder> keys;
+    private final List<Consumer<StatusResponse.Builder>> reports;
     private final Path dataDir;
     private final LastBackup lastBackup;
     private volatile long freeBytes;
@@ -47,8 +48,9 @@ public final class DiskStatus {
         }
     }
 
-    public DiskStatus(Path dataDir, String zone, Consumer<StatusResponse.Builder> keys, LastBackup lastBackup) {
-        this.keys = keys;
+    public DiskStatus(
+            Path dataDir, String zone, List<Consumer<StatusResponse.Builder>> reports, LastBackup lastBackup) {
+        this.reports = reports;
         this.zone = zone;
         this.dataDir = dataDir;
         this.lastBackup = lastBackup;
@@ -98,7 +100,7 @@ public final class DiskStatus {
 
     void addTo(StatusResponse.Builder status) {
         status.setDiskFreeBytes(freeBytes).setDiskBytes(bytes).setLastBackupMillis(lastBackup.millis());
-        keys.accept(status);
+        reports.forEach(report -> report.accept(status));
         long replicasMax = Math.min(
                 PlatformDependent.maxDirectMemory() / REPLICA_DIRECT_BYTES,
                 Runtime.getRuntime().maxMemory() / REPLICA_HEAP_BYTES);

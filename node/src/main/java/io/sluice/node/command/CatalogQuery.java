@@ -14,6 +14,8 @@ public sealed interface CatalogQuery extends Query {
 
     /** Visitor with one rule per query. */
     interface Rules<T, R> {
+        R getOrigin(GetOrigin query, T context);
+
         R findKey(FindKey query, T read);
 
         R listKeys(ListKeys query, T read);
@@ -181,6 +183,19 @@ public sealed interface CatalogQuery extends Query {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.listHeld(this, context);
+        }
+    }
+
+    /** Replies with {@link CatalogReply.Origin}. */
+    record GetOrigin() implements CatalogQuery {
+        @Override
+        public int formatMin() {
+            return Format.CHECKED_TIER;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.getOrigin(this, context);
         }
     }
 }

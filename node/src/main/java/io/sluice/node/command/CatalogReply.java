@@ -92,4 +92,7 @@ public sealed interface CatalogReply extends Reply {
             return mask;
         }
     }
+
+    /** The cluster that this one was restored from; empty if none is known. */
+    record Origin(String clusterId) implements CatalogReply {}
 }

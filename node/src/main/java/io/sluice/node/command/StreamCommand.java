@@ -9,6 +9,7 @@ import io.sluice.node.model.stream.ShardBatch;
 import io.sluice.node.model.stream.TierBlock;
 import io.sluice.node.model.stream.TierGarbage;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -26,6 +27,10 @@ public sealed interface StreamCommand extends Command {
 
     /** Visitor with one method per command. */
     interface Rules<T, R> {
+        R uploadAgain(UploadAgain command, T context);
+
+        R updateBlocks(UpdateBlocks command, T context);
+
         R define(Define command, T context);
 
         R changeRetention(ChangeRetention command, T context);
@@ -325,7 +330,8 @@ public sealed interface StreamCommand extends Command {
      * Removes some uploaded records that are older than {@code localMillis} from the tablet, and turns some expired
      * objects into garbage. Replies with what is left to do, as {@link StreamReply.TierShards}.
      */
-    record TrimTiered(ResourceId stream, int shard, long localMillis, long deleteDelayMillis) implements StreamCommand {
+    record TrimTiered(ResourceId stream, int shard, long localMillis, long deleteDelayMillis, long before)
+            implements StreamCommand {
         @Override
         public int formatMin() {
             return Format.EIGHTH;
@@ -356,6 +362,37 @@ public sealed interface StreamCommand extends Command {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.forgetObjects(this, context);
+        }
+    }
+
+    /** Records the keys of blocks, and moves them to a planned copy of their object if there is one. */
+    record UpdateBlocks(ResourceId stream, int shard, List<TierBlock> blocks, Optional<TierGarbage> copy)
+            implements StreamCommand {
+        @Override
+        public int formatMin() {
+            return Format.CHECKED_TIER;
+        }
+
+        public UpdateBlocks {
+            blocks = List.copyOf(blocks);
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.updateBlocks(this, context);
+        }
+    }
+
+    /** Forgets the upload of the records from a number on, as far as they are still on the disks. */
+    record UploadAgain(ResourceId stream, int shard, long from, long deleteDelayMillis) implements StreamCommand {
+        @Override
+        public int formatMin() {
+            return Format.CHECKED_TIER;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.uploadAgain(this, context);
         }
     }
 }

@@ -18,6 +18,8 @@ public sealed interface StreamQuery extends Query {
 
     /** Visitor with one method per query. */
     interface Rules<T, R> {
+        R blocks(Blocks query, T context);
+
         R describe(Describe query, T context);
 
         R seek(Seek query, T context);
@@ -199,6 +201,19 @@ public sealed interface StreamQuery extends Query {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.archived(this, context);
+        }
+    }
+
+    /** A page of a tablet's blocks from a record on; if {@code local}, those whose records this shard still has. */
+    record Blocks(ResourceId stream, int shard, long from, boolean local) implements StreamQuery {
+        @Override
+        public int formatMin() {
+            return Format.CHECKED_TIER;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.blocks(this, context);
         }
     }
 }

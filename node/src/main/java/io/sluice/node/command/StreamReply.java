@@ -5,6 +5,7 @@ import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.JournalSummary;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.stream.ArchivedShard;
+import io.sluice.node.model.stream.LocatedBlock;
 import io.sluice.node.model.stream.RegisteredConsumer;
 import io.sluice.node.model.stream.ShardPlacement;
 import io.sluice.node.model.stream.StreamDefinition;
@@ -154,6 +155,13 @@ public sealed interface StreamReply extends Reply {
     record Archived(List<ArchivedShard> shards) implements StreamReply {
         public Archived {
             shards = List.copyOf(shards);
+        }
+    }
+
+    /** A page of blocks; empty at the end. */
+    record Blocks(List<LocatedBlock> blocks) implements StreamReply {
+        public Blocks {
+            blocks = List.copyOf(blocks);
         }
     }
 }

@@ -59,6 +59,9 @@ public final class Format {
     /** A message that cannot be decrypted parks its message group, or fails its replay. */
 public static final int UNREADABLE_MESSAGES = TENTH;
 
+/** The blocks of the tier name their keys, and can be listed, moved to other objects, and uploaded again. */
+public static final int CHECKED_TIER = TENTH;
+
 /** The newest version that this release supports. */
     public static final int NEWEST = TENTH;
 

@@ -26,6 +26,7 @@ public enum TableId {
     ID_MASKS(23, false),
     PLACEMENT(24, false),
     ENCRYPTION_KEYS(25, false),
+    ORIGIN(26, false),
     /** Queue settings by queue. */
     QUEUE_SETTINGS(32, false),
     /** Queue counters and cursors, by queue. */

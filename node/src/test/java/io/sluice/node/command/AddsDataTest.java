@@ -83,7 +83,7 @@ class AddsDataTest {
             "SetEncryptionKeys",
             "PlanObject",
             "CommitObject",
-            "TrimTiered",
+            "TrimTiered", "UpdateBlocks", "UploadAgain",
             "ForgetObjects",
             "Restart",
             "Spread",

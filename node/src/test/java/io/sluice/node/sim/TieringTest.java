@@ -17,23 +17,39 @@ import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.TabletCommand;
+import io.sluice.node.leader.stream.tier.ClusterBlocks;
 import io.sluice.node.leader.stream.tier.MeteredStore;
+import io.sluice.node.leader.stream.tier.ObjectOperations;
+import io.sluice.node.leader.stream.tier.Ownership;
+import io.sluice.node.leader.stream.tier.StoreIdentity;
 import io.sluice.node.leader.stream.tier.TabletTier;
+import io.sluice.node.leader.stream.tier.Tier;
+import io.sluice.node.leader.stream.tier.TierReport;
+import io.sluice.node.leader.stream.tier.TierScrubber;
 import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.machine.part.Journal;
+import io.sluice.node.model.Format;
+import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.TierShard;
 import io.sluice.node.raft.api.ProposeFailure;
+import io.sluice.node.storage.file.StoreFiles;
 import io.sluice.objects.DirectoryStore;
+import io.sluice.peer.v1.StatusResponse;
+import io.sluice.peer.v1.TierStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,10 +68,12 @@ final class TieringTest {
     private final MeteredStore store;
     private final SimulatedStreams node;
     private final List<ShardRecord> written = new ArrayList<>();
+    private final Map<String, Tier> clusters = new HashMap<>();
+    private final Map<NodeId, TierStatus> peers = new HashMap<>();
     private Consumer<Command> aroundCommands = command -> {};
 
-    TieringTest(@TempDir Path folder) {
-        this.folder = folder;
+    TieringTest(@TempDir Path root) {
+        this.folder = root.resolve("tier");
         store = new MeteredStore(Optional.of(new DirectoryStore(folder)), new SimpleMeterRegistry());
         node = new SimulatedStreams(router, 0, store);
         router.form();
@@ -145,6 +163,128 @@ final class TieringTest {
         assertThat(objects()).hasSize(1).isEqualTo(original);
     }
 
+    @Test
+    void anEmptyMountPointTakesNoRecords() throws IOException {
+        put(20);
+        tier("own");
+        put(20);
+        Path away = folder.resolveSibling("away");
+        aroundCommands =
+                command -> assertThat(Files.exists(away) || folder.toFile().renameTo(away.toFile()))
+                        .isTrue();
+        assertThatThrownBy(() -> tier("own")).as("lost during an upload").hasMessageContaining("is not the store");
+        aroundCommands = command -> {};
+        clusters.clear();
+        assertThatThrownBy(() -> tier("own")).as("after a restart").hasMessageContaining("is not the store");
+
+        StoreFiles.delete(folder);
+        Files.move(away, folder);
+        tier("own");
+        assertThat(localRecords()).isZero();
+        assertThat(readFrom(0)).isEqualTo(written);
+    }
+
+    @Test
+    void anOutdatedCopyIsRefusedAtAnyPathUntilItIsAccepted() throws IOException {
+        put(20);
+        tier("own");
+        Path copy = copyOfTheStore();
+        put(20);
+        tier("own");
+        assertThatThrownBy(start("own", "n1", copy, new TierReport())::requireOwn)
+                .hasMessageContaining("lacks the object");
+
+        StoreFiles.delete(folder);
+        Files.move(copy, folder);
+        put(20);
+        assertThatThrownBy(() -> tier("own")).hasMessageContaining("an older copy");
+        cluster("own").identity().accept();
+        tier("own");
+        assertThat(localRecords()).isZero();
+    }
+
+    @Test
+    void aCopiedMarkerDoesNotShowThatAStoreIsShared() throws IOException {
+        start("own", "n2", folder, new TierReport()).requireOwn();
+        put(20);
+        tier("own");
+        TierReport restarted = new TierReport();
+        start("own", "n2", copyOfTheStore(), restarted).requireOwn();
+        StatusResponse.Builder status = StatusResponse.newBuilder();
+        restarted.addTo(status);
+        peers.put(new NodeId("n2"), status.getTier());
+
+        assertThatThrownBy(() -> tier("own")).hasMessageContaining("n2 has left no marker");
+    }
+
+    @Test
+    void recordsWhoseObjectIsLostBeforeTheyLeaveTheDisksAreUploadedAgain() throws IOException {
+        for (int i = 0; i < 3; i++) {
+            put(20);
+            upload("own");
+        }
+        Files.delete(objects().get(1));
+        tier("own");
+        assertThat(localRecords()).isEqualTo(2);
+
+        tier("own");
+        assertThat(localRecords()).isZero();
+        assertThat(readFrom(0)).isEqualTo(written);
+        deleteStream("own");
+        assertThat(objects()).isEmpty();
+    }
+
+    @Test
+    void theOwnerDeletesNothingWhileARestoredClusterReadsItsFolder() throws IOException {
+        put(20);
+        tier("original");
+        Tier restored = cluster("restored");
+        assertThat(restored.ownership().renew(restored.identity()))
+                .singleElement()
+                .asString()
+                .contains("depends on");
+        assertThat(cluster("original").ownership().decide("original")).isEqualTo(Ownership.Verdict.KEEP_FOR_NOW);
+
+        for (ClusterBlocks.StoredObject object : blocks().from(ClusterBlocks.Cursor.FIRST)) {
+            assertThat(new ObjectOperations(restored, router.tasks::nowMillis).detach(object))
+                    .isEmpty();
+        }
+        assertThat(restored.ownership().renew(restored.identity())).isEmpty();
+        pass(2 * HOUR);
+        assertThat(cluster("original").ownership().decide("original")).isEqualTo(Ownership.Verdict.DELETE);
+        StoreFiles.delete(folder.resolve("original"));
+        tier("restored");
+        assertThat(readFrom(0)).isEqualTo(written);
+    }
+
+    @Test
+    void onlyOneClusterCanAdoptAFolder() throws IOException {
+        assertThat(cluster("service", "gone").ownership().decide("gone")).isEqualTo(Ownership.Verdict.DELETE);
+        assertThat(cluster("rehearsal", "gone").ownership().decide("gone")).isEqualTo(Ownership.Verdict.LEAVE_TO_OWNER);
+    }
+
+    @Test
+    void theScrubReportsADamagedObjectUntilItIsBackAndReadersGetWhatPrecedesIt() throws IOException {
+        for (int i = 0; i < 2; i++) {
+            put(20);
+            tier("own");
+        }
+        Path second = objects().get(1);
+        byte[] whole = Files.readAllBytes(second);
+        Files.write(second, new byte[whole.length]);
+        assertThat(router.await(node.records(router.await(node.oldest("0")), 7)).getRecordsList())
+                .containsExactly(written.get(0));
+
+        TierScrubber scrubber = new TierScrubber(
+                new ObjectOperations(cluster("own"), router.tasks::nowMillis), folder.resolveSibling("scrub"));
+        scrubber.round();
+        assertThatThrownBy(scrubber::round)
+                .hasMessageContaining("stream s, shard 0")
+                .hasMessageContaining("is damaged");
+        Files.write(second, whole);
+        scrubber.round();
+    }
+
     private void deleteStream(String cluster) throws IOException {
         router.await(router.send(TABLET, new TabletCommand.DropResource(STREAM)));
         tier(cluster);
@@ -154,12 +294,65 @@ final class TieringTest {
     }
 
     private void tier(String cluster) throws IOException {
-        TabletTier tier = new TabletTier(new Log(), store, new TabletTier.Policy(cluster, List.of(), HOUR));
+        TabletTier tier = upload(cluster);
+        trim(tier);
+        tier.deleteGarbage();
+    }
+
+    private TabletTier upload(String cluster) throws IOException {
+        cluster(cluster).identity().requireShared();
+        TabletTier tier = new TabletTier(new Log(), cluster(cluster));
         for (TierShard shard : tier.shards(false).toList()) {
             tier.upload(shard);
         }
-        tier.shards(true).forEach(shard -> tier.trim(shard, 0));
-        tier.deleteGarbage();
+        return tier;
+    }
+
+    private static void trim(TabletTier tier) throws IOException {
+        for (TierShard shard : tier.shards(true).toList()) {
+            tier.expire(shard);
+            tier.prepareTrim(shard, 0).run();
+        }
+    }
+
+    private Tier cluster(String id, String... adopted) throws IOException {
+        if (!clusters.containsKey(id)) {
+            var policy = new TabletTier.Policy(id, List.of(adopted), HOUR);
+            clusters.put(
+                    id,
+                    new Tier(
+                            store,
+                            policy,
+                            start(id, "n1", folder, new TierReport()),
+                            new Ownership(policy, store, blocks(), router.tasks::nowMillis),
+                            blocks(),
+                            UnaryOperator::identity));
+        }
+        return Objects.requireNonNull(clusters.get(id));
+    }
+
+    private StoreIdentity start(String cluster, String nodeId, Path location, TierReport report) throws IOException {
+        return new StoreIdentity(
+                new StoreIdentity.Place(
+                        cluster, new NodeId(nodeId), location.toString(), folder.resolveSibling(cluster + nodeId)),
+                new MeteredStore(Optional.of(new DirectoryStore(location)), new SimpleMeterRegistry()),
+                blocks(),
+                report,
+                () -> peers);
+    }
+
+    private ClusterBlocks blocks() {
+        return new ClusterBlocks(BlockingRouter.of(router));
+    }
+
+    private Path copyOfTheStore() throws IOException {
+        Path copy = folder.resolveSibling("copy");
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(folder.relativize(file)));
+            }
+        }
+        return copy;
     }
 
     private void put(int bytes) {
@@ -204,7 +397,10 @@ final class TieringTest {
 
     private List<Path> objects() throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
-            return files.filter(Files::isRegularFile).toList();
+            return files.filter(Files::isRegularFile)
+                    .filter(file -> !folder.relativize(file).toString().contains("/nodes/"))
+                    .sorted()
+                    .toList();
         }
     }
 
@@ -229,6 +425,11 @@ final class TieringTest {
         @Override
         public long millis() {
             return router.tasks.nowMillis();
+        }
+
+        @Override
+        public int format() {
+            return Format.NEWEST;
         }
     }
 }

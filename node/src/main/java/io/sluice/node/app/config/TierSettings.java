@@ -1,10 +1,7 @@
 package io.sluice.node.app.config;
 
-import io.sluice.objects.DirectoryStore;
 import io.sluice.objects.ObjectStore;
-import io.sluice.objects.S3Store;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,13 +32,7 @@ public record TierSettings(String location, String s3Endpoint, Duration deleteDe
         if (location.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(
-                location.startsWith("/")
-                        ? new DirectoryStore(Path.of(location))
-                        : new S3Store(
-                                location,
-                                Optional.of(s3Endpoint)
-                                        .filter(url -> !url.isEmpty())
-                                        .map(URI::create)));
+        return Optional.of(ObjectStore.open(
+                location, Optional.of(s3Endpoint).filter(url -> !url.isEmpty()).map(URI::create)));
     }
 }

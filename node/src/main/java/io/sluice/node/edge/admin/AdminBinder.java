@@ -36,7 +36,11 @@ public record AdminBinder(Authenticator callers, CallDeadlines times, String clu
             "DescribePlacement",
             "ListTablets",
             "ListEncryptionKeys",
-            "ListNodes");
+            "ListNodes",
+            "DescribeTier",
+            "ListNodes",
+            "ListTierObjects",
+            "ReadSnapshot");
 
     /** An operation that blocks. */
     interface Blocking<Q, R> {

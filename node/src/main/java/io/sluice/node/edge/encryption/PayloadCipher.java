@@ -8,6 +8,7 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.UnreadableData;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.CipherFrames;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Encrypts encoded messages and records. The result is a row of frames, each a protobuf field that plain payloads never
@@ -24,14 +26,12 @@ import java.util.Optional;
  * A new cipher has no keys. Thread-safe.
  */
 public final class PayloadCipher {
-    private static final int FRAME_FIELD = 15;
-    private static final int FRAME_TAG = FRAME_FIELD << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
+    
 
     /** Java uses the processor's AES only in methods that are called often, which larger frames would delay. */
     private static final int FRAME_BYTES = 16 << 10;
 
-    /** Tink's ciphertext begins with a version byte and the key's id. */
-    private static final int KEY_ID_END = 5;
+    
 
     private static final byte[] NO_CONTEXT = {};
     private final ReadFailures failures = new ReadFailures();
@@ -67,8 +67,14 @@ public boolean isActive() {
     }
 
     /** Returns the same bytes while no key is active. */
-    public Bytes encrypt(Bytes plain) {
-        if (active.isEmpty()) {
+    public Bytes encrypt(Bytes plain) { return encryptor().apply(plain); }
+
+/** Keeps the key that is active now. Instances with the same key are equal. */
+public UnaryOperator<Bytes> encryptor() { return new Encryptor(active); }
+
+private record Encryptor(Optional<DataKey> key) implements UnaryOperator<Bytes> { @Override public Bytes apply(Bytes plain) { return encryptWith(key, plain); } }
+
+private static Bytes encryptWith(Optional<DataKey> active, Bytes plain) { if (active.isEmpty()) {
             return plain;
         }
         try {
@@ -82,12 +88,12 @@ public boolean isActive() {
                                         .array(),
                                 NO_CONTEXT);
                 frames.add(frame);
-                size += CodedOutputStream.computeByteArraySize(FRAME_FIELD, frame);
+                size += CodedOutputStream.computeByteArraySize(CipherFrames.FIELD, frame);
             }
             byte[] stored = new byte[size];
             CodedOutputStream out = CodedOutputStream.newInstance(stored);
             for (byte[] frame : frames) {
-                out.writeByteArray(FRAME_FIELD, frame);
+                out.writeByteArray(CipherFrames.FIELD, frame);
             }
             return new Bytes(stored);
         } catch (GeneralSecurityException | IOException e) {
@@ -97,14 +103,14 @@ public boolean isActive() {
 
     /** Returns the same bytes if they were stored in the clear. Throws {@link UnreadableData} for a bad frame. */
     public Bytes decrypt(Bytes stored) {
-        if (stored.size() == 0 || stored.buffer().get() != FRAME_TAG) {
+        if (!CipherFrames.isEncrypted(stored)) {
             return stored;
         }
         try {
             List<Bytes> pieces = new ArrayList<>();
             CodedInputStream in = CodedInputStream.newInstance(stored.buffer());
             int end = 0;
-            while (in.readTag() == FRAME_TAG) {
+            while (in.readTag() == CipherFrames.TAG) {
                 byte[] frame = in.readByteArray();
                 pieces.add(new Bytes(keyOf(frame).decrypt(frame, NO_CONTEXT)));
                 end = in.getTotalBytesRead();
@@ -119,7 +125,7 @@ public boolean isActive() {
     }
 
     private Aead keyOf(byte[] frame) {
-        String id = HexFormat.of().formatHex(Arrays.copyOf(frame, KEY_ID_END), 1, KEY_ID_END);
+        String id = HexFormat.of().formatHex(Arrays.copyOf(frame, CipherFrames.KEY_ID_END), 1, CipherFrames.KEY_ID_END);
         DataKey key = keys.get(id);
         if (key == null) {
             throw unreadable("this node's encryption.keyFile lacks the key " + id);

@@ -6,6 +6,7 @@ import io.sluice.node.command.TabletCommand;
 import io.sluice.node.machine.catalog.IdMaskRules;
 import io.sluice.node.machine.catalog.MemberRules;
 import io.sluice.node.machine.part.StoredPlacement;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.DeliveryBatch;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
@@ -36,6 +37,7 @@ import io.sluice.node.state.tablet.OutboxChannelRow;
 import io.sluice.node.state.tablet.TabletTables;
 import io.sluice.node.state.topic.TopicStateRow;
 import io.sluice.node.state.topic.TopicTables;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -135,7 +137,8 @@ public final class TabletCuts {
                             old.resources(),
                             old.nextBlock(),
                             old.blockFloor()));
-            // No node of the old cluster stays, even if its name does.
+            tx.put(CatalogTables.ORIGIN, ONLY, new Bytes(old.clusterId().getBytes(StandardCharsets.UTF_8)));
+// No node of the old cluster stays, even if its name does.
             StoredPlacement.put(tx, StoredPlacement.get(tx).withoutSets().withUnavailable(List.of()));
             MemberRules.store(tx, new Membership(0, List.of()));
             MemberRules.store(tx, membership);

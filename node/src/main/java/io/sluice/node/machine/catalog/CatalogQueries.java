@@ -6,6 +6,7 @@ import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ReadContext;
 import io.sluice.node.machine.part.StoredPlacement;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
@@ -18,6 +19,7 @@ import io.sluice.node.state.catalog.CatalogTables;
 import io.sluice.node.state.catalog.ClusterRow;
 import io.sluice.node.state.catalog.ResourceRow;
 import io.sluice.node.state.catalog.ResourceRow.State;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -147,6 +149,16 @@ final class CatalogQueries implements CatalogQuery.Rules<ReadContext, Reply> {
                 TabletContents.of(context.view(), query.tablet(), max + 1).values();
         return new CatalogReply.Names(
                 held.stream().limit(max).map(ResourceRow::name).toList(), held.size() > max);
+    }
+
+    @Override
+    public Reply getOrigin(CatalogQuery.GetOrigin query, ReadContext context) {
+        return new CatalogReply.Origin(new String(
+                context.view()
+                        .get(CatalogTables.ORIGIN, new Keys.Only())
+                        .orElse(Bytes.EMPTY)
+                        .array(),
+                StandardCharsets.UTF_8));
     }
 
     @Override

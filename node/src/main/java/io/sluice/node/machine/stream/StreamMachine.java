@@ -114,6 +114,16 @@ public final class StreamMachine implements KindRules, StreamCommand.Rules<Apply
     }
 
     @Override
+    public Reply updateBlocks(StreamCommand.UpdateBlocks command, ApplyContext context) {
+        return BlockRules.update(command, context);
+    }
+
+    @Override
+    public Reply uploadAgain(StreamCommand.UploadAgain command, ApplyContext context) {
+        return BlockRules.uploadAgain(command, context);
+    }
+
+    @Override
     public Reply trimTiered(StreamCommand.TrimTiered command, ApplyContext context) {
         return TierRules.trim(command, context);
     }

@@ -199,4 +199,9 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
                 .map(hosted -> rule.apply(hosted, new Journal(context.view(), stream, shard)))
                 .orElse(new Reply.Rejected(RejectionCode.RESOURCE_MISSING));
     }
+
+    @Override
+    public Reply blocks(StreamQuery.Blocks query, ReadContext context) {
+        return BlockRules.page(query, context.view());
+    }
 }

@@ -47,8 +47,7 @@ final class TierRules {
         long horizonMillis = horizonMillis(blocks, context.nowMillis());
         long first = command.blocks().get(0).first();
         if (horizonMillis == Long.MAX_VALUE
-                || context.nowMillis() >= command.plan().dueMillis()
-                || tx.get(StreamTables.GARBAGE, key(command.plan())).isEmpty()
+                || !isPlanned(command.plan(), context)
                 || first < before.next()
                 || first > Math.max(before.next(), journal(blocks).seek(horizonMillis))) {
             return new Reply.Rejected(RejectionCode.UPLOAD_REFUSED);
@@ -63,9 +62,15 @@ final class TierRules {
         return new StreamReply.TierShards(List.of(state(blocks, context.nowMillis())));
     }
 
+    /** Whether an object can still be saved from deletion. */
+    static boolean isPlanned(TierGarbage plan, ApplyContext context) {
+        return context.nowMillis() < plan.dueMillis()
+                && context.tx().get(StreamTables.GARBAGE, key(plan)).isPresent();
+    }
+
     static Reply trim(StreamCommand.TrimTiered command, ApplyContext context) {
         ShardBlocks blocks = new ShardBlocks(context.tx(), command.stream(), command.shard());
-        long uploaded = blocks.row().next();
+        long uploaded = Math.min(blocks.row().next(), command.before() == 0 ? Long.MAX_VALUE : command.before());
         journal(blocks)
                 .trim(
                         context.tx(),
@@ -157,7 +162,7 @@ final class TierRules {
         return new Journal(blocks.view(), blocks.stream(), blocks.shard());
     }
 
-    private static Keys.Text key(TierGarbage garbage) {
+    static Keys.Text key(TierGarbage garbage) {
         String millis = Long.toHexString(garbage.dueMillis());
         return new Keys.Text("0".repeat(2 * Long.BYTES - millis.length()) + millis + garbage.object());
     }

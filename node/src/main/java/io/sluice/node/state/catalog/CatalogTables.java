@@ -1,5 +1,6 @@
 package io.sluice.node.state.catalog;
 
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.AccessKey;
@@ -76,6 +77,9 @@ public final class CatalogTables {
     public static final Table<Keys.Only, EncryptionKeys> ENCRYPTION_KEYS =
             new Table<>(TableId.ENCRYPTION_KEYS, Keys.ONLY, ProtobufRowCodec.of(CODEC.encryptionKeys()));
 
+    /** The id of the cluster that this one was restored from, in UTF-8; absent if none, or before format 10. */
+    public static final Table<Keys.Only, Bytes> ORIGIN = new Table<>(TableId.ORIGIN, Keys.ONLY, RowCodec.BYTES);
+
     public static final List<Table<?, ?>> ALL = List.of(
             CLUSTER,
             NODES,
@@ -91,7 +95,8 @@ public final class CatalogTables {
             MEMBERS,
             ID_MASKS,
             PLACEMENT,
-            ENCRYPTION_KEYS);
+            ENCRYPTION_KEYS,
+            ORIGIN);
 
     private CatalogTables() {}
 

@@ -6,6 +6,7 @@ import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.stream.TierBlock;
 import io.sluice.objects.ObjectStore;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,7 +24,7 @@ public final class MeteredStore implements AutoCloseable {
     public MeteredStore(Optional<ObjectStore> store, MeterRegistry meters) {
         this.store = store;
         this.meters = meters;
-        for (String operation : List.of("put", "get", "list", "delete")) {
+        for (String operation : List.of("put", "get", "list", "delete", "check", "mark")) {
             Stream.of("ok", "failed").forEach(outcome -> requests(operation, outcome));
         }
     }
@@ -41,6 +42,43 @@ public final class MeteredStore implements AutoCloseable {
 
     List<JournalBatch> read(TierBlock block) throws IOException {
         return counted("get", to -> TierObject.decode(block, to.get(block.object(), block.offset(), block.size())));
+    }
+
+    byte[] get(String key) throws IOException {
+        return counted("get", to -> to.get(key));
+    }
+
+    /** Whether the block's object exists and is long enough. */
+    boolean has(TierBlock block) throws IOException {
+        return ifPresent(to -> to.get(block.object(), block.offset() + block.size() - 1L, 1))
+                .filter(last -> last.length > 0)
+                .isPresent();
+    }
+
+    /** The bytes of a block, unchecked; empty if its object is missing. */
+    Optional<byte[]> find(TierBlock block) throws IOException {
+        return ifPresent(to -> to.get(block.object(), block.offset(), block.size()));
+    }
+
+    Optional<String> findText(String key) throws IOException {
+        return ifPresent(to -> to.get(key)).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+    }
+
+    void putText(String key, String text) throws IOException {
+        counted("mark", to -> {
+            to.put(key, text.getBytes(StandardCharsets.UTF_8));
+            return true;
+        });
+    }
+
+    private Optional<byte[]> ifPresent(Request<byte[]> get) throws IOException {
+        return counted("check", to -> {
+            try {
+                return Optional.of(get.send(to));
+            } catch (ObjectStore.Missing e) {
+                return Optional.empty();
+            }
+        });
     }
 
     List<String> list(String folder) throws IOException {

@@ -7,22 +7,29 @@ import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.command.TabletCommand;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.CipherFrames;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.stream.LocatedBlock;
 import io.sluice.node.model.stream.TierBlock;
 import io.sluice.node.model.stream.TierGarbage;
 import io.sluice.node.model.stream.TierShard;
+import io.sluice.objects.TierLayout;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The steps of tiering for one tablet, on its leader. Each may be cut off anywhere, and all block. */
-public record TabletTier(Log log, MeteredStore store, Policy policy) {
+public record TabletTier(Log log, Tier tier) {
     private static final Logger LOG = LoggerFactory.getLogger(TabletTier.class);
 
     /** An upload may take as long as the delay of deletions, within these bounds. Then it is garbage. */
@@ -40,13 +47,15 @@ public record TabletTier(Log log, MeteredStore store, Policy policy) {
         Reply execute(Command command);
 
         long millis();
+
+        int format();
     }
 
-    /** A restored cluster may run beside the original, so it deletes only its own objects and adopted ones. */
+    /** This cluster, and the settings of its tier. */
     public record Policy(String clusterId, List<String> adoptedClusters, long deleteDelayMillis) {
-        boolean owns(String object) {
-            return Stream.concat(Stream.of(clusterId), adoptedClusters.stream())
-                    .anyMatch(cluster -> object.startsWith(cluster + "/"));
+        /** How long an upload may take, and how long a deletion is put off. */
+        long graceMillis() {
+            return Math.min(UPLOAD_MILLIS_MAX, Math.max(UPLOAD_MILLIS_MIN, deleteDelayMillis));
         }
     }
 
@@ -71,39 +80,37 @@ public record TabletTier(Log log, MeteredStore store, Policy policy) {
         return log.millis() - shard.waitingMillis() - Math.min(localMillis, WAITING_MILLIS_MAX);
     }
 
-    /** Uploads one object and returns whether it was full. Each attempt has its own key, so none overwrites another. */
+    /** Uploads one object and returns whether it was full. */
     public boolean upload(TierShard shard) throws IOException {
-        String key = String.format(
-                Locale.ROOT,
-                "%s/%d/%d/%019d-%016x",
-                policy.clusterId,
-                shard.stream().value(),
-                shard.shard(),
-                shard.waitingFrom(),
-                ThreadLocalRandom.current().nextLong());
+        String key = TierObject.newKey(tier.policy().clusterId(), shard.stream(), shard.shard(), shard.waitingFrom());
+        UnaryOperator<Bytes> encryptor = tier.encryptor().get();
         TierObject object = new TierObject(key);
-        fill(object, shard);
-        List<TierBlock> blocks = object.finish();
+        fill(object, shard, encryptor);
+        List<TierBlock> blocks = object.finish().stream()
+                .map(block -> log.format() >= Format.CHECKED_TIER ? block : block.with(key, List.of()))
+                .toList();
         boolean full = object.isFull();
         if (blocks.isEmpty()) {
             return false;
         }
-        TierGarbage plan = new TierGarbage(
-                log.millis() + Math.min(UPLOAD_MILLIS_MAX, Math.max(UPLOAD_MILLIS_MIN, policy.deleteDelayMillis)), key);
+        TierGarbage plan = new TierGarbage(log.millis() + tier.policy().graceMillis(), key);
         log.execute(new StreamCommand.PlanObject(shard.stream(), plan));
         LOG.debug("planned an object key={}", key);
-        store.put(key, object.takeContent());
+        tier.store().put(key, object.takeContent());
+        tier.identity().recordUpload();
         LOG.debug("uploaded an object key={}", key);
-        if (log.execute(new StreamCommand.CommitObject(shard.stream(), shard.shard(), plan, blocks))
-                instanceof Reply.Rejected) {
-            store.delete(key);
+        // A key that is no longer active may be retired before this object is known to need it.
+        if (!encryptor.equals(tier.encryptor().get())
+                || log.execute(new StreamCommand.CommitObject(shard.stream(), shard.shard(), plan, blocks))
+                        instanceof Reply.Rejected) {
+            tier.store().delete(key);
             return false;
         }
         LOG.debug("committed an object key={}", key);
         return full;
     }
 
-    private void fill(TierObject object, TierShard shard) throws IOException {
+    private void fill(TierObject object, TierShard shard, UnaryOperator<Bytes> encryptor) throws IOException {
         long next = shard.waitingFrom();
         while (!object.isFull()
                 && log.query(new StreamQuery.Read(shard.stream(), shard.shard(), next, Integer.MAX_VALUE))
@@ -111,21 +118,73 @@ public record TabletTier(Log log, MeteredStore store, Policy policy) {
                 && !read.batches().isEmpty()
                 && (read.batches().get(0).first() == next || next == shard.waitingFrom())) {
             for (JournalBatch batch : read.batches()) {
-                object.add(batch);
+                object.add(
+                        CipherFrames.isEncrypted(batch.records())
+                                ? batch
+                                : new JournalBatch(
+                                        batch.first(),
+                                        batch.count(),
+                                        batch.millis(),
+                                        encryptor.apply(batch.records())));
                 next = batch.next();
             }
         }
     }
 
-    /** Removes what has been local for long enough, and what has expired. Needs no store. */
-    public void trim(TierShard shard, long localMillis) {
-        long beforeMillis = log.millis() - localMillis;
-        Command step =
-                new StreamCommand.TrimTiered(shard.stream(), shard.shard(), localMillis, policy.deleteDelayMillis);
-        TierShard left = shard;
-        while (left.expired() || left.trimmableMillis() < beforeMillis) {
-            left = ((StreamReply.TierShards) log.execute(step)).shards().get(0);
+    /** Turns expired objects into garbage. Needs no store. */
+    public void expire(TierShard shard) {
+        for (TierShard left = shard; left.expired(); ) {
+            left = trimOnce(shard, Long.MAX_VALUE, 0);
         }
+    }
+
+    public boolean isTrimDue(TierShard shard, long localMillis) {
+        return shard.trimmableMillis() < log.millis() - localMillis;
+    }
+
+    /**
+     * Checks that the store has the objects of the records that have been local for long enough. Returns the step that
+     * removes those from the disks. The records of a missing object are uploaded again instead.
+     */
+    public Runnable prepareTrim(TierShard shard, long localMillis) throws IOException {
+        long beforeMillis = log.millis() - localMillis;
+        if (log.format() < Format.CHECKED_TIER) {
+            return () -> trim(shard, localMillis, 0, beforeMillis);
+        }
+        Map<String, TierBlock> lastBlocks = new LinkedHashMap<>();
+        ((StreamReply.Blocks) log.query(new StreamQuery.Blocks(shard.stream(), shard.shard(), 0, true)))
+                .blocks().stream()
+                        .map(LocatedBlock::block)
+                        .takeWhile(block -> block.firstMillis() <= beforeMillis)
+                        .forEach(block -> lastBlocks.put(block.object(), block));
+        Runnable step = () -> {};
+        long checked = 0;
+        for (TierBlock block : lastBlocks.values()) {
+            if (!tier.store().has(block)) {
+                tier.identity().requireOwn(); // otherwise the mount is missing, and not the object
+                LOG.error(
+                        "an object is missing in the tier; uploading what the disks have of it key={}", block.object());
+                log.execute(new StreamCommand.UploadAgain(
+                        shard.stream(), shard.shard(), checked, tier.policy().deleteDelayMillis()));
+                break;
+            }
+            checked = block.next();
+            step = () -> trim(shard, localMillis, block.next(), Math.min(beforeMillis, block.lastMillis()));
+        }
+        return step;
+    }
+
+    private void trim(TierShard shard, long localMillis, long before, long beforeMillis) {
+        TierShard left;
+        do {
+            left = trimOnce(shard, localMillis, before);
+        } while (left.trimmableMillis() < beforeMillis);
+    }
+
+    private TierShard trimOnce(TierShard shard, long localMillis, long before) {
+        Command step = new StreamCommand.TrimTiered(
+                shard.stream(), shard.shard(), localMillis, tier.policy().deleteDelayMillis(), before);
+        return ((StreamReply.TierShards) log.execute(step)).shards().get(0);
     }
 
     /** Deletes some garbage, and returns whether there was any. */
@@ -134,16 +193,39 @@ public record TabletTier(Log log, MeteredStore store, Policy policy) {
         if (due.isEmpty()) {
             return false;
         }
+        tier.identity().requireShared();
         // Once log time has passed their due time, no commit can save them any more.
         log.execute(new TabletCommand.NoOp());
         due.retainAll(dueGarbage());
+        Map<String, Ownership.Verdict> verdicts = new HashMap<>();
+        IOException failure = null;
         for (TierGarbage garbage : due) {
-            if (policy.owns(garbage.object())) {
-                store.delete(garbage.object());
+            String folder = TierLayout.folderOf(garbage.object());
+            if (!verdicts.containsKey(folder)) {
+                verdicts.put(folder, tier.ownership().decide(folder));
+            }
+            try {
+                if (verdicts.get(folder) == Ownership.Verdict.DELETE) {
+                    tier.store().delete(garbage.object());
+                } else if (verdicts.get(folder) == Ownership.Verdict.KEEP_FOR_NOW) {
+                    postpone(garbage);
+                }
+            } catch (IOException refused) {
+                failure = refused;
+                postpone(garbage);
             }
         }
         log.execute(new StreamCommand.ForgetObjects(due));
+        if (failure != null) {
+            throw failure;
+        }
         return true;
+    }
+
+    /** Lets later garbage have its turn. No commit can save the object, because its plan had another time. */
+    private void postpone(TierGarbage garbage) {
+        log.execute(new StreamCommand.PlanObject(
+                new ResourceId(0), new TierGarbage(log.millis() + tier.policy().graceMillis(), garbage.object())));
     }
 
     private List<TierGarbage> dueGarbage() {

@@ -10,7 +10,6 @@ import io.sluice.node.command.StreamReply;
 import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
-import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
@@ -18,55 +17,70 @@ import io.sluice.node.model.stream.StreamSetting;
 import io.sluice.node.model.stream.TierShard;
 import io.sluice.node.raft.api.Tablets;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Runs tiering for the tablets that this node leads. Trimming and measuring have a thread of their own, so they go on
- * while the store hangs. One object is uploaded at a time, which bounds the memory.
+ * Runs tiering for the tablets that this node leads. Measuring, uploading, trimming and deleting each run on
+ * a thread of their own, so none waits for another. One object is uploaded at a time, which bounds the memory.
  */
 public final class TierDuty {
     public static final long ROUND_MILLIS = 1_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(TierDuty.class);
-    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** Shards that are trimmed after one confirmation by the other nodes. */
+    private static final int TRIMS_MAX = 1_000;
+
     private static final long NOT_TIERED = Long.MAX_VALUE;
 
     /** With very many shards, looking for work takes at most one part in so many of a processor. */
     private static final int SURVEY_PAUSE_FACTOR = 20;
 
-    private final NodeId self;
-    private final Supplier<Set<NodeId>> running;
     private final Tablets tablets;
-    private final MeteredStore store;
-    private final TabletTier.Policy policy;
+    private final Tier shared;
+    private final TierReport report;
+    private volatile boolean trimIsDue;
     private volatile long waitingBytes;
     private volatile long overdueMillis;
     private volatile long tieredBytes;
     private volatile boolean uploadIsDue;
 
     private long surveyNanos = System.nanoTime();
-    private long retryNanos = System.nanoTime();
-    private boolean marked;
+    private long checkNanos = System.nanoTime();
 
-    public TierDuty(
-            NodeId self, Supplier<Set<NodeId>> running, Tablets tablets, MeteredStore store, TabletTier.Policy policy) {
-        this.self = self;
-        this.running = running;
+    public TierDuty(Tablets tablets, Tier shared, TierReport report) {
         this.tablets = tablets;
-        this.store = store;
-        this.policy = policy;
+        this.shared = shared;
+        this.report = report;
+    }
+
+    /** The tasks by name. Each blocks, and is to be run every {@link #ROUND_MILLIS}. */
+    public Map<String, Runnable> tasks() {
+        return Map.of(
+                "tier-survey",
+                this::survey,
+                "tier-markers",
+                new TierTask("markers", report, this::checkMarkers),
+                "tier-leases",
+                new TierTask("leases", report, this::renewLeases),
+                "tier-upload",
+                new TierTask("upload", report, this::upload),
+                "tier-trim",
+                new TierTask("trim", report, this::trim),
+                "tier-delete",
+                new TierTask("delete", report, this::delete));
     }
 
     public void measure(MeterRegistry meters) {
+        Gauge.builder("sluice.tier.problems", () -> report.problems().size())
+                .description("what is wrong with the tier on this node; sluice tier status names it")
+                .register(meters);
         Gauge.builder("sluice.tier.waiting", () -> waitingBytes)
                 .baseUnit("bytes")
                 .description("records of tiered streams that are not uploaded, on the tablets that this node leads")
@@ -81,8 +95,8 @@ public final class TierDuty {
                 .register(meters);
     }
 
-    /** Trims, and finds out whether an upload is due. Blocks. */
-    public void survey() {
+    /** Expires objects, and finds out whether an upload or a trim is due. */
+    private void survey() {
         long beganNanos = System.nanoTime();
         if (beganNanos - surveyNanos < 0) {
             return;
@@ -106,35 +120,71 @@ public final class TierDuty {
         for (TabletTier tier : led()) {
             tier.shards(true).forEach(shard -> {
                 tiered.accept(shard.tieredBytes());
-                tier.trim(shard, localMillis.applyAsLong(shard));
+                tier.expire(shard);
+                if (tier.isTrimDue(shard, localMillis.applyAsLong(shard))) {
+                    trimIsDue = true;
+                }
             });
         }
         tieredBytes = tiered.getSum();
     }
 
-    /** Uploads and deletes until nothing is due. Blocks. */
-    public void transfer() {
-        if (System.nanoTime() - retryNanos < 0) {
+    private void checkMarkers() throws IOException {
+        if (System.nanoTime() - checkNanos >= 0
+                || shared.identity().hasNews()
+                || !report.problems().isEmpty()) {
+            shared.identity().requireShared();
+            checkNanos = System.nanoTime() + CHECK_NANOS;
+        }
+    }
+
+    private void renewLeases() throws IOException {
+        report.setNotices(tablets.leads(TabletId.CATALOG) ? shared.ownership().renew(shared.identity()) : List.of());
+    }
+
+    private void upload() throws IOException {
+        for (boolean more = true; more && uploadIsDue; ) {
+            more = false;
+            for (TabletTier tier : led()) {
+                more |= uploadDue(tier);
+            }
+        }
+    }
+
+    private void trim() throws IOException {
+        if (!trimIsDue) {
             return;
         }
-        try {
-            if (!marked) {
-                store.put(markers() + "/" + self, new byte[1]);
-                marked = true;
-            }
-            boolean more;
-            do {
-                more = false;
-                for (TabletTier tier : led()) {
-                    more |= tier.deleteGarbage();
-                    more |= uploadIsDue && uploadDue(tier);
+        trimIsDue = false;
+        shared.identity().requireShared();
+        ToLongFunction<TierShard> localMillis = localRetentions();
+        List<Runnable> steps = new ArrayList<>();
+        for (TabletTier tier : led()) {
+            for (TierShard shard : tier.shards(true)
+                    .filter(one -> tier.isTrimDue(one, localMillis.applyAsLong(one)))
+                    .limit(Limits.SHARDS_KEPT_MAX)
+                    .toList()) {
+                steps.add(tier.prepareTrim(shard, localMillis.applyAsLong(shard)));
+                if (steps.size() == TRIMS_MAX) {
+                    confirmAndRun(steps);
                 }
-            } while (more);
+            }
+        }
+        confirmAndRun(steps);
+    }
 
-        } catch (IOException e) {
-            LOG.warn("cannot use the tier, will retry: {}", e.toString());
-            marked = false;
-            retryNanos = System.nanoTime() + RETRY_NANOS;
+    private void confirmAndRun(List<Runnable> trims) throws IOException {
+        shared.identity().awaitConfirmation();
+        trims.forEach(Runnable::run);
+        trims.clear();
+    }
+
+    private void delete() throws IOException {
+        for (boolean more = true; more; ) {
+            more = false;
+            for (TabletTier tier : led()) {
+                more |= tier.deleteGarbage();
+            }
         }
     }
 
@@ -148,28 +198,13 @@ public final class TierDuty {
                 .limit(Limits.SHARDS_KEPT_MAX)
                 .toList();
         if (!due.isEmpty()) {
-            requireSharedStore();
+            shared.identity().requireShared();
         }
         boolean more = false;
         for (TierShard shard : due) {
             more |= tier.upload(shard);
         }
         return more;
-    }
-
-    /** A directory that is not shared, or not mounted, would take the only copy of the records. */
-    private void requireSharedStore() throws IOException {
-        List<String> seen = store.list(markers());
-        for (NodeId node : running.get()) {
-            if (!seen.contains(node.value())) {
-                throw new IOException(
-                        node + " has left no marker in " + markers() + "; is its tier.location the same?");
-            }
-        }
-    }
-
-    private String markers() {
-        return policy.clusterId() + "/nodes";
     }
 
     /** Reads each stream's setting once. */
@@ -190,7 +225,7 @@ public final class TierDuty {
                 .filter(tablet -> !tablet.equals(TabletId.CATALOG)
                         && tablets.leads(tablet)
                         && tablets.format(tablet) >= Format.EIGHTH)
-                .map(tablet -> new TabletTier(new LedLog(tablets, tablet), store, policy))
+                .map(tablet -> new TabletTier(new LedLog(tablets, tablet), shared))
                 .toList();
     }
 
@@ -209,6 +244,11 @@ public final class TierDuty {
         @Override
         public long millis() {
             return tablets.logMillis(tablet);
+        }
+
+        @Override
+        public int format() {
+            return tablets.format(tablet);
         }
     }
 }

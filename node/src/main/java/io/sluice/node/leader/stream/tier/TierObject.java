@@ -5,11 +5,17 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import io.sluice.node.command.codec.BytesCodec;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.CipherFrames;
 import io.sluice.node.model.JournalBatch;
+import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.stream.TierBlock;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
@@ -76,7 +82,8 @@ final class TierObject {
                 open.get(0).first(),
                 open.get(open.size() - 1).next(),
                 open.get(0).millis(),
-                millis));
+                millis,
+                keysOf(open)));
         open.clear();
         openBytes = 0;
     }
@@ -102,5 +109,30 @@ final class TierObject {
             first += count;
         }
         return batches;
+    }
+
+    /** See {@link TierBlock#keys}. */
+    static List<String> keysOf(List<JournalBatch> batches) {
+        Set<String> keys = new TreeSet<>();
+        for (JournalBatch batch : batches) {
+            if (CipherFrames.isEncrypted(batch.records())) {
+                CipherFrames.forEachKey(batch.records(), keys::add);
+            } else {
+                keys.add("");
+            }
+        }
+        return List.copyOf(keys);
+    }
+
+    /** Each attempt to upload has its own key, so none overwrites another. */
+    static String newKey(String clusterId, ResourceId stream, int shard, long first) {
+        return String.format(
+                Locale.ROOT,
+                "%s/%d/%d/%019d-%016x",
+                clusterId,
+                stream.value(),
+                shard,
+                first,
+                ThreadLocalRandom.current().nextLong());
     }
 }

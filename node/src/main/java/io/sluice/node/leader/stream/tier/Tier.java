@@ -1,0 +1,18 @@
+package io.sluice.node.leader.stream.tier;
+
+import io.sluice.node.model.Bytes;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * What all work on the tier shares.
+ *
+ * @param encryptor encrypts with the active key; instances are equal while that is the same
+ */
+public record Tier(
+        MeteredStore store,
+        TabletTier.Policy policy,
+        StoreIdentity identity,
+        Ownership ownership,
+        ClusterBlocks blocks,
+        Supplier<UnaryOperator<Bytes>> encryptor) {}
