@@ -33,7 +33,9 @@ public final class SluiceClient implements AutoCloseable {
     private final DeadLetterClient deadLetters;
     private final AdminClient admin;
     private final MemberClient members;
-    private final EncryptionClient encryption; private final OverviewClient overview;
+    private final EncryptionClient encryption;
+    private final TierClient tier;
+    private final OverviewClient overview;
     private final PlacementClient placement;
     private final AccessKeyClient keys;
 
@@ -49,7 +51,9 @@ public final class SluiceClient implements AutoCloseable {
         this.delivery = new DeliveryClient(calls);
         this.deadLetters = new DeadLetterClient(calls);
         this.members = new MemberClient(calls);
-        this.encryption = new EncryptionClient(calls); this.overview = new OverviewClient(calls);
+        this.encryption = new EncryptionClient(calls);
+        this.tier = new TierClient(calls);
+        this.overview = new OverviewClient(calls);
         this.placement = new PlacementClient(calls);
         this.admin = new AdminClient(transport, config);
         this.keys = new AccessKeyClient(transport, config);
@@ -127,8 +131,15 @@ public final class SluiceClient implements AutoCloseable {
         return encryption;
     }
 
-/** What the console shows. */
-public OverviewClient overview() { return overview; }
+    /** The store of tiered records. */
+    public TierClient tier() {
+        return tier;
+    }
+
+    /** What the console shows. */
+    public OverviewClient overview() {
+        return overview;
+    }
 
     /** Fails calls in progress with {@link SluiceException.Closed} and closes all connections. */
     @Override

@@ -52,13 +52,7 @@ public final class Repository implements AutoCloseable {
 
     /** Opens a directory, or {@code s3://BUCKET/PREFIX} at AWS or at another endpoint. */
     public static Repository open(String location, Optional<URI> s3Endpoint) {
-        if (location.startsWith("s3://")) {
-            return new Repository(new S3Store(location, s3Endpoint));
-        }
-        if (location.isBlank() || location.contains("://")) {
-            throw new IllegalArgumentException("a location is a directory or s3://BUCKET/PREFIX");
-        }
-        return new Repository(new DirectoryStore(Path.of(location)));
+        return new Repository(ObjectStore.open(location, s3Endpoint));
     }
 
     /** The ids of the backups, oldest first. An id is the time of the backup's first restore point. */

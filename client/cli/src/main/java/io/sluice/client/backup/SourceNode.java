@@ -1,10 +1,13 @@
 package io.sluice.client.backup;
 
+import com.google.common.collect.AbstractSequentialIterator;
 import io.grpc.MethodDescriptor;
 import io.sluice.api.v1.BackupServiceGrpc;
 import io.sluice.api.v1.CloseSnapshotRequest;
 import io.sluice.api.v1.GetLogEndsRequest;
 import io.sluice.api.v1.GetLogEndsResponse;
+import io.sluice.api.v1.ListTierObjectsRequest;
+import io.sluice.api.v1.ListTierObjectsResponse;
 import io.sluice.api.v1.OpenSnapshotRequest;
 import io.sluice.api.v1.OpenSnapshotResponse;
 import io.sluice.api.v1.ReadLogRequest;
@@ -12,6 +15,7 @@ import io.sluice.api.v1.ReadLogResponse;
 import io.sluice.api.v1.ReadSnapshotRequest;
 import io.sluice.api.v1.ReadSnapshotResponse;
 import io.sluice.api.v1.RecordBackupRequest;
+import io.sluice.api.v1.TierServiceGrpc;
 import io.sluice.api.v1.VerifySnapshotRequest;
 import io.sluice.api.v1.VerifySnapshotResponse;
 import io.sluice.client.ClientConfig;
@@ -27,6 +31,8 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A node that a backup reads from. Calls fail with {@link SluiceException}. */
 final class SourceNode implements AutoCloseable {
@@ -105,6 +111,23 @@ final class SourceNode implements AutoCloseable {
                 .call(method, request, CallSpec.prompt("", CALL))
                 .handle((answer, thrown) -> true)
                 .join();
+    }
+
+    /** The pages of the objects that the cluster needs in its tier; each is read in its turn. */
+    Iterable<ListTierObjectsResponse> tierObjects(boolean allowUnavailable) {
+        Function<String, ListTierObjectsResponse> read = token -> call(
+                TierServiceGrpc.getListTierObjectsMethod(),
+                ListTierObjectsRequest.newBuilder()
+                        .setNextToken(token)
+                        .setAllowUnavailable(allowUnavailable)
+                        .build(),
+                SNAPSHOT);
+        return () -> new AbstractSequentialIterator<>(read.apply("")) {
+            @Override
+            protected @Nullable ListTierObjectsResponse computeNext(ListTierObjectsResponse last) {
+                return last.getNextToken().isEmpty() ? null : read.apply(last.getNextToken());
+            }
+        };
     }
 
     GetLogEndsResponse logEnds() {

@@ -13,6 +13,7 @@ import io.sluice.client.cli.admin.LeaderCommands;
 import io.sluice.client.cli.admin.NodeCommands;
 import io.sluice.client.cli.admin.PlacementCommands;
 import io.sluice.client.cli.admin.StatusCommand;
+import io.sluice.client.cli.admin.TierCommands;
 import io.sluice.client.cli.apply.ApplyCommand;
 import io.sluice.client.cli.apply.ExportCommand;
 import io.sluice.client.cli.local.DevCommand;
@@ -104,6 +105,7 @@ public final class Main implements Runnable {
             NodeCommands.class,
             ClusterCommands.class,
             EncryptionCommands.class,
+            TierCommands.class,
             PlacementCommands.Tablet.class,
             BackupCommands.class,
             CompareCommand.class,

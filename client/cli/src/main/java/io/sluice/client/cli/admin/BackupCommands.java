@@ -60,13 +60,17 @@ public final class BackupCommands {
                 description = "An S3-compatible server (default: $AWS_ENDPOINT_URL_S3, or AWS).")
         private @Nullable URI endpoint;
 
-        Repository open() {
+        Repository open() { return Repository.open(location, endpoint()); }
+
+String name() { return location; }
+
+Optional<URI> endpoint() {
             if (endpoint != null
                     && (endpoint.getHost() == null
                             || !String.valueOf(endpoint.getScheme()).matches("https?"))) {
                 throw new IllegalArgumentException("--s3-endpoint must be an http or https URL");
             }
-            return Repository.open(location, Optional.ofNullable(endpoint));
+            return Optional.ofNullable(endpoint);
         }
 
         GlobalOptions global() {

@@ -3,6 +3,7 @@ package io.sluice.client.cli.admin;
 import io.sluice.client.ClusterInfo;
 import io.sluice.client.EncryptionClient;
 import io.sluice.client.TabletInfo;
+import io.sluice.client.TierClient;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.cli.support.Output;
@@ -27,6 +28,9 @@ public final class StatusCommand implements Callable<Integer> {
 
     private static final long CLOCK_MILLIS_SHOWN = 500;
 
+    /** Nodes that understand this format can describe their tier. */
+    private static final int TIER_FORMAT = 10;
+
     @Mixin
     private Cluster cluster;
 
@@ -45,11 +49,16 @@ public final class StatusCommand implements Callable<Integer> {
             PlacementView placement = PlacementView.read(client, nodes);
             List<EncryptionClient.Key> keys =
                     PlacementView.isUnderstood(nodes) ? client.encryption().keys() : List.of();
+            TierClient.Info tier =
+                    nodes.nodes().stream().allMatch(node -> !node.reachable() || node.format() >= TIER_FORMAT)
+                            ? client.tier().describe()
+                            : new TierClient.Info("", "", "", List.of(), List.of());
             out.print(
-                    () -> object(nodes, tablets, placement, keys),
+                    () -> object(nodes, tablets, placement, keys, tier),
                     () -> "cluster " + nodes.clusterId() + aws(nodes) + "\n\n" + nodes(nodes, readiness) + "\n\n"
                             + tablets(tablets) + "\n\n" + placement.text() + advice(readiness)
-                            + upgradeAdvice(nodes, tablets) + "\n\n" + EncryptionCommands.summary(keys)
+                            + upgradeAdvice(nodes, tablets) + "\n\n"
+                            + (TierCommands.summary(tier) + "\n").stripLeading() + EncryptionCommands.summary(keys)
                             + WITHOUT_EFFECT);
             return check && !readiness.ready() ? ExitCode.CONDITION : ExitCode.OK;
         });
@@ -150,7 +159,11 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private static Map<String, Object> object(
-            ClusterInfo cluster, List<TabletInfo> tablets, PlacementView placement, List<EncryptionClient.Key> keys) {
+            ClusterInfo cluster,
+            List<TabletInfo> tablets,
+            PlacementView placement,
+            List<EncryptionClient.Key> keys,
+            TierClient.Info tier) {
         Map<String, Object> object = new LinkedHashMap<>();
         object.put("cluster_id", cluster.clusterId());
         object.put("aws_access", cluster.awsAccess());
@@ -159,6 +172,7 @@ public final class StatusCommand implements Callable<Integer> {
         object.put("tablets", tablets.stream().map(StatusCommand::object).toList());
         object.put("placement", placement.object());
         object.put("encryption_keys", EncryptionCommands.objects(keys));
+        object.put("tier", TierCommands.object(tier));
         return object;
     }
 

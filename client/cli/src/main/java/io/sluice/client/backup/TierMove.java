@@ -1,0 +1,135 @@
+package io.sluice.client.backup;
+
+import com.google.common.hash.Hashing;
+import io.sluice.api.v1.ListTierObjectsResponse;
+import io.sluice.api.v1.TieredObject;
+import io.sluice.client.ClientConfig;
+import io.sluice.client.MemberClient;
+import io.sluice.client.SluiceClient;
+import io.sluice.client.SluiceException;
+import io.sluice.objects.ObjectStore;
+import io.sluice.objects.TierLayout;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Copies a running cluster's tier to another store. After a first pass it marks the old store as moved, which stops
+ * uploads and deletions there, and then copies what has come meanwhile. It deletes no object, and can be repeated.
+ */
+public final class TierMove {
+    /** For an upload that has just passed its last look at the store, and is being committed. */
+    private static final long SETTLE_SECONDS = 3;
+
+    private final ObjectStore from;
+    private final ObjectStore to;
+    private final ByteProgress progress;
+    private final Consumer<String> out;
+
+    /** Hashes of the keys that are done; a tier may have millions. */
+    private final Set<Long> done = new HashSet<>();
+
+    private final Set<String> folders = new TreeSet<>();
+    private long bad;
+
+    /** How many objects the cluster needs, and how many of them neither store has intact. */
+    public record Result(long objects, long bad) {}
+
+    public TierMove(ObjectStore from, ObjectStore to, Consumer<String> out) {
+        this.from = from;
+        this.to = to;
+        this.out = out;
+        this.progress = new ByteProgress(out, "copied");
+    }
+
+    /** {@code target} names the new store in the messages of nodes that still use the old one. */
+    public Result run(SluiceClient client, ClientConfig config, String target)
+            throws IOException, InterruptedException {
+        String cluster = client.tier().describe().clusterId();
+        requireTwoStores(cluster);
+        MemberClient.Member member = client.members().list().members().stream()
+                .filter(one -> one.reachable() && one.state().equals("ACTIVE"))
+                .findFirst()
+                .orElseThrow(() -> new SluiceException.Unavailable("no active node is reachable"));
+        try (SourceNode node = new SourceNode(config, member, cluster)) {
+            copyObjects(node);
+            from.put(TierLayout.moved(cluster), target.getBytes(StandardCharsets.UTF_8));
+            TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
+            copyObjects(node);
+        }
+        folders.add(cluster);
+        for (String folder : folders) {
+            copyIfPresent(TierLayout.owner(folder));
+        }
+        // For a store that will be mounted at the old path.
+        copyIfPresent(TierLayout.identity(cluster));
+        for (MemberClient.Member one : client.members().list().members()) {
+            copyIfPresent(TierLayout.markers(cluster) + "/" + one.nodeId());
+        }
+        to.delete(TierLayout.moved(cluster));
+        return new Result(done.size(), bad);
+    }
+
+    private void requireTwoStores(String cluster) throws IOException {
+        if (from.list(TierLayout.markers(cluster)).isEmpty()) {
+            throw new IOException(
+                    "the tier of the cluster " + cluster + " is not visible from here; mount it, or name it by --from");
+        }
+        String probe = ".probe-" + UUID.randomUUID();
+        to.put(TierLayout.markers(cluster) + "/" + probe, new byte[1]);
+        boolean same = from.list(TierLayout.markers(cluster)).contains(probe);
+        to.delete(TierLayout.markers(cluster) + "/" + probe);
+        if (same) {
+            throw new IOException("the tier is in that store already");
+        }
+    }
+
+    private void copyObjects(SourceNode node) throws IOException {
+        for (ListTierObjectsResponse page : node.tierObjects(false)) {
+            for (TieredObject object : page.getObjectsList()) {
+                if (done.add(
+                        Hashing.sha256().hashUnencodedChars(object.getKey()).asLong())) {
+                    copy(object);
+                }
+            }
+        }
+    }
+
+    private void copy(TieredObject object) throws IOException {
+        Optional<byte[]> content = TierObjects.read(to, object);
+        if (content.isEmpty()) {
+            content = TierObjects.read(from, object);
+            if (content.isEmpty()) {
+                bad++;
+                out.accept(object.getKey() + " is missing or damaged");
+                return;
+            }
+            to.put(object.getKey(), content.get());
+        }
+        folders.add(TierLayout.folderOf(object.getKey()));
+        progress.add(content.get().length);
+    }
+
+    private void copyIfPresent(String key) throws IOException {
+        try {
+            byte[] content = from.get(key);
+            if (!exists(key)) {
+                to.put(key, content);
+            }
+        } catch (ObjectStore.Missing expected) {
+            // Most folders have no other owner, and a new node has no marker.
+        }
+    }
+
+    /** A node that has restarted since an earlier run has a newer marker in the new store. */
+    private boolean exists(String key) throws IOException {
+        int slash = key.lastIndexOf('/');
+        return to.list(key.substring(0, slash)).contains(key.substring(slash + 1));
+    }
+}

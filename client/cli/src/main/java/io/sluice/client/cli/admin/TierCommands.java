@@ -1,0 +1,194 @@
+package io.sluice.client.cli.admin;
+
+import io.sluice.client.SluiceClient;
+import io.sluice.client.TierClient;
+import io.sluice.client.backup.TierMove;
+import io.sluice.client.cli.support.Cluster;
+import io.sluice.client.cli.support.ExitCode;
+import io.sluice.client.cli.support.Fields;
+import io.sluice.client.cli.support.Output;
+import io.sluice.objects.ObjectStore;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The verbs of tiered storage. */
+@Command(
+        name = "tier",
+        mixinStandardHelpOptions = true,
+        description = "Shows, checks and moves the store of tiered records.",
+        subcommands = {
+            TierCommands.Status.class,
+            TierCommands.Check.class,
+            TierCommands.Move.class,
+            TierCommands.Detach.class,
+            TierCommands.Accept.class
+        })
+public final class TierCommands {
+    private static final Duration CALL = Duration.ofSeconds(45);
+
+    private TierCommands() {}
+
+    /** Empty for a cluster without a tier. */
+    static String summary(TierClient.Info tier) {
+        return Stream.of(
+                        Stream.of("Tier: " + tier.location())
+                                .filter(line -> !tier.location().isEmpty()),
+                        tier.notices().stream().map(notice -> "  note: " + notice),
+                        tier.problems().stream().map(problem -> "  problem on " + problem))
+                .flatMap(lines -> lines)
+                .collect(Collectors.joining("\n"));
+    }
+
+    static Map<String, Object> object(TierClient.Info tier) {
+        return Fields.of("location", tier.location(), "problems", tier.problems(), "notices", tier.notices());
+    }
+
+    private static int work(Cluster cluster, String verb, BiConsumer<TierClient, Consumer<TierClient.Step>> work) {
+        return cluster.call(CALL, (client, out) -> {
+            LongAdder objects = new LongAdder();
+            LongAdder bytes = new LongAdder();
+            LongAdder bad = new LongAdder();
+            work.accept(client.tier(), step -> {
+                objects.add(step.objects());
+                bytes.add(step.bytes());
+                bad.add(step.problems().size());
+                step.problems().forEach(cluster.err()::println);
+                cluster.err().println((bytes.sum() >> 20) + " MiB " + verb);
+            });
+            return print(out, verb, objects.sum(), bad.sum());
+        });
+    }
+
+    private static int print(Output out, String verb, long objects, long bad) {
+        out.print(
+                () -> Fields.of("objects", objects, "bad_objects", bad),
+                () -> verb + " " + (objects - bad) + " objects"
+                        + (bad == 0 ? "" : "; " + bad + " more are missing or damaged"));
+        return bad == 0 ? ExitCode.OK : ExitCode.CONDITION;
+    }
+
+    @Command(
+            name = "status",
+            mixinStandardHelpOptions = true,
+            description = "Shows where the tier is. Exits with 4 if a node has a problem with it.")
+    static final class Status implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Override
+        public Integer call() {
+            return cluster.call((client, out) -> {
+                TierClient.Info tier = client.tier().describe();
+                out.print(
+                        () -> object(tier), () -> summary(tier).isEmpty() ? "tier.location is not set" : summary(tier));
+                return tier.problems().isEmpty() ? ExitCode.OK : ExitCode.CONDITION;
+            });
+        }
+    }
+
+    @Command(
+            name = "check",
+            mixinStandardHelpOptions = true,
+            description = "Reads every object. Exits with 4 if one is missing or damaged.")
+    static final class Check implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Override
+        public Integer call() {
+            return work(cluster, "checked", TierClient::check);
+        }
+    }
+
+    @Command(
+            name = "detach",
+            mixinStandardHelpOptions = true,
+            description = "Makes a restored cluster independent: copies the objects that it shares with its original.")
+    static final class Detach implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Override
+        public Integer call() {
+            return work(cluster, "copied", TierClient::detach);
+        }
+    }
+
+    @Command(
+            name = "move",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Copies the tier to another store, and stops uploads until every node has that tier.location.")
+    static final class Move implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Mixin
+        private BackupCommands.Location target;
+
+        @Option(
+                names = "--from",
+                paramLabel = "LOCATION",
+                description = "Where this machine sees the tier (default: the nodes' tier.location).")
+        private @Nullable String source;
+
+        @Override
+        public Integer call() throws Exception {
+            return cluster.call(this::move);
+        }
+
+        private int move(SluiceClient client, Output out) throws IOException, InterruptedException {
+            TierClient.Info tier = client.tier().describe();
+            if (tier.location().isEmpty()) {
+                throw new IOException("tier.location is not set");
+            }
+            try (ObjectStore from = ObjectStore.open(
+                            Objects.requireNonNullElse(source, tier.location()),
+                            Optional.of(tier.s3Endpoint())
+                                    .filter(url -> !url.isEmpty())
+                                    .map(URI::create));
+                    ObjectStore to = ObjectStore.open(target.name(), target.endpoint())) {
+                TierMove.Result result = new TierMove(from, to, cluster.err()::println)
+                        .run(client, target.global().connection(), target.name());
+                cluster.err()
+                        .println("Uploads have stopped. Set tier.location on every node, and restart one at a time."
+                                + " Keep the old store for earlier backups and restored clusters.");
+                return print(out, "copied", result.objects(), result.bad());
+            }
+        }
+    }
+
+    @Command(
+            name = "accept",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Lets the nodes upload to the store that they see now, even if it lacks objects. Cancels a move.")
+    static final class Accept implements Callable<Integer> {
+        @Mixin
+        private Cluster cluster;
+
+        @Override
+        public Integer call() {
+            return cluster.run(CALL, (client, out) -> {
+                client.tier().accept();
+                out.print(
+                        () -> Map.of("accepted", true),
+                        () -> "accepted; 'sluice tier check' lists what the store lacks");
+            });
+        }
+    }
+}
