@@ -337,6 +337,9 @@ encryption:
   # each line. It is read again every second. Encryption begins with `sluice encryption activate`.
   keyFile: ""
 
+  # Ids of keys that are lost for good, in quotes. The node starts without them, and what they encrypt is unreadable.
+  lostKeys: []
+
 tier:
   # Where streams with a local-retention keep their older records, the same on every node: s3://BUCKET/PREFIX, or the
   # absolute path of a directory that all nodes share. Credentials and region come from AWS's default chains.

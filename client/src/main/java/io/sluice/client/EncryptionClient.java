@@ -1,11 +1,16 @@
 package io.sluice.client;
 
+import io.grpc.MethodDescriptor;
 import io.sluice.api.v1.ActivateEncryptionKeyRequest;
+import io.sluice.api.v1.EncryptionKeyStatus;
 import io.sluice.api.v1.EncryptionServiceGrpc;
 import io.sluice.api.v1.ListEncryptionKeysRequest;
 import io.sluice.api.v1.RetireEncryptionKeyRequest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Chooses the keys of encryption at rest. The keys are in a file on each node, and never travel. */
 public final class EncryptionClient {
@@ -42,9 +47,34 @@ public final class EncryptionClient {
                 .getKeyId();
     }
 
-    /** Lets nodes run without a former key. What it encrypted is unreadable once it leaves their files. */
+    /** Searches all stored data, and names for each former key up to 20 things that need it. */
+    public Map<String, List<String>> uses(Consumer<String> progress) {
+        var request = ListEncryptionKeysRequest.newBuilder().setFindUses(true).build();
+        return search(EncryptionServiceGrpc.getListEncryptionKeysMethod(), request, progress).getKeysList().stream()
+                .collect(Collectors.toMap(EncryptionKeyStatus::getKeyId, key -> List.copyOf(key.getNeededByList())));
+    }
+
+    /** Lets nodes run without a former key. Refused while stored data may need it. */
     public void retire(String id) {
-        var request = RetireEncryptionKeyRequest.newBuilder().setKeyId(id);
-        calls.work(EncryptionServiceGrpc.getRetireEncryptionKeyMethod(), request.build(), WORK);
+        retire(id, false, progress -> {});
+    }
+
+    /** With {@code force} nothing is searched, and what needs the key is unreadable once it leaves the nodes' files. */
+    public void retire(String id, boolean force, Consumer<String> progress) {
+        var request = RetireEncryptionKeyRequest.newBuilder().setKeyId(id).setForce(force);
+        search(EncryptionServiceGrpc.getRetireEncryptionKeyMethod(), request.build(), progress);
+    }
+
+    private <Q, R> R search(MethodDescriptor<Q, R> method, Q request, Consumer<String> progress) {
+        while (true) {
+            try {
+                return calls.work(method, request, WORK);
+            } catch (SluiceException.Rejected e) {
+                if (!e.code().equals("SearchInProgress")) {
+                    throw e;
+                }
+                progress.accept(String.valueOf(e.getMessage()).replaceFirst("\\. .*", ""));
+            }
+        }
     }
 }

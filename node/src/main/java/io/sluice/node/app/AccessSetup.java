@@ -44,7 +44,7 @@ record AccessSetup(
             throws StartException {
         AccessSettings settings = config.access();
         Caller anybody = Caller.development(edge.account());
-        SecretSeal seal = seal(settings, random);
+        SecretSeal seal = seal(settings, random).with(running.cipher());
         if (mode(settings.mode(), config.bindAddress()) == AccessMode.DEVELOPMENT) {
             return new AccessSetup(
                     AccessMode.DEVELOPMENT, seal, Authenticator.always(anybody), Optional.empty(), anybody);

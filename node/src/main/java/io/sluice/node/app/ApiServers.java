@@ -30,6 +30,7 @@ import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.CertificateAuthenticator;
 import io.sluice.node.edge.call.PauseDetector;
 import io.sluice.node.edge.definition.DefinitionEndpoint;
+import io.sluice.node.edge.encryption.KeySurveys;
 import io.sluice.node.edge.item.ItemEndpoint;
 import io.sluice.node.edge.keys.AccessKeyOperations;
 import io.sluice.node.edge.keys.IdentityEndpoint;
@@ -364,7 +365,7 @@ StreamEndpoint streams = streams(parts, running, tier.reader(), meters, tasks, s
         return List.of(
                 new AdminEndpoint(running.administration(), parts.ids(), binder, access.mode(), keys),
                 new EncryptionEndpoint(
-                        running.members(), running.memberAdministration(), running.statusPoll(), binder, executor),
+                        running.members(), running.memberAdministration(), running.statusPoll(), new KeySurveys(running.router()), keys, binder, executor),
                 new TierEndpoint(tier.description(), tier.objects(), running.statusPoll(), binder, executor), new PlacementEndpoint(running.placement(), binder),
                 new ClusterEndpoint(running.memberAdministration(), running.placement(), binder, executor),
                 new BackupEndpoint(

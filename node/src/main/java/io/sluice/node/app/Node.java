@@ -220,7 +220,7 @@ final class Node {
 
     private NodeKeys loadKeys(DataDir dataDir) throws StartException {
         try {
-            return new NodeKeys(config.encryption().path(), dataDir.path());
+            return new NodeKeys(config.encryption().path(), config.encryption().lostKeys(), dataDir.path());
         } catch (IOException e) {
             throw new StartException(ExitCode.CONFIG, String.valueOf(e.getMessage()), e);
         }
@@ -238,14 +238,11 @@ final class Node {
             throw new StartException(ExitCode.CONFIG, String.valueOf(e.getMessage()), e);
         }
         keys.measure(registry); keys.cipher().failures().start(() -> running.statusPoll().latest().values(), registry);
-        readiness.note(keys::notice);
+        readiness.note(keys::notice); readiness.require(keys.cipher()::obstacle);
         running.tasks().every(NodeKeys.RELOAD_MILLIS, "encryption-keys", () -> {
             keys.reload();
             try {
                 keys.follow(recorded.get());
-            } catch (IOException e) {
-                fatal.broken("cannot use the cluster's encryption keys", e);
-            }
-        });
-    }
+if (keys.needsConfirmation()) { keys.confirm(running.memberAdministration().describe(System.nanoTime() + TimeUnit.SECONDS.toNanos(5)).encryptionKeys()); }
+} catch (IOException e) { fatal.broken("cannot use the cluster's encryption keys", e); } }, keys::needsConfirmation); }
 }

@@ -161,7 +161,9 @@ public record MemberChanges(Membership current, Map<NodeId, StatusResponse> stat
     private boolean canJoin(StatusResponse status, int format) {
         return status.getFormat() >= format
                 && statuses.values().stream()
-                        .allMatch(other -> status.getHeldKeysList().containsAll(other.getUsedKeysList()));
+                        .flatMap(other -> other.getUsedKeysList().stream())
+                        .allMatch(key -> status.getHeldKeysList().contains(key)
+                                || status.getLostKeysList().contains(key));
     }
 
     public ClusterMember member(NodeId node) {

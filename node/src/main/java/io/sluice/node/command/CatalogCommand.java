@@ -1,6 +1,7 @@
 package io.sluice.node.command;
 
 import io.sluice.codegen.Proto;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
@@ -19,6 +20,8 @@ public sealed interface CatalogCommand extends Command {
 
     /** Visitor with one rule per command. */
     interface Rules<T, R> {
+        R encryptSecret(EncryptSecret command, T context);
+
         R form(Form command, T context);
 
         R reserve(Reserve command, T context);
@@ -291,6 +294,19 @@ public sealed interface CatalogCommand extends Command {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.abandonTablet(this, context);
+        }
+    }
+
+    /** Replaces the stored secret of an access key by its encryption, unless the key was created again meanwhile. */
+    record EncryptSecret(String id, long createdMillis, Bytes secret) implements CatalogCommand {
+        @Override
+        public int formatMin() {
+            return Format.KEY_USAGE;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.encryptSecret(this, context);
         }
     }
 }

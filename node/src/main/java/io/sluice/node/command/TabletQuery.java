@@ -1,6 +1,8 @@
 package io.sluice.node.command;
 
 import io.sluice.codegen.Proto;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.TabletId;
 
 /** Queries of every tablet, whatever it stores. */
@@ -10,6 +12,8 @@ public sealed interface TabletQuery extends Query {
 
     /** Visitor with one rule per query. */
     interface Rules<T, R> {
+        R keyUses(KeyUses query, T context);
+
         R unfinished(Unfinished query, T read);
 
         R outbox(Outbox query, T read);
@@ -32,6 +36,24 @@ public sealed interface TabletQuery extends Query {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T read) {
             return rules.outbox(this, read);
+        }
+    }
+
+    /** Searches for encrypted rows, from a position on; the first is 0 and no bytes. */
+    record KeyUses(int table, Bytes from) implements TabletQuery {
+        @Override
+        public int formatMin() {
+            return Format.KEY_USAGE;
+        }
+
+        @Override
+        public boolean scans() {
+            return true;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.keyUses(this, context);
         }
     }
 }

@@ -1,8 +1,10 @@
 package io.sluice.node.command;
 
 import io.sluice.codegen.Proto;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.KeyUse;
 import java.util.List;
 
 /** Replies of every tablet, whatever it stores. */
@@ -39,6 +41,13 @@ public sealed interface TabletReply extends Reply {
 
         public OutboxBatch {
             messages = List.copyOf(messages);
+        }
+    }
+
+    /** What a search has found in so many bytes, and where it goes on; at table -1 if it has ended. */
+    record KeyUses(List<KeyUse> uses, long bytes, int table, Bytes from) implements TabletReply {
+        public KeyUses {
+            uses = List.copyOf(uses);
         }
     }
 }

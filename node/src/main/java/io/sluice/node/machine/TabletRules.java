@@ -7,6 +7,7 @@ import io.sluice.node.command.TabletQuery;
 import io.sluice.node.command.TabletReply;
 import io.sluice.node.machine.part.DeliveryCursors;
 import io.sluice.node.machine.part.Inbox;
+import io.sluice.node.machine.part.KeySearch;
 import io.sluice.node.machine.part.Outbox;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.TabletId;
@@ -50,6 +51,11 @@ final class TabletRules implements TabletCommand.Rules<ApplyContext, Reply>, Tab
             }
         });
         return new TabletReply.Unfinished(Outbox.destinations(context.view()), moving, scheduled);
+    }
+
+    @Override
+    public Reply keyUses(TabletQuery.KeyUses query, ReadContext context) {
+        return KeySearch.step(query, context.view(), context.goesOn());
     }
 
     @Override

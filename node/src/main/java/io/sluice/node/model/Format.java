@@ -62,6 +62,9 @@ public static final int UNREADABLE_MESSAGES = TENTH;
 /** The blocks of the tier name their keys, and can be listed, moved to other objects, and uploaded again. */
 public static final int CHECKED_TIER = TENTH;
 
+/** Tablets tell which keys their rows need. Secrets of access keys and responses of endpoints are encrypted. */
+public static final int KEY_USAGE = TENTH;
+
 /** The newest version that this release supports. */
     public static final int NEWEST = TENTH;
 

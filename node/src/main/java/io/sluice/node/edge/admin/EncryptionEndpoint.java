@@ -4,6 +4,7 @@ import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.sluice.api.v1.ActivateEncryptionKeyRequest;
 import io.sluice.api.v1.ActivateEncryptionKeyResponse;
+import io.sluice.api.v1.EncryptionKeyStatus;
 import io.sluice.api.v1.EncryptionServiceGrpc;
 import io.sluice.api.v1.ListEncryptionKeysResponse;
 import io.sluice.api.v1.RetireEncryptionKeyRequest;
@@ -14,11 +15,15 @@ import io.sluice.node.cluster.StatusPoll;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.encryption.KeySurvey;
+import io.sluice.node.edge.encryption.KeySurveys;
 import io.sluice.node.edge.encryption.NodeKeys;
+import io.sluice.node.edge.keys.AccessKeyOperations;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.EncryptionKeys;
+import io.sluice.node.model.catalog.MemberState;
 import io.sluice.peer.v1.StatusResponse;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,7 +39,13 @@ import java.util.function.UnaryOperator;
 
 /** Serves EncryptionService. */
 public record EncryptionEndpoint(
-        Members members, MemberAdministration catalog, StatusPoll statusPoll, AdminBinder binder, Executor executor)
+        Members members,
+        MemberAdministration catalog,
+        StatusPoll statusPoll,
+        KeySurveys surveys,
+        AccessKeyOperations accessKeys,
+        AdminBinder binder,
+        Executor executor)
         implements BindableService {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
@@ -44,7 +55,9 @@ public record EncryptionEndpoint(
         binder.unary(
                 service,
                 EncryptionServiceGrpc.getListEncryptionKeysMethod(),
-                (call, request) -> CompletableFuture.completedFuture(list(statusPoll.latest())));
+                (call, request) -> request.getFindUses()
+                        ? CompletableFuture.supplyAsync(() -> listWithUses(call), executor)
+                        : CompletableFuture.completedFuture(list(statusPoll.latest())));
         binder.blocking(service, EncryptionServiceGrpc.getActivateEncryptionKeyMethod(), executor, this::activate);
         binder.blocking(service, EncryptionServiceGrpc.getRetireEncryptionKeyMethod(), executor, this::retire);
         return service.build();
@@ -65,16 +78,31 @@ public record EncryptionEndpoint(
         return response.build();
     }
 
+    private ListEncryptionKeysResponse listWithUses(ApiCall call) {
+        ListEncryptionKeysResponse.Builder response = list(statusPoll.latest()).toBuilder();
+        List<EncryptionKeyStatus.Builder> former = response.getKeysBuilderList().stream()
+                .filter(key -> key.getState().equals("former"))
+                .toList();
+        if (!former.isEmpty()) {
+            KeySurvey survey = surveys.complete(catalog.describe(call.deadlineNanos()));
+            former.forEach(key -> key.addAllNeededBy(survey.neededBy(key.getKeyId())));
+        }
+        return response.build();
+    }
+
     private ActivateEncryptionKeyResponse activate(ApiCall call, ActivateEncryptionKeyRequest request) {
         // The operator may have added the key just now.
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(NodeKeys.RELOAD_MILLIS) + POLL_NANOS);
         Map<NodeId, StatusResponse> statuses = statusOfAll();
+        statuses.forEach(
+                (node, status) -> require(status.getKeyFileError().isEmpty(), node + ": " + status.getKeyFileError()));
         List<String> held = own(statuses).getHeldKeysList();
         require(!held.isEmpty(), "encryption.keyFile is not set on " + members.self());
         String id = request.getKeyId().isEmpty() ? held.get(held.size() - 1) : request.getKeyId();
         require(held.contains(id), "the key file of " + members.self() + " has only the keys " + held);
         require(lacking(id, statuses).isEmpty(), "the key " + id + " is missing on " + lacking(id, statuses));
         change(call, keys -> keys.activating(id));
+        accessKeys.encryptSecrets(call.deadlineNanos());
         return ActivateEncryptionKeyResponse.newBuilder().setKeyId(id).build();
     }
 
@@ -85,9 +113,26 @@ public record EncryptionEndpoint(
                     keys.ids().contains(request.getKeyId()) || held.contains(request.getKeyId()),
                     "the cluster uses only the keys " + keys.ids());
             require(!keys.active().equals(Optional.of(request.getKeyId())), "the active key cannot be retired");
+            if (keys.ids().contains(request.getKeyId()) && !request.getForce()) {
+                requireUnused(call, keys, request.getKeyId());
+            }
             return keys.without(request.getKeyId());
         });
         return RetireEncryptionKeyResponse.getDefaultInstance();
+    }
+
+    private void requireUnused(ApiCall call, EncryptionKeys keys, String id) {
+        statusOfAll()
+                .forEach((node, status) -> require(
+                        status.getUsedKeysList().equals(keys.ids()),
+                        node + " may still encrypt with a former key; repeat this in a moment"));
+        accessKeys.encryptSecrets(call.deadlineNanos());
+        List<String> uses =
+                surveys.complete(catalog.describe(call.deadlineNanos())).neededBy(id);
+        require(
+                uses.isEmpty(),
+                "the key " + id + " is still needed by " + String.join("; ", uses)
+                        + ". With --force that data becomes unreadable");
     }
 
     /** Returns when every node has the change on its disk. */
@@ -108,7 +153,9 @@ public record EncryptionEndpoint(
     private Map<NodeId, StatusResponse> statusOfAll() {
         Map<NodeId, StatusResponse> statuses = statusPoll.take().join();
         statuses.values().removeIf(status -> !status.getFormed());
-        for (PeerId peer : members.membership().targetVoters()) {
+        // A suspended node would come back with the keys that it knew.
+        for (PeerId peer : members.membership()
+                .in(MemberState.ACTIVE, MemberState.JOINING, MemberState.SUSPENDING, MemberState.SUSPENDED)) {
             require(statuses.containsKey(peer.node()), peer.node() + " does not answer; repeat this when it does");
         }
         return statuses;

@@ -45,8 +45,10 @@ public enum ErrorShape {
     /** The request was executed too long ago to repeat its response. Not an AWS error. */
     REQUEST_ID_EXPIRED("RequestIdExpired", "RequestIdExpired", true),
     /** A receive has found only messages that cannot be decrypted. Not an AWS error. */
-MESSAGE_UNREADABLE("MessageUnreadable", "MessageUnreadable", false),
-/** A part of the signature is missing. Not in AWS's model. */
+    MESSAGE_UNREADABLE("MessageUnreadable", "MessageUnreadable", false),
+    /** The call needs a search that goes on when it is repeated at the same node. Not an AWS error. */
+    SEARCH_IN_PROGRESS("SearchInProgress", "SearchInProgress", false),
+    /** A part of the signature is missing. Not in AWS's model. */
     INCOMPLETE_SIGNATURE("IncompleteSignatureException", "IncompleteSignature", true),
     /** The signature does not match. Not in AWS's model. */
     INVALID_SIGNATURE("InvalidSignatureException", "SignatureDoesNotMatch", true),

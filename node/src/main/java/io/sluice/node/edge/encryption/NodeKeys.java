@@ -29,15 +29,20 @@ public final class NodeKeys {
     private final Path usedFile;
     private final PayloadCipher cipher = new PayloadCipher();
 
-    /** A key that leaves the file by mistake keeps working until the process ends. */
+    private final List<String> lostKeys;
+
+    /** A key in use that leaves the file by mistake keeps working until the process ends. */
     private final Map<String, DataKey> loaded = new HashMap<>();
 
     private volatile List<String> held = List.of();
     private volatile EncryptionKeys used = EncryptionKeys.NONE;
+    private volatile String fileError = "";
+    private volatile boolean confirmed;
     private volatile Optional<String> problem = Optional.empty();
 
     /** Throws if the file is unusable, or lacks a key that this node's data needs. */
-    public NodeKeys(Optional<Path> keyFile, Path dataDir) throws IOException {
+    public NodeKeys(Optional<Path> keyFile, List<String> lostKeys, Path dataDir) throws IOException {
+        this.lostKeys = lostKeys;
         this.keyFile = keyFile;
         this.usedFile = dataDir.resolve("encryption.txt");
         if (Files.exists(usedFile)) {
@@ -68,11 +73,23 @@ public final class NodeKeys {
         if (recorded.epoch() > used.epoch()) {
             reload();
             requireAll(recorded.ids(), loaded.keySet());
-            cipher.use(loaded, recorded.active());
+            use(recorded);
             SmallFile.write(usedFile, recorded.epoch() + "\n" + String.join("\n", recorded.ids()) + "\n");
             used = recorded;
             LOG.info("encrypting new data key={}", recorded.active().orElseThrow());
         }
+    }
+
+    /** Whether this node must ask the catalog's leader before it writes in the clear: its own replica may be behind. */
+    public boolean needsConfirmation() {
+        return keyFile.isPresent() && !confirmed && used.active().isEmpty();
+    }
+
+    /** Follows what the catalog's leader has said since this node started. */
+    public synchronized void confirm(EncryptionKeys recorded) throws IOException {
+        follow(recorded);
+        confirmed = true;
+        use(used);
     }
 
     public PayloadCipher cipher() {
@@ -84,7 +101,11 @@ public final class NodeKeys {
     }
 
     public void addTo(StatusResponse.Builder status) {
-        status.addAllHeldKeys(held).addAllUsedKeys(used.ids()); cipher.failures().addTo(status);
+        status.addAllHeldKeys(held)
+                .addAllUsedKeys(used.ids())
+                .setKeyFileError(fileError)
+                .addAllLostKeys(lostKeys);
+        cipher.failures().addTo(status);
     }
 
     public void measure(MeterRegistry meters) {
@@ -96,21 +117,44 @@ public final class NodeKeys {
                 .register(meters);
     }
 
+    private void use(EncryptionKeys keys) {
+        Optional<String> obstacle = keys.active().isEmpty() && needsConfirmation()
+                ? Optional.of("this node does not know yet whether the cluster encrypts")
+                : keys.active()
+                        .filter(id -> !loaded.containsKey(id))
+                        .map(id -> "the active key " + id + " is lost; run 'sluice encryption activate'");
+        cipher.use(loaded, keys.active(), obstacle);
+    }
+
+    private Map<String, DataKey> readFile() throws IOException {
+        try {
+            Map<String, DataKey> read = keyFile.isPresent() ? KeyFile.read(keyFile.get(), loaded) : Map.of();
+            fileError = "";
+            return read;
+        } catch (IOException e) {
+            fileError = String.valueOf(e.getMessage());
+            throw e;
+        }
+    }
+
     private void load() throws IOException {
-        Map<String, DataKey> read = keyFile.isPresent() ? KeyFile.read(keyFile.get(), loaded) : Map.of();
+        Map<String, DataKey> read = readFile();
         read.forEach(loaded::putIfAbsent);
         requireAll(used.ids(), loaded.keySet());
-        cipher.use(loaded, used.active());
+        loaded.keySet().removeIf(id -> !read.containsKey(id) && !used.ids().contains(id));
+        use(used);
         held = List.copyOf(read.keySet());
         requireAll(used.ids(), read.keySet());
     }
 
     private void requireAll(List<String> needed, Set<String> present) throws IOException {
-        List<String> missing =
-                needed.stream().filter(id -> !present.contains(id)).toList();
+        List<String> missing = needed.stream()
+                .filter(id -> !present.contains(id) && !lostKeys.contains(id))
+                .toList();
         if (!missing.isEmpty()) {
             throw new IOException("the cluster's data needs the encryption keys " + missing + ", but "
-                    + keyFile.map(file -> file + " has " + present).orElse("encryption.keyFile is not set"));
+                    + keyFile.map(file -> file + " has " + present).orElse("encryption.keyFile is not set")
+                    + "; to run without what they encrypt, name them in encryption.lostKeys");
         }
     }
 }

@@ -3,21 +3,20 @@ package io.sluice.node.edge.encryption;
 import com.google.crypto.tink.Aead;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.WireFormat;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.UnreadableData;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.CipherFrames;
+import io.sluice.node.raft.api.ProposeFailure;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -26,28 +25,49 @@ import java.util.function.UnaryOperator;
  * A new cipher has no keys. Thread-safe.
  */
 public final class PayloadCipher {
-    
 
     /** Java uses the processor's AES only in methods that are called often, which larger frames would delay. */
     private static final int FRAME_BYTES = 16 << 10;
 
-    
-
     private static final byte[] NO_CONTEXT = {};
     private final ReadFailures failures = new ReadFailures();
-private volatile Map<String, DataKey> keys = Map.of();
+    private volatile Map<String, DataKey> keys = Map.of();
     private volatile Optional<DataKey> active = Optional.empty();
 
-    /** Keys are only ever added, and an active one is only ever replaced. */
-    void use(Map<String, DataKey> all, Optional<String> activeId) {
+    /** Why nothing may be written now. */
+    private volatile Optional<String> obstacle = Optional.empty();
+
+    /** An active key is only ever replaced. */
+    void use(Map<String, DataKey> all, Optional<String> activeId, Optional<String> newObstacle) {
         keys = Map.copyOf(all);
-        active = activeId.map(id -> Objects.requireNonNull(all.get(id)));
+        activeId.map(all::get).ifPresent(key -> active = Optional.of(key));
+        obstacle = newObstacle;
+    }
+
+    /** Why this node cannot encrypt, or does not know whether it must. It then stores no message or record. */
+    public Optional<String> obstacle() {
+        return obstacle;
+    }
+
+    private Optional<DataKey> keyForWriting() {
+        obstacle.ifPresent(why -> {
+            throw ProposeFailure.unknown(why);
+        });
+        return active;
+    }
+
+    /** Whether a payload was encrypted with the active key alone. */
+    public boolean hasActiveKey(Bytes stored) {
+        Set<String> used = new HashSet<>();
+        CipherFrames.forEachKey(stored, used::add);
+        return active.filter(key -> used.equals(Set.of(HexFormat.of().toHexDigits(key.id()))))
+                .isPresent();
     }
 
     /** A cipher that keeps the keys of this moment. */
     public PayloadCipher snapshot() {
         PayloadCipher copy = new PayloadCipher();
-        copy.active = active;
+        copy.active = keyForWriting();
         copy.keys = keys;
         return copy;
     }
@@ -60,21 +80,33 @@ private volatile Map<String, DataKey> keys = Map.of();
     }
 
     /** Where the users of this cipher report what they could not read. */
-public ReadFailures failures() { return failures; }
+    public ReadFailures failures() {
+        return failures;
+    }
 
-public boolean isActive() {
-        return active.isPresent();
+    public boolean isActive() {
+        return keyForWriting().isPresent();
     }
 
     /** Returns the same bytes while no key is active. */
-    public Bytes encrypt(Bytes plain) { return encryptor().apply(plain); }
+    public Bytes encrypt(Bytes plain) {
+        return encryptor().apply(plain);
+    }
 
-/** Keeps the key that is active now. Instances with the same key are equal. */
-public UnaryOperator<Bytes> encryptor() { return new Encryptor(active); }
+    /** Keeps the key that is active now. Instances with the same key are equal. */
+    public UnaryOperator<Bytes> encryptor() {
+        return new Encryptor(keyForWriting());
+    }
 
-private record Encryptor(Optional<DataKey> key) implements UnaryOperator<Bytes> { @Override public Bytes apply(Bytes plain) { return encryptWith(key, plain); } }
+    private record Encryptor(Optional<DataKey> key) implements UnaryOperator<Bytes> {
+        @Override
+        public Bytes apply(Bytes plain) {
+            return encryptWith(key, plain);
+        }
+    }
 
-private static Bytes encryptWith(Optional<DataKey> active, Bytes plain) { if (active.isEmpty()) {
+    private static Bytes encryptWith(Optional<DataKey> active, Bytes plain) {
+        if (active.isEmpty()) {
             return plain;
         }
         try {
@@ -134,6 +166,6 @@ private static Bytes encryptWith(Optional<DataKey> active, Bytes plain) { if (ac
     }
 
     private static UnreadableData unreadable(String why) {
-        return new UnreadableData( "Stored data cannot be decrypted: " + why + ".");
+        return new UnreadableData("Stored data cannot be decrypted: " + why + ".");
     }
 }

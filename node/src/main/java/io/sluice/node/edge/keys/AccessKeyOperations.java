@@ -7,6 +7,7 @@ import io.sluice.api.v1.DeleteAccessKeyRequest;
 import io.sluice.api.v1.DeleteAccessKeyResponse;
 import io.sluice.api.v1.ListAccessKeysRequest;
 import io.sluice.api.v1.ListAccessKeysResponse;
+import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
@@ -31,6 +32,7 @@ import io.sluice.node.model.catalog.AccessKey;
 import io.sluice.node.raft.api.ProposeFailure;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -68,7 +70,7 @@ public final class AccessKeyOperations {
         }
         return checked(account, request)
                 .then(good -> ids.of(call, request.getRequestId(), ApiOperation.CREATE_ACCESS_KEY))
-                .compose(id -> execute(call, id.only(), new CatalogCommand.PutKey(made(account, request))))
+                .compose(id -> execute(call, id.only(), new CatalogCommand.PutKey(encrypted(made(account, request)))))
                 .thenApply(reply -> created(((CatalogReply.Keys) reply).keys().get(0)));
     }
 
@@ -120,6 +122,36 @@ public final class AccessKeyOperations {
                 request.getResourcesList(),
                 0,
                 0);
+    }
+
+    private AccessKey encrypted(AccessKey key) {
+        return router.format(TabletId.CATALOG) < Format.KEY_USAGE
+                ? key
+                : seal.encrypted(key).map(key::withEncrypted).orElse(key);
+    }
+
+    /** Brings all secrets that are not sealed under the active key of encryption at rest. This method blocks. */
+    public void encryptSecrets(long deadlineNanos) {
+        String after = "";
+        CatalogReply.Keys page;
+        do {
+            page = (CatalogReply.Keys)
+                    router.query(TabletId.CATALOG, new CatalogQuery.ListKeys(after, PAGE_MAX), deadlineNanos)
+                            .join();
+            List<Command> changes = new ArrayList<>();
+            for (AccessKey key : page.keys()) {
+                AccessKey changed = encrypted(key);
+                if (!changed.equals(key)) {
+                    changes.add(new CatalogCommand.EncryptSecret(key.id(), key.createdMillis(), changed.secret()));
+                }
+                after = key.id();
+            }
+            Futures.each(
+                            changes,
+                            change -> router.execute(
+                                    TabletId.CATALOG, RequestId.NONE, change, deadlineNanos, OptionalLong.empty()))
+                    .join();
+        } while (page.more());
     }
 
     private CreateAccessKeyResponse created(AccessKey key) {

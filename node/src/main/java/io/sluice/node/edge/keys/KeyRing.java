@@ -137,7 +137,7 @@ public final class KeyRing {
         Optional<byte[]> secret = seal.open(stored);
         if (secret.isEmpty()) {
             LOG.error(
-                    "cannot decrypt an access key: use the access.sealingFile that it was created with id={}",
+                    "cannot decrypt an access key: it needs its access.sealingFile or its encryption key id={}",
                     stored.id());
         }
         Scope scope = new Scope(stored.actions(), stored.resources());

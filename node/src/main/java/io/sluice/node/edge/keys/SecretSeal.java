@@ -1,5 +1,7 @@
 package io.sluice.node.edge.keys;
 
+import io.sluice.node.edge.call.UnreadableData;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.file.SavedText;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.catalog.AccessKey;
@@ -22,7 +24,7 @@ import javax.crypto.spec.SecretKeySpec;
  * Encrypts the secrets of access keys for storage. SigV4 needs the secret itself, so a digest is not enough. With a
  * sealing secret, each secret is encrypted (AES-256-GCM) and bound to its key's id and account: reading the disk, the
  * log or a checkpoint does not reveal it, and it cannot be moved to another key. Without a sealing secret, secrets are
- * stored in clear text. Thread-safe.
+ * stored as messages are. Thread-safe.
  */
 public final class SecretSeal {
     /** Minimum length of a sealing secret in bytes. */
@@ -39,7 +41,14 @@ public final class SecretSeal {
 
     private final SecureRandom random;
 
+    private final PayloadCipher dataKeys;
+
     private SecretSeal(List<SecretKeySpec> keys, SecureRandom random) {
+        this(keys, random, new PayloadCipher());
+    }
+
+    private SecretSeal(List<SecretKeySpec> keys, SecureRandom random, PayloadCipher dataKeys) {
+        this.dataKeys = dataKeys;
         this.keys = keys;
         this.random = random;
     }
@@ -121,6 +130,19 @@ public final class SecretSeal {
         }
     }
 
+    /** The same seal in a cluster that may encrypt its data. */
+    public SecretSeal with(PayloadCipher cipher) {
+        return new SecretSeal(keys, random, cipher);
+    }
+
+    /** The secret under the active key of encryption at rest; empty if it is already, is sealed, or cannot be. */
+    Optional<Bytes> encrypted(AccessKey key) {
+        boolean wanted = dataKeys.isActive()
+                && (key.sealing() == Sealing.CLEAR
+                        || (key.sealing() == Sealing.DATA_KEY && !dataKeys.hasActiveKey(key.secret())));
+        return wanted ? open(key).map(Bytes::new).map(dataKeys::encrypt) : Optional.empty();
+    }
+
     /** The method that {@link #seal} uses. */
     public Sealing sealing() {
         return keys.isEmpty() ? Sealing.CLEAR : Sealing.AES_GCM;
@@ -138,6 +160,7 @@ public final class SecretSeal {
     /** The inverse of {@link #seal}. */
     public Optional<byte[]> open(String id, String account, Sealing sealing, byte[] bytes) {
         return switch (sealing) {
+            case DATA_KEY -> decrypt(bytes);
             case CLEAR -> Optional.of(bytes.clone());
             case AES_GCM ->
                 bytes.length <= NONCE_BYTES
@@ -165,5 +188,13 @@ public final class SecretSeal {
         cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce));
         cipher.updateAAD((id + "\n" + account).getBytes(StandardCharsets.UTF_8));
         return cipher;
+    }
+
+    private Optional<byte[]> decrypt(byte[] stored) {
+        try {
+            return Optional.of(dataKeys.decrypt(new Bytes(stored)).array());
+        } catch (UnreadableData e) {
+            return Optional.empty();
+        }
     }
 }

@@ -13,9 +13,11 @@ import io.sluice.node.command.TopicQuery;
 import io.sluice.node.command.TopicReply;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiOperation;
+import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.filter.Field;
 import io.sluice.node.edge.filter.FilterPolicy;
 import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.topic.delivery.StoredAnswers;
 import io.sluice.node.edge.topic.settings.Account;
 import io.sluice.node.edge.topic.settings.PhoneNumbers;
 import io.sluice.node.edge.topic.settings.PlatformArn;
@@ -34,7 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** What SNS lacks: listing attempts, sending failed deliveries again, and trying a filter. */
-record AttemptOperations(TopicRouting routing) {
+record AttemptOperations(TopicRouting routing, PayloadCipher cipher) {
     private record Source(LocatedResource topic, SubscriptionVersion subscription) {}
 
     CompletableFuture<ListDeliveryAttemptsResponse> attempts(ApiCall call, ListDeliveryAttemptsRequest request) {
@@ -50,7 +52,7 @@ record AttemptOperations(TopicRouting routing) {
                                 .thenApply(reply -> TopicErrors.expect(TopicReply.Attempts.class, reply))
                                 .thenAccept(page -> response.setNextToken(token(page.next()))
                                         .addAllAttempts(page.attempts().stream()
-                                                .map(AttemptOperations::shown)
+                                                .map(this::shown)
                                                 .toList())))
                 .thenApply(done -> response.build());
     }
@@ -125,7 +127,7 @@ record AttemptOperations(TopicRouting routing) {
                         .toList());
     }
 
-    private static DeliveryAttemptInfo shown(DeliveryAttempt attempt) {
+    private DeliveryAttemptInfo shown(DeliveryAttempt attempt) {
         return DeliveryAttemptInfo.newBuilder()
                 .setMessageId(attempt.messageId())
                 .setAttempt(attempt.attempt())
@@ -133,7 +135,7 @@ record AttemptOperations(TopicRouting routing) {
                 .setDurationMillis(attempt.durationMillis())
                 .setOutcome(attempt.outcome().name())
                 .setStatus(attempt.status())
-                .setAnswer(attempt.answer())
+                .setAnswer(StoredAnswers.decrypt(attempt.answer(), cipher))
                 .build();
     }
 

@@ -39,7 +39,7 @@ public final class TopicEndpoint implements ServiceEndpoint {
         SubscriptionListings listings = new SubscriptionListings(routing);
         PublishOperations publishing = new PublishOperations(routing, direct, new Publications(parts.cipher()));
         TopicPolicyOperations policies = new TopicPolicyOperations(routing);
-        AttemptOperations deliveries = new AttemptOperations(routing);
+        AttemptOperations deliveries = new AttemptOperations(routing, parts.cipher());
         service.unary(TopicServiceGrpc.getCreateTopicMethod(), topics::create);
         service.unary(TopicServiceGrpc.getDeleteTopicMethod(), topics::delete);
         service.unary(TopicServiceGrpc.getListTopicsMethod(), topics::list);

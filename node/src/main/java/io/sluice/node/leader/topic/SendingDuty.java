@@ -54,8 +54,8 @@ public final class SendingDuty implements Duty {
     /** A message as it is stored, and as the body of a request. */
     private static final long COPIES = 2;
 
-    /** Reports in one command; an answer has up to 12 KiB. */
-    private static final int REPORTS_MAX = 64;
+    /** Reports in one command; an answer has up to 17 KiB when it is encrypted. */
+    private static final int REPORTS_MAX = 48;
 
     private final CompletableFuture<TopicDelivery.Parts> parts;
     private final LongSupplier logMillis;

@@ -36,6 +36,15 @@ final class AccessKeys {
         return new CatalogReply.Keys(List.of(made), false);
     }
 
+    static Reply encrypt(CatalogCommand.EncryptSecret command, ApplyContext context) {
+        Keys.Text id = new Keys.Text(command.id());
+        context.tx()
+                .get(CatalogTables.ACCESS_KEYS, id)
+                .filter(key -> key.createdMillis() == command.createdMillis())
+                .ifPresent(key -> context.tx().put(CatalogTables.ACCESS_KEYS, id, key.withEncrypted(command.secret())));
+        return Reply.Done.DONE;
+    }
+
     static Reply drop(CatalogCommand.DropKey command, ApplyContext context) {
         Keys.Text id = new Keys.Text(command.id());
         if (context.tx().get(CatalogTables.ACCESS_KEYS, id).isEmpty()) {

@@ -285,6 +285,11 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
     }
 
     @Override
+    public Reply encryptSecret(CatalogCommand.EncryptSecret command, ApplyContext context) {
+        return AccessKeys.encrypt(command, context);
+    }
+
+    @Override
     public Reply dropKey(CatalogCommand.DropKey command, ApplyContext context) {
         return AccessKeys.drop(command, context);
     }

@@ -30,7 +30,9 @@ public record AccessKey(
         /** Plain text. */
         CLEAR(1),
         /** AES-256-GCM with the cluster's sealing secret: 12-byte nonce, ciphertext, 16-byte tag. */
-        AES_GCM(2);
+        AES_GCM(2),
+        /** Encrypted as messages are, in a cluster without a sealing secret. */
+        DATA_KEY(3);
 
         private final int number;
 
@@ -65,5 +67,11 @@ public record AccessKey(
     /** Copy with this time of last use. */
     public AccessKey usedAt(long millis) {
         return new AccessKey(id, account, name, secret, sealing, actions, resources, createdMillis, millis);
+    }
+
+    /** Copy whose secret is encrypted with {@link Sealing#DATA_KEY}. */
+    public AccessKey withEncrypted(Bytes encrypted) {
+        return new AccessKey(
+                id, account, name, encrypted, Sealing.DATA_KEY, actions, resources, createdMillis, usedMillis);
     }
 }

@@ -25,6 +25,7 @@ final class EncryptionTest {
     @TempDir
     private Path folder;
 
+    private List<String> lost = List.of();
     private PayloadCipher cipher = new PayloadCipher();
 
     @Test
@@ -93,8 +94,38 @@ final class EncryptionTest {
         assertThatThrownBy(() -> start("")).hasMessageContaining("has no key");
     }
 
+    @Test
+    void aNewNodeWritesNothingUntilTheLeaderHasToldItTheKeys() throws IOException {
+        NodeKeys keys = start(key(1));
+        keys.follow(EncryptionKeys.NONE);
+        assertThatThrownBy(() -> cipher.encrypt(PLAIN)).hasMessageContaining("does not know yet");
+        keys.confirm(EncryptionKeys.NONE);
+        assertThat(cipher.encrypt(PLAIN)).isSameAs(PLAIN);
+    }
+
+    @Test
+    void aRetiredKeyLeavesMemoryWithItsLine() throws IOException {
+        NodeKeys keys = start(key(1) + key(2));
+        keys.follow(new EncryptionKeys(1, ids().subList(0, 1)));
+        Bytes stored = cipher.encrypt(PLAIN);
+        keys.follow(new EncryptionKeys(3, ids().subList(1, 2)));
+        Files.writeString(file(), key(2));
+        keys.reload();
+        assertThatThrownBy(() -> cipher.decrypt(stored)).hasMessageContaining("lacks the key");
+    }
+
+    @Test
+    void aNodeStartsWithoutALostKeyButWritesNothingInTheClear() throws IOException {
+        start(key(1)).follow(new EncryptionKeys(1, ids()));
+        lost = ids();
+        NodeKeys keys = start(key(2));
+        assertThatThrownBy(() -> cipher.encrypt(PLAIN)).hasMessageContaining("is lost");
+        keys.follow(new EncryptionKeys(1, lost).activating(ids().get(0)));
+        assertThat(cipher.hasActiveKey(cipher.encrypt(PLAIN))).isTrue();
+    }
+
     private NodeKeys start(String content) throws IOException {
-        NodeKeys keys = new NodeKeys(Optional.of(Files.writeString(file(), content)), folder);
+        NodeKeys keys = new NodeKeys(Optional.of(Files.writeString(file(), content)), lost, folder);
         cipher = keys.cipher();
         return keys;
     }

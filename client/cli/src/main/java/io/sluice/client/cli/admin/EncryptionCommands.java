@@ -1,6 +1,8 @@
 package io.sluice.client.cli.admin;
 
 import io.sluice.client.EncryptionClient;
+import io.sluice.client.SluiceClient;
+import io.sluice.client.SluiceException;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.Output;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The verbs of encryption at rest. */
@@ -45,22 +48,37 @@ public final class EncryptionCommands {
     @Command(
             name = "list",
             mixinStandardHelpOptions = true,
-            description = "Shows the keys, and the nodes that lack one.")
+            description = "Shows the keys, the nodes that lack one, and what still needs a former key.")
     static final class ListKeys implements Callable<Integer> {
         @Mixin
         private Cluster cluster;
 
         @Override
         public Integer call() {
-            return cluster.run((client, out) -> {
+            return cluster.run(CALL, (client, out) -> {
                 List<EncryptionClient.Key> keys = client.encryption().keys();
+                Map<String, List<String>> uses = uses(client);
                 List<List<String>> rows = keys.stream()
-                        .map(key -> List.of(key.id(), key.state(), String.join(" ", key.missingOn())))
+                        .map(key -> List.of(
+                                key.id(),
+                                key.state(),
+                                String.join(" ", key.missingOn()),
+                                String.join("; ", uses.getOrDefault(key.id(), List.of()))))
                         .toList();
                 out.print(
-                        () -> Map.of("keys", objects(keys)),
-                        () -> Output.table(List.of("KEY", "STATE", "MISSING ON"), rows) + "\n\n" + summary(keys));
+                        () -> Fields.of("keys", objects(keys), "needed_by", uses),
+                        () -> Output.table(List.of("KEY", "STATE", "MISSING ON", "NEEDED BY"), rows) + "\n\n"
+                                + summary(keys));
             });
+        }
+
+        private Map<String, List<String>> uses(SluiceClient client) {
+            try {
+                return client.encryption().uses(cluster.err()::println);
+            } catch (SluiceException e) {
+                cluster.err().println("warning: cannot tell what needs the former keys: " + e.getMessage());
+                return Map.of();
+            }
         }
     }
 
@@ -87,7 +105,8 @@ public final class EncryptionCommands {
     @Command(
             name = "retire",
             mixinStandardHelpOptions = true,
-            description = "Lets nodes run without a former key. Data and backups that it encrypted still need it.")
+            description =
+                    "Lets nodes run without a former key, unless stored data needs it. Backups may still need it.")
     static final class Retire implements Callable<Integer> {
         @Mixin
         private Cluster cluster;
@@ -95,10 +114,13 @@ public final class EncryptionCommands {
         @Parameters(paramLabel = "KEY", description = "Its id.")
         private String key;
 
+        @Option(names = "--force", description = "Also if stored data needs it, which then becomes unreadable.")
+        private boolean force;
+
         @Override
         public Integer call() {
             return cluster.run(CALL, (client, out) -> {
-                client.encryption().retire(key);
+                client.encryption().retire(key, force, cluster.err()::println);
                 out.print(() -> Map.of("key_id", key), () -> "retired");
             });
         }

@@ -20,6 +20,7 @@ import io.sluice.node.edge.topic.settings.RetryPolicy;
 import io.sluice.node.edge.topic.settings.SubscriptionAttributes;
 import io.sluice.node.leader.topic.Sender;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceName;
@@ -109,19 +110,39 @@ final class SubscriptionSender implements Sender {
             OutboundDelivery delivery, JournalBatch stored, long nowMillis, Runnable written) {
         long beganMillis = topic.parts().clockMillis().getAsLong();
         OutboundMessage message;
-try { message = OutboundMessage.of(topic, tablet, subscription, delivery.kind(), stored); } catch (UnreadableData e) {
-String id = topic.messageIds().ofDelivery(topic.id(), subscription.id(), stored.first());
-topic.parts().cipher().failures().add(topic.id(), topic.settings().name(), "Delivery " + id + ": " + e.reason());
-return conclude(delivery, stored, id, CompletableFuture.completedFuture(Answer.refused(e.reason())), nowMillis, beganMillis); }
+        try {
+            message = OutboundMessage.of(topic, tablet, subscription, delivery.kind(), stored);
+        } catch (UnreadableData e) {
+            String id = topic.messageIds().ofDelivery(topic.id(), subscription.id(), stored.first());
+            topic.parts()
+                    .cipher()
+                    .failures()
+                    .add(topic.id(), topic.settings().name(), "Delivery " + id + ": " + e.reason());
+            return conclude(
+                    delivery,
+                    stored,
+                    id,
+                    CompletableFuture.completedFuture(Answer.refused(e.reason())),
+                    nowMillis,
+                    beganMillis);
+        }
         CompletableFuture<Answer> answered = nowMillis - delivery.dueMillis() > OVERDUE_MAX.toMillis()
                 ? CompletableFuture.completedFuture(
                         Answer.refused("it has waited for " + OVERDUE_MAX.toDays() + " days"))
-                : protocol.apply(message, written); return conclude(delivery, stored, message.id(), answered, nowMillis, beganMillis); }
+                : protocol.apply(message, written);
+        return conclude(delivery, stored, message.id(), answered, nowMillis, beganMillis);
+    }
 
-private CompletableFuture<Sender.Sent> conclude(OutboundDelivery delivery, JournalBatch stored, String id, CompletableFuture<Answer> answered, long nowMillis, long beganMillis) {
-int attempt = delivery.attempts() + 1;
+    private CompletableFuture<Sender.Sent> conclude(
+            OutboundDelivery delivery,
+            JournalBatch stored,
+            String id,
+            CompletableFuture<Answer> answered,
+            long nowMillis,
+            long beganMillis) {
+        int attempt = delivery.attempts() + 1;
         // An endpoint that hangs must not hold the message. If the heap runs short, a last attempt is repeated.
-        
+
         SoftReference<Bytes> payload = new SoftReference<>(stored.records());
         if (SubscriptionAttributes.deadLetterQueue(subscription).isEmpty()) {
             payload.clear();
@@ -143,7 +164,7 @@ int attempt = delivery.attempts() + 1;
                     (int) Math.max(0, topic.parts().clockMillis().getAsLong() - beganMillis),
                     outcome,
                     answer.status(),
-                    shown(answer, delivery.kind()));
+                    stored(answer, delivery.kind()));
             Optional<ResourceName> queue =
                     outcome == AttemptOutcome.FAILED && delivery.kind() == DeliveryKind.NOTIFICATION
                             ? SubscriptionAttributes.deadLetterQueue(subscription)
@@ -175,6 +196,14 @@ int attempt = delivery.attempts() + 1;
                         || !(Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE))
                 .forEach(text::appendCodePoint);
         return text.toString();
+    }
+
+    /** This node's own reasons of failures stay in the clear. */
+    private String stored(Answer answer, DeliveryKind kind) {
+        boolean mayQuote = answer.status() != 0 || answer.verdict() == Answer.Verdict.CAPTURED;
+        return mayQuote && topic.parts().router().format(tablet) >= Format.KEY_USAGE
+                ? StoredAnswers.encrypt(shown(answer, kind), topic.parts().cipher())
+                : shown(answer, kind);
     }
 
     private CompletableFuture<Answer> mail(OutboundMessage message) {
