@@ -6,6 +6,7 @@ import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.sluice.api.v1.RestoreNeeds;
 import io.sluice.node.app.config.NodeConfig;
 import io.sluice.node.app.config.TierSettings;
 import io.sluice.node.app.meters.MemoryMeters;
@@ -64,6 +65,7 @@ import io.sluice.node.leader.stream.tier.TabletTier;
 import io.sluice.node.leader.stream.tier.TierDuty;
 import io.sluice.node.leader.stream.tier.TierReader;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.AccessKey;
 import io.sluice.node.raft.Processors;
 import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.node.raft.api.Tablets;
@@ -372,7 +374,7 @@ StreamEndpoint streams = streams(parts, running, tier.reader(), meters, tasks, s
                         running.snapshots(),
                         running.logEnds(),
                         running.tablets().copies(),
-                        running.lastBackup(),
+                        running.lastBackup(), deadlineNanos -> restoreNeeds(running, access, tier, deadlineNanos),
                         binder,
                         executor));
     }
@@ -386,4 +388,7 @@ StreamEndpoint streams = streams(parts, running, tier.reader(), meters, tasks, s
                 running.cipher()::fingerprint,
                 () -> pauses.hasJustResumed() && !running.members().others().isEmpty());
     }
+
+private static RestoreNeeds restoreNeeds(ReplicationServices.Running running, AccessSetup access, TierSetup tier, long deadlineNanos) {
+return RestoreNeeds.newBuilder().addAllKeyIds(running.memberAdministration().describe(deadlineNanos).encryptionKeys().ids()).setTierLocation(tier.description().getLocation()).setTierListed(tier.objects().tier().blocks().canList()).setSealingFile(access.seal().sealing() != AccessKey.Sealing.CLEAR).build(); }
 }

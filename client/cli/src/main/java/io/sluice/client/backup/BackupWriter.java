@@ -1,6 +1,7 @@
 package io.sluice.client.backup;
 
 import io.sluice.api.v1.BackupManifest;
+import io.sluice.api.v1.ListTierObjectsResponse;
 import io.sluice.api.v1.OpenSnapshotResponse;
 import io.sluice.api.v1.ReadSnapshotResponse;
 import io.sluice.api.v1.RestorePoint;
@@ -110,6 +111,13 @@ final class BackupWriter {
                 .setClusterId(snapshot.getClusterId())
                 .setNodeId(source.main().nodeId())
                 .addAllTablets(snapshot.getTabletsList());
+        if (first.getNeeds().getTierListed()) {
+            for (ListTierObjectsResponse page : source.main().tierObjects(first.getIncompleteTabletIdsCount() > 0)) {
+                if (page.getObjectsCount() > 0) {
+                    manifest.addTierChunks(repository.putChunk(page.toByteArray()));
+                }
+            }
+        }
         StoredFiles stored = new StoredFiles(repository, known, source::nodeId);
         verify(snapshot, stored, backup);
         copyFiles(manifest, stored, backup);

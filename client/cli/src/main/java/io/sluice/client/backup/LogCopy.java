@@ -67,6 +67,9 @@ final class LogCopy {
         RestorePoint.Builder point = RestorePoint.newBuilder()
                 .setMillis(Math.max(millis + 1, cut.getMillis()))
                 .addAllIncompleteTabletIds(unavailable);
+        if (later.hasNeeds()) {
+            point.setNeeds(later.getNeeds());
+        }
         for (int tablet = 0; tablet < ends.size(); tablet++) {
             long first = next.getOrDefault(tablet, 0L);
             LogRange.Builder range = point.addLogsBuilder()

@@ -5,14 +5,11 @@ import com.google.protobuf.MessageLite;
 import io.sluice.api.v1.BackupManifest;
 import io.sluice.api.v1.RestorePoint;
 import io.sluice.api.v1.TabletSnapshot;
-import io.sluice.objects.DirectoryStore;
 import io.sluice.objects.ObjectStore;
-import io.sluice.objects.S3Store;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -207,7 +204,7 @@ public final class Repository implements AutoCloseable {
     }
 
     private Set<String> chunksOf(String id) throws IOException {
-        Set<String> chunks = new HashSet<>();
+        Set<String> chunks = new HashSet<>(manifest(id).getTierChunksList());
         manifest(id)
                 .getTabletsList()
                 .forEach(tablet -> tablet.getFilesList().forEach(file -> chunks.addAll(file.getChunksList())));

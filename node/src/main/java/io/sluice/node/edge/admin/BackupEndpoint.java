@@ -16,6 +16,7 @@ import io.sluice.api.v1.ReadLogRequest;
 import io.sluice.api.v1.ReadLogResponse;
 import io.sluice.api.v1.ReadSnapshotRequest;
 import io.sluice.api.v1.ReadSnapshotResponse;
+import io.sluice.api.v1.RestoreNeeds;
 import io.sluice.api.v1.SnapshotFile;
 import io.sluice.api.v1.TabletSnapshot;
 import io.sluice.api.v1.VerifySnapshotRequest;
@@ -38,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.LongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -47,6 +49,7 @@ public record BackupEndpoint(
         LogEnds ends,
         ReplicaCopies copies,
         LastBackup last,
+        LongFunction<RestoreNeeds> needsByDeadline,
         AdminBinder binder,
         Executor executor)
         implements BindableService {
@@ -137,6 +140,7 @@ public record BackupEndpoint(
         return GetLogEndsResponse.newBuilder()
                 .setClusterId(ends.clusterId())
                 .setMillis(millis)
+                .setNeeds(needsByDeadline.apply(call.deadlineNanos()))
                 .addAllIndexes(indexes)
                 .addAllUnavailableTabletIds(IntStream.range(0, indexes.size())
                         .filter(tablet -> indexes.get(tablet) == LogEnds.UNAVAILABLE)

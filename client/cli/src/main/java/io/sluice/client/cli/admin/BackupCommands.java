@@ -2,6 +2,7 @@ package io.sluice.client.cli.admin;
 
 import io.sluice.api.v1.BackupManifest;
 import io.sluice.client.backup.BackupJob;
+import io.sluice.client.backup.BackupNeeds;
 import io.sluice.client.backup.BackupReader;
 import io.sluice.client.backup.Repository;
 import io.sluice.client.backup.RestoreChoice;
@@ -11,6 +12,7 @@ import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.GlobalOptions;
 import io.sluice.client.cli.support.Output;
 import io.sluice.client.cli.support.Spans;
+import io.sluice.objects.ObjectStore;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -24,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -181,7 +184,7 @@ Optional<URI> endpoint() {
                     backup.put("node_id", manifest.getNodeId());
                     backup.put("cluster_id", manifest.getClusterId());
                     backup.put("incomplete_tablets", repository.incompleteTablets(id, times.get(times.size() - 1)));
-                    backups.add(backup);
+                    backup.put("keys", new BackupNeeds(repository, id, times.get(times.size() - 1)).keys()); backups.add(backup);
                 }
             }
             location.global()
@@ -189,7 +192,7 @@ Optional<URI> endpoint() {
                     .print(
                             () -> Map.of("backups", backups),
                             () -> Output.table(
-                                    List.of("BACKUP", "FROM", "TO", "BYTES", "NODE", "CLUSTER", "INCOMPLETE TABLETS"),
+                                    List.of("BACKUP", "FROM", "TO", "BYTES", "NODE", "CLUSTER", "INCOMPLETE TABLETS", "KEYS"),
                                     backups.stream()
                                             .map(backup -> backup.values().stream()
                                                     .map(String::valueOf)
@@ -202,7 +205,7 @@ Optional<URI> endpoint() {
     @Command(
             name = "verify",
             mixinStandardHelpOptions = true,
-            description = "Reads a backup whole, and checks its checksums and that its log has no gap.")
+            description = "Reads a backup whole, and checks or names the keys and tiered objects that it needs.")
     static final class Verify implements Callable<Integer> {
         @Mixin
         private Location location;
@@ -210,22 +213,30 @@ Optional<URI> endpoint() {
         @Option(names = "--backup", paramLabel = "ID", description = "The backup (default: the newest).")
         private @Nullable String backup;
 
-        @Override
-        public Integer call() throws IOException {
-            try (Repository repository = location.open()) {
-                RestoreChoice newest = RestoreChoice.any(repository, Optional.ofNullable(backup), Optional.empty());
-                String id = newest.id();
-                boolean whole = newest.incompleteTablets().isEmpty();
-                long bytes = new BackupReader(repository, id, location.global().err()::println).verify();
-                location.global()
-                        .output()
-                        .print(
-                                () -> Fields.of(
-                                        "backup", id, "bytes", bytes, "incomplete_tablets", newest.incompleteTablets()),
-                                () -> whole ? "backup " + id + " is whole: " + size(bytes) : newest.shortfall());
-                return whole ? ExitCode.OK : ExitCode.CONDITION;
-            }
-        }
+        @Option(names = "--key-file", paramLabel = "FILE", description = "Checks that this file has the backup's encryption keys.")
+private @Nullable Path keyFile;
+
+@Option(names = "--tier", paramLabel = "LOCATION", description = "Reads the backup's objects in this tier. --s3-endpoint applies to it too.")
+private @Nullable String tier;
+
+@Override public Integer call() throws IOException {
+try (Repository repository = location.open(); ObjectStore objects = tier == null ? null : ObjectStore.open(tier, location.endpoint())) {
+RestoreChoice newest = RestoreChoice.any(repository, Optional.ofNullable(backup), Optional.empty());
+Consumer<String> err = location.global().err()::println;
+BackupNeeds needs = new BackupNeeds(repository, newest.id(), newest.point()).check(Optional.ofNullable(keyFile), Optional.ofNullable(objects), err);
+long bytes = new BackupReader(repository, newest.id(), err).verify();
+Map<String, Object> fields = Fields.of("backup", newest.id(), "bytes", bytes, "incomplete_tablets", newest.incompleteTablets());
+fields.put("missing", needs.missing());
+fields.put("unchecked", needs.unchecked());
+location.global().output().print(() -> fields, () -> verdict(newest, needs, bytes));
+return newest.incompleteTablets().isEmpty() && needs.missing().isEmpty() ? ExitCode.OK : ExitCode.CONDITION; } }
+
+private static String verdict(RestoreChoice point, BackupNeeds needs, long bytes) {
+String backup = "backup " + point.id();
+if (!point.incompleteTablets().isEmpty()) { return point.shortfall(); }
+if (!needs.missing().isEmpty()) { return backup + " lacks " + String.join(" and ", needs.missing()); }
+if (!needs.unchecked().isEmpty()) { return backup + " has all its files: " + size(bytes) + ". Not checked (see --key-file and --tier): a restore also needs " + String.join("; ", needs.unchecked()); }
+return backup + " is whole: " + size(bytes) + (needs.areRecorded() ? "" : ", unless it needs keys or a tier, which its release did not record"); }
     }
 
     @Command(
@@ -263,7 +274,8 @@ Optional<URI> endpoint() {
                                 Optional.ofNullable(backup),
                                 Optional.ofNullable(time),
                                 location.global().err()::println);
-                String id = choice.id();
+                String id = choice.id(); Consumer<String> err = location.global().err()::println;
+new BackupNeeds(repository, id, choice.point()).check(Optional.empty(), Optional.empty(), err).unchecked().forEach(need -> err.accept("the restored cluster depends on " + need));
                 Instant restored = new BackupReader(
                                 repository, id, location.global().err()::println)
                         .restore(dataDir, choice.point(), Optional.ofNullable(time));
