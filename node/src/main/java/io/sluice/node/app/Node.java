@@ -15,6 +15,7 @@ import io.sluice.node.app.tls.TlsException;
 import io.sluice.node.cluster.Formation;
 import io.sluice.node.cluster.peer.FormerMembers;
 import io.sluice.node.cluster.peer.Members;
+import io.sluice.node.cluster.peer.RestoreFiles;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.EdgeServer;
 import io.sluice.node.edge.EdgeTls;
@@ -22,10 +23,13 @@ import io.sluice.node.edge.encryption.NodeKeys;
 import io.sluice.node.model.LaterFormatException;
 import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.storage.file.StoreFailure;
+import io.sluice.node.storage.file.StoreFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -99,7 +103,7 @@ final class Node {
         shutdown.add("certificate-watch", tls::close);
         // The HTTP port starts first and stops last, so that /readyz can report a long recovery or shutdown.
         HttpApiServer http = startHttp(bind, tls.edge());
-        recover(dataDir);
+        recover(dataDir, new Recovery.Network(config.bindAddress(), tls.peers()));
         if (alone) {
             Formation.foundAlone(dataDir.path(), config.nodeId());
         }
@@ -108,9 +112,13 @@ final class Node {
         readiness.startWaitsFor(replication::waitsFor);
         ReplicationServices.Running running = replication.start();
         watchKeys(keys, running);
+        deleteOnceAllRun(new RestoreFiles(dataDir.path()).directory(), running);
         readiness.require(running.serving()::obstacle);
         readiness.note(running.disks()::notice);
-        readiness.note(formerMembers::notice); readiness.note(() -> running.tierReport().problems().isEmpty() ? Optional.empty() : Optional.of("the tier has a problem; see 'sluice tier status'"));
+        readiness.note(formerMembers::notice);
+        readiness.note(() -> running.tierReport().problems().isEmpty()
+                ? Optional.empty()
+                : Optional.of("the tier has a problem; see 'sluice tier status'"));
         readiness.note(running.serving()::notice);
         readiness.note(running.serving()::damageNotice);
         EdgeServer edge = ApiServers.start(config, tls.edge(), dataDir.path(), running, registry, shutdown, http);
@@ -138,12 +146,27 @@ final class Node {
         }
     }
 
-    private void recover(DataDir dataDir) throws StartException {
+    private void recover(DataDir dataDir, Recovery.Network network) throws StartException {
         readiness.startWaitsFor(() -> Optional.of("replaying a backup"));
         try {
-            new Recovery(dataDir.path(), members, NodeSettings.store(config.storage())).runIfStaged();
-        } catch (IOException | StoreFailure | LaterFormatException e) {
+            new Recovery(dataDir.path(), members, NodeSettings.store(config.storage()), network).runIfStaged();
+        } catch (IOException | UncheckedIOException | StoreFailure | LaterFormatException e) {
             throw new StartException(ExitCode.DATA_DIR, "cannot restore: " + e.getMessage(), e);
+        }
+    }
+
+    /** A node that reports its status has ended its part of a restore. */
+    private void deleteOnceAllRun(Path published, ReplicationServices.Running running) {
+        if (Files.exists(published)) {
+            running.tasks().every(TimeUnit.SECONDS.toMillis(10), "restore-files", () -> {
+                try {
+                    if (running.statusPoll().latest().keySet().containsAll(members.voters())) {
+                        StoreFiles.delete(published);
+                    }
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
         }
     }
 
@@ -237,12 +260,27 @@ final class Node {
         } catch (IOException e) {
             throw new StartException(ExitCode.CONFIG, String.valueOf(e.getMessage()), e);
         }
-        keys.measure(registry); keys.cipher().failures().start(() -> running.statusPoll().latest().values(), registry);
-        readiness.note(keys::notice); readiness.require(keys.cipher()::obstacle);
-        running.tasks().every(NodeKeys.RELOAD_MILLIS, "encryption-keys", () -> {
-            keys.reload();
-            try {
-                keys.follow(recorded.get());
-if (keys.needsConfirmation()) { keys.confirm(running.memberAdministration().describe(System.nanoTime() + TimeUnit.SECONDS.toNanos(5)).encryptionKeys()); }
-} catch (IOException e) { fatal.broken("cannot use the cluster's encryption keys", e); } }, keys::needsConfirmation); }
+        keys.measure(registry);
+        keys.cipher().failures().start(() -> running.statusPoll().latest().values(), registry);
+        readiness.note(keys::notice);
+        readiness.require(keys.cipher()::obstacle);
+        running.tasks()
+                .every(
+                        NodeKeys.RELOAD_MILLIS,
+                        "encryption-keys",
+                        () -> {
+                            keys.reload();
+                            try {
+                                keys.follow(recorded.get());
+                                if (keys.needsConfirmation()) {
+                                    keys.confirm(running.memberAdministration()
+                                            .describe(System.nanoTime() + TimeUnit.SECONDS.toNanos(5))
+                                            .encryptionKeys());
+                                }
+                            } catch (IOException e) {
+                                fatal.broken("cannot use the cluster's encryption keys", e);
+                            }
+                        },
+                        keys::needsConfirmation);
+    }
 }

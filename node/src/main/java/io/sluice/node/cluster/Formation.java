@@ -88,6 +88,10 @@ public final class Formation {
         return identity.map(Identity::clusterId).orElse("");
     }
 
+    Path directory() {
+        return directory;
+    }
+
     /** True if this node has ever created its replica of the catalog. */
     public synchronized boolean joined() {
         return identity.map(known -> known.phase() == Phase.JOINED).orElse(false);

@@ -8,6 +8,7 @@ import io.sluice.node.cluster.peer.ClusterClock;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.peer.PeerContexts;
 import io.sluice.node.cluster.peer.Reachability;
+import io.sluice.node.cluster.peer.RestoreFiles;
 import io.sluice.node.cluster.peer.TargetNodeCheck;
 import io.sluice.node.cluster.replica.CheckpointSender;
 import io.sluice.node.cluster.replica.CheckpointTransfers;
@@ -85,16 +86,23 @@ public final class PeerServer implements AutoCloseable {
         this.clock = clock;
         this.reachability = reachability;
         this.service = new PeerService(formation, this::status);
+        this.server = builder(members, bindHost, tls, new RestoreFiles(formation.directory()))
+                .addService(service)
+                .build();
+    }
+
+    /** A server on the peer port that so far serves only the files of a restore. */
+    public static NettyServerBuilder builder(
+            Members members, String bindHost, Optional<PeerTls> tls, RestoreFiles files) {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(
                 new InetSocketAddress(bindHost, members.address(members.self()).peerPort()));
         tls.map(PeerContexts::server).ifPresent(builder::sslContext);
-        this.server = builder.addService(service)
+        return builder.addService(files)
                 .intercept(new TargetNodeCheck(members.self()))
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX)
                 .permitKeepAliveTime(PING_SECONDS_MIN, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
-                .directExecutor()
-                .build();
+                .directExecutor();
     }
 
     public void start() throws IOException {

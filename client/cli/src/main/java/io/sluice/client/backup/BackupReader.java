@@ -2,6 +2,7 @@ package io.sluice.client.backup;
 
 import io.sluice.api.v1.BackupManifest;
 import io.sluice.api.v1.LogRange;
+import io.sluice.api.v1.RestoreParts;
 import io.sluice.api.v1.RestorePlan;
 import io.sluice.api.v1.RestorePoint;
 import io.sluice.api.v1.SnapshotFile;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -46,10 +48,11 @@ public final class BackupReader {
 
     /** The size of a backup's snapshot. */
     public static long bytes(BackupManifest manifest) {
-        return manifest.getTabletsList().stream()
-                .flatMap(tablet -> tablet.getFilesList().stream())
-                .mapToLong(SnapshotFile::getSize)
-                .sum();
+        return manifest.getTabletsList().stream().mapToLong(BackupReader::bytes).sum();
+    }
+
+    static long bytes(TabletSnapshot tablet) {
+        return tablet.getFilesList().stream().mapToLong(SnapshotFile::getSize).sum();
     }
 
     /** The newest backup that has this id and covers this time, as far as they are given. */
@@ -71,17 +74,17 @@ public final class BackupReader {
 
     /** Reads everything, and returns the number of bytes. */
     public long verify() throws IOException {
-        read(Instant.MAX, (file, bytes) -> {});
+        read(Instant.MAX, any -> true, (file, bytes) -> {});
         return progress.bytes();
     }
 
     /** Stages the backup up to a time, or else its newest point, and returns that time. */
     public Instant restore(Path dataDir, Optional<Instant> time) throws IOException {
-        return restore(dataDir, time.orElse(Instant.MAX), time);
+        return restore(dataDir, time.orElse(Instant.MAX), time, RestorePart.WHOLE);
     }
 
-    /** The same, but reads no point after the first that covers {@code last}. */
-    public Instant restore(Path dataDir, Instant last, Optional<Instant> time) throws IOException {
+    /** The same for a part of the tablets. Reads no point after the first that covers {@code last}. */
+    public Instant restore(Path dataDir, Instant last, Optional<Instant> time, RestorePart part) throws IOException {
         DirectoryStore target = new DirectoryStore(dataDir);
         Optional<String> other = target.list("").stream()
                 .filter(name -> !HARMLESS.contains(name))
@@ -95,7 +98,10 @@ public final class BackupReader {
         for (Path path : contents(staging)) {
             Files.delete(path);
         }
-        RestorePoint point = read(last, (name, bytes) -> {
+        RestoreParts parts = part.divide(id, repository.manifest(id), tabletCount(last));
+        IntPredicate wanted = tablet -> tablet == 0 || parts.getPartOfTablet(tablet) == part.index();
+        requireRoom(staging, wanted);
+        RestorePoint point = read(last, wanted, (name, bytes) -> {
             Path file = staging.resolve(name);
             Files.createDirectories(DirectoryStore.folderOf(file));
             Files.write(file, bytes, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
@@ -103,10 +109,13 @@ public final class BackupReader {
         for (Path path : contents(staging)) {
             DirectoryStore.sync(path);
         }
+        RestorePlan.Builder plan = RestorePlan.newBuilder();
+        if (part.count() > 1) {
+            plan.setParts(parts).setPart(part.index());
+        }
         target.put(
                 STAGING + "/plan",
-                RestorePlan.newBuilder()
-                        .addAllCutIndexes(point.getLogsList().stream()
+                plan.addAllCutIndexes(point.getLogsList().stream()
                                 .map(LogRange::getCutIndex)
                                 .toList())
                         .setUntilMillis(time.map(Instant::toEpochMilli).orElse(Long.MAX_VALUE))
@@ -115,12 +124,32 @@ public final class BackupReader {
         return time.orElse(Instant.ofEpochMilli(point.getMillis()));
     }
 
+    private int tabletCount(Instant last) throws IOException {
+        List<Instant> times = repository.times(id);
+        Instant time =
+                times.stream().filter(one -> !one.isBefore(last)).findFirst().orElse(times.get(times.size() - 1));
+        return repository.point(id, time).getLogsCount();
+    }
+
+    private void requireRoom(Path staging, IntPredicate wanted) throws IOException {
+        long needed = repository.manifest(id).getTabletsList().stream()
+                .filter(tablet -> wanted.test(tablet.getTabletId()))
+                .mapToLong(BackupReader::bytes)
+                .sum();
+        long free = staging.toFile().getUsableSpace();
+        if (needed > free) {
+            throw new IOException(staging + " needs " + (needed >> 20) + " MiB, and has " + (free >> 20)
+                    + " MiB free; --part divides a backup among the nodes");
+        }
+    }
+
     /** Reads the snapshot, and the log through the first point that is not before {@code until}, which it returns. */
-    private RestorePoint read(Instant until, Sink sink) throws IOException {
+    private RestorePoint read(Instant until, IntPredicate wanted, Sink sink) throws IOException {
         Map<Integer, Long> next = new HashMap<>();
         for (TabletSnapshot tablet : repository.manifest(id).getTabletsList()) {
             next.put(tablet.getTabletId(), tablet.getIndex() + 1);
-            for (SnapshotFile file : tablet.getFilesList()) {
+            for (SnapshotFile file :
+                    wanted.test(tablet.getTabletId()) ? tablet.getFilesList() : List.<SnapshotFile>of()) {
                 if (!FILE.matcher(file.getName()).matches()
                         || copy(file.getChunksList(), tablet.getTabletId() + "/rows/" + file.getName(), sink)
                                 != file.getSize()) {
@@ -136,7 +165,9 @@ public final class BackupReader {
                 if (range.getFirstIndex() > next.getOrDefault(tablet, 0L)) {
                     throw new IOException("backup " + id + " lacks a restore point before " + time);
                 }
-                copy(range.getChunksList(), tablet + "/log", sink);
+                if (wanted.test(tablet)) {
+                    copy(range.getChunksList(), tablet + "/log", sink);
+                }
                 next.merge(tablet, range.getNextIndex(), Math::max);
             }
             if (!time.isBefore(until)) {
@@ -144,7 +175,9 @@ public final class BackupReader {
             }
         }
         for (int tablet = 0; tablet < point.getLogsCount(); tablet++) {
-            copy(point.getLogs(tablet).getTailChunksList(), tablet + "/log", sink);
+            if (wanted.test(tablet)) {
+                copy(point.getLogs(tablet).getTailChunksList(), tablet + "/log", sink);
+            }
         }
         return point;
     }

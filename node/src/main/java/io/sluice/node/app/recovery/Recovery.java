@@ -3,12 +3,19 @@ package io.sluice.node.app.recovery;
 import io.sluice.api.v1.RestorePlan;
 import io.sluice.node.cluster.Formation;
 import io.sluice.node.cluster.peer.Members;
+import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.machine.assembly.TabletCuts;
+import io.sluice.node.machine.part.KeySearch;
 import io.sluice.node.machine.part.StoredPlacement;
 import io.sluice.node.model.TabletId;
-import io.sluice.node.model.catalog.ClusterMember;
-import io.sluice.node.model.catalog.Membership;
+import io.sluice.node.model.catalog.EncryptionKeys;
+import io.sluice.node.model.catalog.KeyUse;
+import io.sluice.node.model.catalog.ReplicaSet;
+import io.sluice.node.raft.PlacedVoters;
 import io.sluice.node.raft.StoredReplica;
+import io.sluice.node.raft.api.PeerTls;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.catalog.CatalogTables;
 import io.sluice.node.storage.StoreEngine;
 import io.sluice.node.storage.file.SmallFile;
 import io.sluice.node.storage.file.StoreFiles;
@@ -16,25 +23,37 @@ import io.sluice.node.storage.rocks.StoreConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Turns staged tablets into the replicas of a new cluster whose only voter is this node. The new id keeps the old
+ * Turns staged tablets into the replicas of a new cluster. The new id keeps the old
  * cluster's nodes out, and the new secret voids its receipts. The staged files are not changed, so an interrupted
  * recovery begins again.
  */
-public record Recovery(Path dataDir, Members members, StoreConfig store) {
+public record Recovery(Path dataDir, Members members, StoreConfig store, Network network) {
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
+
+    /** How the nodes of a restore in parts reach each other. */
+    public record Network(String bindHost, Optional<PeerTls> tls) {}
 
     public void runIfStaged() throws IOException {
         Staging staging = Staging.in(dataDir);
         if (Files.exists(staging.plan())) {
-            recover(staging, RestorePlan.parseFrom(Files.readAllBytes(staging.plan())));
+            RestorePlan plan = RestorePlan.parseFrom(Files.readAllBytes(staging.plan()));
+            try (Restorers restorers = plan.hasParts()
+                    ? new SeveralRestorers(members, plan, staging, new RestoreExchange(dataDir, members, network))
+                    : new OneRestorer(members, plan.getAlone())) {
+                recover(staging, plan, restorers);
+            }
             Files.delete(staging.plan());
             SmallFile.sync(staging.root());
         } else if (Files.exists(staging.root()) && Formation.clusterOf(dataDir).isEmpty()) {
@@ -43,76 +62,107 @@ public record Recovery(Path dataDir, Members members, StoreConfig store) {
         StoreFiles.delete(staging.root());
     }
 
-    private void recover(Staging staging, RestorePlan plan) throws IOException {
-        if (!plan.getAlone() && !members.all().get(0).equals(members.self())) {
-            // Otherwise an operator who restores on every node gets as many clusters.
-            throw new IOException(
-                    "a backup is restored only on " + members.all().get(0)
-                            + ", the member with the smallest id; start this node with an empty data directory");
-        }
-        String clusterId = UUID.randomUUID().toString();
-        Membership membership = Membership.of(
-                1,
-                Stream.concat(
-                        Stream.of(ClusterMember.founding(members.address(members.self()))),
-                        plan.getAlone()
-                                ? Stream.empty()
-                                : members.others().stream()
-                                        .map(members::address)
-                                        .map(ClusterMember::expected)));
-        LOG.info("restoring into the new cluster {}", clusterId);
+    private void recover(Staging staging, RestorePlan plan, Restorers restorers) throws IOException {
+        Restorers.Founding founding = restorers.found();
+        LOG.info("restoring into the new cluster {}", founding.clusterId());
         StoreFiles.delete(replicas());
-        List<ReplayedTablet> tablets = new ArrayList<>();
+        SortedMap<Integer, ReplayedTablet> tablets = new TreeMap<>();
         try (StoreEngine engine = new StoreEngine(store)) {
             try {
-                replay(staging, plan, clusterId, engine, tablets);
-                TabletCuts cuts = new TabletCuts(tablets);
-                for (int number = 0; number < tablets.size(); number++) {
-                    tablets.get(number).readRest(staging.log(number), cuts::completeDelivery);
+                List<ReplicaSet> sets = restorers.sets(replay(plan, founding.clusterId(), engine, restorers, tablets));
+                restorers.run("replayed", tablets, engine, cuts -> {
+                    for (Map.Entry<Integer, ReplayedTablet> tablet : tablets.entrySet()) {
+                        tablet.getValue().readRest(staging.log(tablet.getKey()), cuts::completeDelivery);
+                    }
+                    cuts.dropUnnamed();
+                });
+                restorers.run(
+                        "delivered",
+                        tablets,
+                        engine,
+                        cuts -> cuts.refound(founding.clusterId(), founding.secret(), founding.membership(), sets));
+                if (!plan.getAlone()) {
+                    retireUnusedKeys(tablets, restorers);
                 }
-                cuts.refound(clusterId, Formation.newSecret(), membership);
-                for (ReplayedTablet tablet : tablets) {
+                for (ReplayedTablet tablet : tablets.values()) {
                     tablet.finish();
                 }
+                PlacedVoters voters = new PlacedVoters(replicas());
+                for (ReplicaSet set : sets) {
+                    voters.store(set.tablet(), set.voters());
+                }
             } finally {
-                tablets.forEach(ReplayedTablet::close);
+                tablets.values().forEach(ReplayedTablet::close);
             }
         }
         StoreFiles.sync(replicas());
-        Formation.refound(dataDir, clusterId, members.self(), membership);
+        Formation.refound(dataDir, founding.clusterId(), members.self(), founding.membership());
     }
 
-    /** Replays the catalog, and then the tablets that it knows. */
-    private void replay(
-            Staging staging, RestorePlan plan, String clusterId, StoreEngine engine, List<ReplayedTablet> opened)
+    /** Otherwise deleting a former key would void every backup since its activation, whatever they hold. */
+    private static void retireUnusedKeys(SortedMap<Integer, ReplayedTablet> tablets, Restorers restorers)
             throws IOException {
+        ReplayedTablet catalog = Objects.requireNonNull(tablets.get(0));
+        EncryptionKeys keys = catalog.read(view -> view.get(CatalogTables.ENCRYPTION_KEYS, new Keys.Only()))
+                .orElse(EncryptionKeys.NONE);
+        if (keys.ids().size() < 2) {
+            return;
+        }
+        Set<String> own = new TreeSet<>(Set.of(keys.active().orElseThrow()));
+        tablets.forEach((number, tablet) -> {
+            LOG.info("searching for uses of former keys tablet={}", number);
+            own.addAll(tablet.read(KeySearch::all));
+        });
+        Set<String> used = restorers.union("keys", own);
+        if (!used.contains(KeyUse.ANY)) {
+            catalog.apply(new CatalogCommand.SetEncryptionKeys(new EncryptionKeys(
+                    keys.epoch() + 1, keys.ids().stream().filter(used::contains).toList())));
+        }
+    }
+
+    /** Replays the catalog, and then this node's part of the tablets that it knows. Returns how many it knows. */
+    private int replay(
+            RestorePlan plan,
+            String clusterId,
+            StoreEngine engine,
+            Restorers restorers,
+            SortedMap<Integer, ReplayedTablet> opened)
+            throws IOException {
+        Staging staging = Staging.in(dataDir);
         int count = 1;
         for (int number = 0; number < count; number++) {
+            if (!restorers.isHere(number)) {
+                continue;
+            }
             StoredReplica replica = new StoredReplica(replicas(), clusterId, new TabletId(number));
             if (Files.exists(staging.rows(number))) {
                 StoreFiles.copy(staging.rows(number), replica.rows());
             }
             ReplayedTablet tablet = new ReplayedTablet(replica, engine);
-            opened.add(tablet);
+            opened.put(number, tablet);
             tablet.replay(
                     staging.log(number),
                     number < plan.getCutIndexesCount() ? plan.getCutIndexes(number) : -1,
                     plan.getUntilMillis());
-            int generation = opened.get(0).read(StoredPlacement::get).generation(replica.tablet());
+            ReplayedTablet catalog = Objects.requireNonNull(opened.get(0));
+            int generation = catalog.read(StoredPlacement::get).generation(replica.tablet());
             if (tablet.generation() < generation) {
                 // It was abandoned, and the backup has nothing of it since.
-                opened.remove(number).close();
+                opened.remove(number);
+                tablet.close();
                 StoreFiles.delete(replica.folder());
-                opened.add(new ReplayedTablet(replica, engine));
-                opened.get(number).begin(generation);
+                ReplayedTablet empty = new ReplayedTablet(replica, engine);
+                opened.put(number, empty);
+                empty.begin(generation);
             } else if (tablet.generation() > generation) {
                 throw new IOException(replica.tablet() + " was abandoned later than this copy of the catalog ends");
             }
-            count = opened.get(0).read(TabletCuts::tabletCount);
+            count = catalog.read(TabletCuts::tabletCount);
         }
         if (count == 0) {
             throw new IOException("the catalog is empty");
         }
+        return count;
     }
 
     private Path replicas() {

@@ -13,6 +13,7 @@ import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.NodeAddress;
 import io.sluice.peer.v1.ForwardRequest;
 import io.sluice.peer.v1.PeerServiceGrpc;
+import io.sluice.peer.v1.RestoreServiceGrpc;
 import io.sluice.peer.v1.StatusRequest;
 import io.sluice.peer.v1.StatusResponse;
 import java.util.Optional;
@@ -96,6 +97,10 @@ public final class PeerLink implements AutoCloseable {
     /** For all calls other than forwarded ones. */
     public PeerServiceGrpc.PeerServiceBlockingStub blockingStub(long timeoutMillis) {
         return PeerServiceGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS);
+    }
+
+    public RestoreServiceGrpc.RestoreServiceBlockingStub restoreStub(long timeoutMillis) {
+        return RestoreServiceGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS);
     }
 
     public CompletableFuture<Reply> execute(TabletId tablet, ForwardedCommand call) {

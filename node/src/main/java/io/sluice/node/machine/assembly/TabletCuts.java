@@ -13,6 +13,8 @@ import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.Membership;
+import io.sluice.node.model.catalog.Placement;
+import io.sluice.node.model.catalog.ReplicaSet;
 import io.sluice.node.model.stream.ArchivedShard;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.ShardLease;
@@ -51,6 +53,17 @@ import java.util.stream.Stream;
  * two tablets may end up in both, but not in neither.
  */
 public final class TabletCuts {
+    /** All that this class reads of data tablets. No step reads what it has written there. */
+    public static final List<Table<?, ?>> TABLES = List.of(
+            TabletTables.OUTBOX_CHANNELS,
+            TabletTables.INBOX,
+            JournalTables.JOURNALS,
+            JournalTables.CURSORS,
+            QueueTables.SETTINGS,
+            QueueTables.STATES,
+            TopicTables.STATES,
+            StreamTables.HOSTED);
+
     private static final Keys.Only ONLY = new Keys.Only();
 
     /** Ids that are skipped, because the old cluster may have given them out after the cut. */
@@ -115,11 +128,15 @@ public final class TabletCuts {
         }
     }
 
-    /** Removes what only one side knows of, and gives the tablets to a new cluster. */
-    public void refound(String clusterId, String secret, Membership membership) {
+    /** Raises the format, and removes the resources that the catalog does not know. Precedes {@link #refound}. */
+    public void dropUnnamed() {
         tablets.forEach(tablet -> tablet.apply(new TabletCommand.RaiseFormat(Format.NEWEST)));
+        tablets.forEach(this::dropUnnamedOf);
+    }
+
+    /** Removes what only one side knows of, and gives the tablets to a new cluster. {@code sets} may be empty. */
+    public void refound(String clusterId, String secret, Membership membership, List<ReplicaSet> sets) {
         for (int tablet = 0; tablet < tablets.size(); tablet++) {
-            dropUnnamed(tablets.get(tablet));
             rewindReceivers(tablet);
         }
         resources(catalog(), CatalogTables.RESOURCES).forEach(this::checkRows);
@@ -138,11 +155,18 @@ public final class TabletCuts {
                             old.nextBlock(),
                             old.blockFloor()));
             tx.put(CatalogTables.ORIGIN, ONLY, new Bytes(old.clusterId().getBytes(StandardCharsets.UTF_8)));
-// No node of the old cluster stays, even if its name does.
+            // No node of the old cluster stays, even if its name does.
             StoredPlacement.put(tx, StoredPlacement.get(tx).withoutSets().withUnavailable(List.of()));
             MemberRules.store(tx, new Membership(0, List.of()));
             MemberRules.store(tx, membership);
         });
+        if (!sets.isEmpty()) {
+            Placement placement = catalog().read(StoredPlacement::get);
+            for (ReplicaSet set : sets) {
+                placement = placement.with(set);
+            }
+            catalog().apply(new CatalogCommand.SetPlacement(placement, 0));
+        }
         ClusterRow cluster = cluster();
         catalog().write(tx -> IdMaskRules.maskNewResources(tx, cluster));
         tablets.forEach(tablet -> maskNewMessages(tablet, cluster));
@@ -176,7 +200,7 @@ public final class TabletCuts {
         }
     }
 
-    private void dropUnnamed(Tablet tablet) {
+    private void dropUnnamedOf(Tablet tablet) {
         Stream.of(QueueTables.SETTINGS, TopicTables.STATES, StreamTables.HOSTED)
                 .flatMap(table -> resources(tablet, table).stream())
                 .filter(key -> get(catalog(), CatalogTables.RESOURCES, key).isEmpty())

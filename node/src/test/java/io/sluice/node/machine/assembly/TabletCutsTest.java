@@ -188,10 +188,12 @@ final class TabletCutsTest {
     }
 
     private void refound() {
+        cuts.dropUnnamed();
         cuts.refound(
                 "new",
                 "11",
-                new Membership(1, List.of(ClusterMember.founding(new NodeAddress(NODE, "host", 1, 2, 3, 4)))));
+                new Membership(1, List.of(ClusterMember.founding(new NodeAddress(NODE, "host", 1, 2, 3, 4)))),
+                List.of());
     }
 
     private void name(ResourceKind kind, ResourceId id) {

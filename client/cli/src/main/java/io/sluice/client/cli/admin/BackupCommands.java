@@ -6,6 +6,7 @@ import io.sluice.client.backup.BackupNeeds;
 import io.sluice.client.backup.BackupReader;
 import io.sluice.client.backup.Repository;
 import io.sluice.client.backup.RestoreChoice;
+import io.sluice.client.backup.RestorePart;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.cli.support.Fields;
@@ -63,11 +64,15 @@ public final class BackupCommands {
                 description = "An S3-compatible server (default: $AWS_ENDPOINT_URL_S3, or AWS).")
         private @Nullable URI endpoint;
 
-        Repository open() { return Repository.open(location, endpoint()); }
+        Repository open() {
+            return Repository.open(location, endpoint());
+        }
 
-String name() { return location; }
+        String name() {
+            return location;
+        }
 
-Optional<URI> endpoint() {
+        Optional<URI> endpoint() {
             if (endpoint != null
                     && (endpoint.getHost() == null
                             || !String.valueOf(endpoint.getScheme()).matches("https?"))) {
@@ -184,7 +189,8 @@ Optional<URI> endpoint() {
                     backup.put("node_id", manifest.getNodeId());
                     backup.put("cluster_id", manifest.getClusterId());
                     backup.put("incomplete_tablets", repository.incompleteTablets(id, times.get(times.size() - 1)));
-                    backup.put("keys", new BackupNeeds(repository, id, times.get(times.size() - 1)).keys()); backups.add(backup);
+                    backup.put("keys", new BackupNeeds(repository, id, times.get(times.size() - 1)).keys());
+                    backups.add(backup);
                 }
             }
             location.global()
@@ -192,7 +198,15 @@ Optional<URI> endpoint() {
                     .print(
                             () -> Map.of("backups", backups),
                             () -> Output.table(
-                                    List.of("BACKUP", "FROM", "TO", "BYTES", "NODE", "CLUSTER", "INCOMPLETE TABLETS", "KEYS"),
+                                    List.of(
+                                            "BACKUP",
+                                            "FROM",
+                                            "TO",
+                                            "BYTES",
+                                            "NODE",
+                                            "CLUSTER",
+                                            "INCOMPLETE TABLETS",
+                                            "KEYS"),
                                     backups.stream()
                                             .map(backup -> backup.values().stream()
                                                     .map(String::valueOf)
@@ -213,30 +227,54 @@ Optional<URI> endpoint() {
         @Option(names = "--backup", paramLabel = "ID", description = "The backup (default: the newest).")
         private @Nullable String backup;
 
-        @Option(names = "--key-file", paramLabel = "FILE", description = "Checks that this file has the backup's encryption keys.")
-private @Nullable Path keyFile;
+        @Option(
+                names = "--key-file",
+                paramLabel = "FILE",
+                description = "Checks that this file has the backup's encryption keys.")
+        private @Nullable Path keyFile;
 
-@Option(names = "--tier", paramLabel = "LOCATION", description = "Reads the backup's objects in this tier. --s3-endpoint applies to it too.")
-private @Nullable String tier;
+        @Option(
+                names = "--tier",
+                paramLabel = "LOCATION",
+                description = "Reads the backup's objects in this tier. --s3-endpoint applies to it too.")
+        private @Nullable String tier;
 
-@Override public Integer call() throws IOException {
-try (Repository repository = location.open(); ObjectStore objects = tier == null ? null : ObjectStore.open(tier, location.endpoint())) {
-RestoreChoice newest = RestoreChoice.any(repository, Optional.ofNullable(backup), Optional.empty());
-Consumer<String> err = location.global().err()::println;
-BackupNeeds needs = new BackupNeeds(repository, newest.id(), newest.point()).check(Optional.ofNullable(keyFile), Optional.ofNullable(objects), err);
-long bytes = new BackupReader(repository, newest.id(), err).verify();
-Map<String, Object> fields = Fields.of("backup", newest.id(), "bytes", bytes, "incomplete_tablets", newest.incompleteTablets());
-fields.put("missing", needs.missing());
-fields.put("unchecked", needs.unchecked());
-location.global().output().print(() -> fields, () -> verdict(newest, needs, bytes));
-return newest.incompleteTablets().isEmpty() && needs.missing().isEmpty() ? ExitCode.OK : ExitCode.CONDITION; } }
+        @Override
+        public Integer call() throws IOException {
+            try (Repository repository = location.open();
+                    ObjectStore objects = tier == null ? null : ObjectStore.open(tier, location.endpoint())) {
+                RestoreChoice newest = RestoreChoice.any(repository, Optional.ofNullable(backup), Optional.empty());
+                Consumer<String> err = location.global().err()::println;
+                BackupNeeds needs = new BackupNeeds(repository, newest.id(), newest.point())
+                        .check(Optional.ofNullable(keyFile), Optional.ofNullable(objects), err);
+                long bytes = new BackupReader(repository, newest.id(), err).verify();
+                Map<String, Object> fields = Fields.of(
+                        "backup", newest.id(), "bytes", bytes, "incomplete_tablets", newest.incompleteTablets());
+                fields.put("missing", needs.missing());
+                fields.put("unchecked", needs.unchecked());
+                location.global().output().print(() -> fields, () -> verdict(newest, needs, bytes));
+                return newest.incompleteTablets().isEmpty() && needs.missing().isEmpty()
+                        ? ExitCode.OK
+                        : ExitCode.CONDITION;
+            }
+        }
 
-private static String verdict(RestoreChoice point, BackupNeeds needs, long bytes) {
-String backup = "backup " + point.id();
-if (!point.incompleteTablets().isEmpty()) { return point.shortfall(); }
-if (!needs.missing().isEmpty()) { return backup + " lacks " + String.join(" and ", needs.missing()); }
-if (!needs.unchecked().isEmpty()) { return backup + " has all its files: " + size(bytes) + ". Not checked (see --key-file and --tier): a restore also needs " + String.join("; ", needs.unchecked()); }
-return backup + " is whole: " + size(bytes) + (needs.areRecorded() ? "" : ", unless it needs keys or a tier, which its release did not record"); }
+        private static String verdict(RestoreChoice point, BackupNeeds needs, long bytes) {
+            String backup = "backup " + point.id();
+            if (!point.incompleteTablets().isEmpty()) {
+                return point.shortfall();
+            }
+            if (!needs.missing().isEmpty()) {
+                return backup + " lacks " + String.join(" and ", needs.missing());
+            }
+            if (!needs.unchecked().isEmpty()) {
+                return backup + " has all its files: " + size(bytes)
+                        + ". Not checked (see --key-file and --tier): a restore also needs "
+                        + String.join("; ", needs.unchecked());
+            }
+            return backup + " is whole: " + size(bytes)
+                    + (needs.areRecorded() ? "" : ", unless it needs keys or a tier, which its release did not record");
+        }
     }
 
     @Command(
@@ -264,9 +302,17 @@ return backup + " is whole: " + size(bytes) + (needs.areRecorded() ? "" : ", unl
                 description = "Also restores a moment at which a tablet had no leader, without what that one lacks.")
         private boolean allowIncomplete;
 
+        @Option(
+                names = "--part",
+                paramLabel = "K/N",
+                description =
+                        "Restores only the share of the Kth of N nodes, in the order of their ids. Run it on each.")
+        private String part = "1/1";
+
         @Override
         public Integer call() throws IOException {
             try (Repository repository = location.open()) {
+                RestorePart share = RestorePart.parse(part);
                 RestoreChoice choice = allowIncomplete
                         ? RestoreChoice.any(repository, Optional.ofNullable(backup), Optional.ofNullable(time))
                         : RestoreChoice.complete(
@@ -274,17 +320,22 @@ return backup + " is whole: " + size(bytes) + (needs.areRecorded() ? "" : ", unl
                                 Optional.ofNullable(backup),
                                 Optional.ofNullable(time),
                                 location.global().err()::println);
-                String id = choice.id(); Consumer<String> err = location.global().err()::println;
-new BackupNeeds(repository, id, choice.point()).check(Optional.empty(), Optional.empty(), err).unchecked().forEach(need -> err.accept("the restored cluster depends on " + need));
-                Instant restored = new BackupReader(
-                                repository, id, location.global().err()::println)
-                        .restore(dataDir, choice.point(), Optional.ofNullable(time));
+                String id = choice.id();
+                Consumer<String> err = location.global().err()::println;
+                new BackupNeeds(repository, id, choice.point())
+                        .check(Optional.empty(), Optional.empty(), err)
+                        .unchecked()
+                        .forEach(need -> err.accept("the restored cluster depends on " + need));
+                Instant restored = new BackupReader(repository, id, err)
+                        .restore(dataDir, choice.point(), Optional.ofNullable(time), share);
                 location.global()
                         .output()
                         .print(
                                 () -> Fields.of("backup", id, "time", restored.toString()),
                                 () -> dataDir + " holds backup " + id + " as of " + restored
-                                        + "; start its node, and the others with empty data directories");
+                                        + (share.count() == 1
+                                                ? "; start its node, and the others with empty data directories"
+                                                : "; restore the other parts from the same backup and time, then start all nodes"));
                 return ExitCode.OK;
             }
         }
