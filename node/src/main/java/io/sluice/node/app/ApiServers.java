@@ -1,6 +1,5 @@
 package io.sluice.node.app;
 
-import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
@@ -8,7 +7,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sluice.api.v1.RestoreNeeds;
 import io.sluice.node.app.config.NodeConfig;
-import io.sluice.node.app.config.TierSettings;
 import io.sluice.node.app.meters.MemoryMeters;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.routing.NearestReplicas;
@@ -60,9 +58,6 @@ import io.sluice.node.edge.wire.Proxies;
 import io.sluice.node.edge.wire.WireEndpoint;
 import io.sluice.node.edge.wire.shape.Models;
 import io.sluice.node.edge.wire.shape.ServiceModel;
-import io.sluice.node.leader.stream.tier.MeteredStore;
-import io.sluice.node.leader.stream.tier.TabletTier;
-import io.sluice.node.leader.stream.tier.TierDuty;
 import io.sluice.node.leader.stream.tier.TierReader;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.AccessKey;
@@ -74,7 +69,6 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -122,11 +116,11 @@ final class ApiServers {
         ProviderClients providers = ProviderSetup.open(config.topics(), running.members(), tasks);
         shutdown.add("providers", providers::close);
         DeliveryParts deliveries = deliveries(parts, edge, running, access, providers, http);
-        prepareWhenIdle(deliveries.signer(), tasks);
+        prepareSigner(deliveries.signer(), running, tasks);
         TopicEndpoint topics =
                 new TopicEndpoint(parts, deliveries, config.edge().showAddedAttributes());
         TierSetup tier = TierSetup.start(config.tier(), dataDir, running, meters, shutdown);
-StreamEndpoint streams = streams(parts, running, tier.reader(), meters, tasks, shutdown);
+        StreamEndpoint streams = streams(parts, running, tier.reader(), meters, tasks, shutdown);
         GroupEndpoint groups = streams.groups(running.members().self(), QueueRouting.POLICIES, meters);
         ItemEndpoint items = new ItemEndpoint(parts);
         IdentityEndpoint identity = new IdentityEndpoint(parts);
@@ -247,11 +241,12 @@ StreamEndpoint streams = streams(parts, running, tier.reader(), meters, tasks, s
                 running.cipher()));
     }
 
-    /** A node that takes over a topic under load should have its key already. */
-    private static void prepareWhenIdle(EnvelopeSigner signer, PeriodicTasks tasks) {
+    /** A node that takes over a topic under load should have its key already, and a test's only node at once. */
+    private static void prepareSigner(EnvelopeSigner signer, ReplicationServices.Running running, PeriodicTasks tasks) {
         Processors processors = new Processors();
-        tasks.every(TimeUnit.MINUTES.toMillis(1), "envelope-key", () -> {
-            if (processors.haveRoom()) {
+        boolean alone = running.members().others().isEmpty();
+        tasks.every(TimeUnit.SECONDS.toMillis(alone ? 1 : 60), "envelope-key", () -> {
+            if (alone || processors.haveRoom()) {
                 signer.prepare();
             }
         });
@@ -283,8 +278,6 @@ StreamEndpoint streams = streams(parts, running, tier.reader(), meters, tasks, s
         running.fanouts().complete(new TopicFanouts(delivery));
         return delivery;
     }
-
-    
 
     private static StreamEndpoint streams(
             ServiceParts parts,
@@ -347,7 +340,11 @@ StreamEndpoint streams = streams(parts, running, tier.reader(), meters, tasks, s
     }
 
     private static List<BindableService> administration(
-            ServiceParts parts, ReplicationServices.Running running, AccessSetup access, TierSetup tier, ShutdownSequence shutdown) {
+            ServiceParts parts,
+            ReplicationServices.Running running,
+            AccessSetup access,
+            TierSetup tier,
+            ShutdownSequence shutdown) {
 
         ExecutorService executor = new ThreadPoolExecutor(
                 0,
@@ -367,14 +364,22 @@ StreamEndpoint streams = streams(parts, running, tier.reader(), meters, tasks, s
         return List.of(
                 new AdminEndpoint(running.administration(), parts.ids(), binder, access.mode(), keys),
                 new EncryptionEndpoint(
-                        running.members(), running.memberAdministration(), running.statusPoll(), new KeySurveys(running.router()), keys, binder, executor),
-                new TierEndpoint(tier.description(), tier.objects(), running.statusPoll(), binder, executor), new PlacementEndpoint(running.placement(), binder),
+                        running.members(),
+                        running.memberAdministration(),
+                        running.statusPoll(),
+                        new KeySurveys(running.router()),
+                        keys,
+                        binder,
+                        executor),
+                new TierEndpoint(tier.description(), tier.objects(), running.statusPoll(), binder, executor),
+                new PlacementEndpoint(running.placement(), binder),
                 new ClusterEndpoint(running.memberAdministration(), running.placement(), binder, executor),
                 new BackupEndpoint(
                         running.snapshots(),
                         running.logEnds(),
                         running.tablets().copies(),
-                        running.lastBackup(), deadlineNanos -> restoreNeeds(running, access, tier, deadlineNanos),
+                        running.lastBackup(),
+                        deadlineNanos -> restoreNeeds(running, access, tier, deadlineNanos),
                         binder,
                         executor));
     }
@@ -389,6 +394,16 @@ StreamEndpoint streams = streams(parts, running, tier.reader(), meters, tasks, s
                 () -> pauses.hasJustResumed() && !running.members().others().isEmpty());
     }
 
-private static RestoreNeeds restoreNeeds(ReplicationServices.Running running, AccessSetup access, TierSetup tier, long deadlineNanos) {
-return RestoreNeeds.newBuilder().addAllKeyIds(running.memberAdministration().describe(deadlineNanos).encryptionKeys().ids()).setTierLocation(tier.description().getLocation()).setTierListed(tier.objects().tier().blocks().canList()).setSealingFile(access.seal().sealing() != AccessKey.Sealing.CLEAR).build(); }
+    private static RestoreNeeds restoreNeeds(
+            ReplicationServices.Running running, AccessSetup access, TierSetup tier, long deadlineNanos) {
+        return RestoreNeeds.newBuilder()
+                .addAllKeyIds(running.memberAdministration()
+                        .describe(deadlineNanos)
+                        .encryptionKeys()
+                        .ids())
+                .setTierLocation(tier.description().getLocation())
+                .setTierListed(tier.objects().tier().blocks().canList())
+                .setSealingFile(access.seal().sealing() != AccessKey.Sealing.CLEAR)
+                .build();
+    }
 }

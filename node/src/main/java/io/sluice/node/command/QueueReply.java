@@ -82,7 +82,18 @@ public sealed interface QueueReply extends Reply {
             long firstReceivedMillis,
             long sentMillis,
             @Proto(readBy = "slice") Bytes payload,
-            Optional<MessageOrigin> origin) {
+            Optional<MessageOrigin> origin,
+            Optional<MessageOrigin> movedAs) {
+        public ReceivedOne(
+                long sequence,
+                long lease,
+                long firstReceivedMillis,
+                long sentMillis,
+                Bytes payload,
+                Optional<MessageOrigin> origin) {
+            this(sequence, lease, firstReceivedMillis, sentMillis, payload, origin, Optional.empty());
+        }
+
         /** A message that was sent to the queue from which it is received. */
         public ReceivedOne(long sequence, long lease, long firstReceivedMillis, long sentMillis, Bytes payload) {
             this(sequence, lease, firstReceivedMillis, sentMillis, payload, Optional.empty());

@@ -57,15 +57,21 @@ public final class Format {
     public static final int CHECKED_REQUEST_IDS = TENTH;
 
     /** A message that cannot be decrypted parks its message group, or fails its replay. */
-public static final int UNREADABLE_MESSAGES = TENTH;
+    public static final int UNREADABLE_MESSAGES = TENTH;
 
-/** The blocks of the tier name their keys, and can be listed, moved to other objects, and uploaded again. */
-public static final int CHECKED_TIER = TENTH;
+    /** The blocks of the tier name their keys, and can be listed, moved to other objects, and uploaded again. */
+    public static final int CHECKED_TIER = TENTH;
 
-/** Tablets tell which keys their rows need. Secrets of access keys and responses of endpoints are encrypted. */
-public static final int KEY_USAGE = TENTH;
+    /** Tablets tell which keys their rows need. Secrets of access keys and responses of endpoints are encrypted. */
+    public static final int KEY_USAGE = TENTH;
 
-/** The newest version that this release supports. */
+    /**
+     * A subscription keeps its endpoint's region and its RedrivePolicy as written, a moved FIFO message its first id,
+     * and a stream the time at which it got a KMS key.
+     */
+    public static final int VALUES_AS_ON_AWS = TENTH;
+
+    /** The newest version that this release supports. */
     public static final int NEWEST = TENTH;
 
     private Format() {}

@@ -16,7 +16,7 @@ public enum QueueAttribute {
     REDRIVE_POLICY("RedrivePolicy", Kind.TEXT),
     REDRIVE_ALLOW_POLICY("RedriveAllowPolicy", Kind.TEXT),
     KMS_MASTER_KEY_ID("KmsMasterKeyId", Kind.TEXT),
-    KMS_DATA_KEY_REUSE_PERIOD_SECONDS("KmsDataKeyReusePeriodSeconds", number(60, 86_400, 300), Shown.UNLESS_DEFAULT),
+    KMS_DATA_KEY_REUSE_PERIOD_SECONDS("KmsDataKeyReusePeriodSeconds", number(60, 86_400, 300), Shown.IF_CHANGED_OR_WITH_KEY),
     SQS_MANAGED_SSE_ENABLED("SqsManagedSseEnabled", choice(Kind.FLAG, "true", "false"), Shown.ALWAYS),
     /** Not in AWS: how long message traces are kept, in seconds. */
     TRACE_RETENTION_PERIOD("TraceRetentionPeriod", number(0, 1_209_600, 0), Shown.IF_SET),
@@ -76,7 +76,7 @@ public enum QueueAttribute {
     private enum Shown {
         ALWAYS,
         IF_SET,
-        UNLESS_DEFAULT
+        IF_CHANGED_OR_WITH_KEY
     }
 
     private record Values(Kind kind, long least, long greatest, List<String> choices, String byDefault) {}
@@ -135,7 +135,7 @@ public enum QueueAttribute {
         return switch (shown) {
             case ALWAYS -> in(stored);
             case IF_SET -> stored.getOrDefault(awsName, "");
-            case UNLESS_DEFAULT -> in(stored).equals(values.byDefault()) ? "" : in(stored);
+            case IF_CHANGED_OR_WITH_KEY -> in(stored).equals(values.byDefault()) && KMS_MASTER_KEY_ID.in(stored).isEmpty() ? "" : in(stored);
         };
     }
 }

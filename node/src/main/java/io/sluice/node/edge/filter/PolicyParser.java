@@ -1,7 +1,6 @@
 package io.sluice.node.edge.filter;
 
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.sluice.node.edge.resource.JsonObjects;
 import java.io.IOException;
@@ -50,7 +49,7 @@ final class PolicyParser {
                 return new PolicyParser(tokens).object(List.of(), 1, false);
             }
         } catch (IOException | NumberFormatException malformed) {
-            throw InvalidFilterException.of("failed to parse JSON. " + cause(malformed));
+            throw InvalidFilterException.of(JsonObjects.problem(malformed));
         }
     }
 
@@ -126,14 +125,5 @@ final class PolicyParser {
 
     private static <T> List<T> concat(List<T> first, List<T> second) {
         return Stream.concat(first.stream(), second.stream()).toList();
-    }
-
-    private static String cause(Exception malformed) {
-        if (!(malformed instanceof JsonProcessingException json) || json.getLocation() == null) {
-            return String.valueOf(malformed.getMessage());
-        }
-        return json.getOriginalMessage().replaceFirst("(?s) \\([^(]*\\[Source: .*", "") + " at line "
-                + json.getLocation().getLineNr() + ", column "
-                + json.getLocation().getColumnNr();
     }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -179,9 +178,8 @@ final class RuleParser {
             case ">=" -> order -> order >= 0;
             default -> order -> order == 0;
         };
-        BigDecimal limit = rounded(bound);
-        return value ->
-                value.isNumber() && holds.test(rounded(value.decimalValue()).compareTo(limit));
+
+        return value -> value.isNumber() && holds.test(value.decimalValue().compareTo(bound));
     }
 
     private static Predicate<JsonNode> textual(Predicate<String> test) {
@@ -190,16 +188,5 @@ final class RuleParser {
 
     private static Predicate<Field> anyValue(Predicate<JsonNode> test) {
         return field -> field.values().stream().anyMatch(test);
-    }
-
-    /** To the five decimal places that SNS compares. Never expands an exponent, which could have a billion digits. */
-    private static BigDecimal rounded(BigDecimal number) {
-        int places = 5;
-        if (number.scale() <= places) {
-            return number;
-        }
-        return number.scale() - number.precision() > places
-                ? BigDecimal.ZERO
-                : number.setScale(places, RoundingMode.HALF_EVEN);
     }
 }

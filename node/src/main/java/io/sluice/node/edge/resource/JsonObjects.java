@@ -56,4 +56,18 @@ public final class JsonObjects {
     public static JsonParser tokens(String text) throws IOException {
         return JSON.createParser(text);
     }
+
+    /** Says why a text is no JSON, and where. */
+    public static String problem(Exception malformed) {
+        return "failed to parse JSON. " + cause(malformed);
+    }
+
+    private static String cause(Exception malformed) {
+        if (!(malformed instanceof JsonProcessingException json) || json.getLocation() == null) {
+            return String.valueOf(malformed.getMessage());
+        }
+        return json.getOriginalMessage().replaceFirst("(?s) \\([^(]*\\[Source: .*", "") + " at line "
+                + json.getLocation().getLineNr() + ", column "
+                + json.getLocation().getColumnNr();
+    }
 }

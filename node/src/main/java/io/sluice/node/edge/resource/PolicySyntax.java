@@ -19,13 +19,18 @@ public final class PolicySyntax {
     }
 
     public static Optional<String> problem(JsonNode policy) {
+        return problem(policy, true);
+    }
+
+    /** SQS accepts a statement without a principal, which applies to nobody. */
+    public static Optional<String> problem(JsonNode policy, boolean needsPrincipal) {
         if (!isVersion(policy.path("Version"))) {
             return Optional.of("Version must be 2012-10-17 or 2008-10-17");
         }
         List<JsonNode> statements = listed(policy.path("Statement"));
         Set<String> labels = new HashSet<>();
         for (int i = 0; i < statements.size(); i++) {
-            Optional<String> lacking = lacking(statements.get(i), labels);
+            Optional<String> lacking = lacking(statements.get(i), labels, needsPrincipal);
             if (lacking.isPresent()) {
                 return Optional.of("statement " + (i + 1) + " needs " + lacking.get());
             }
@@ -37,7 +42,7 @@ public final class PolicySyntax {
         return version.isMissingNode() || VERSIONS.contains(version.asText());
     }
 
-    private static Optional<String> lacking(JsonNode statement, Set<String> labels) {
+    private static Optional<String> lacking(JsonNode statement, Set<String> labels, boolean needsPrincipal) {
         JsonNode label = statement.path("Sid");
         if (!label.isMissingNode() && !(label.isTextual() && labels.add(label.asText()))) {
             return Optional.of("a Sid that is a text, and that no other statement has");
@@ -45,7 +50,8 @@ public final class PolicySyntax {
         if (!statement.path("Effect").asText().matches("Allow|Deny")) {
             return Optional.of("the Effect Allow or Deny");
         }
-        if (!isEither(statement, "Principal", "NotPrincipal", PolicySyntax::isPrincipal)) {
+        if ((needsPrincipal || statement.has("Principal") || statement.has("NotPrincipal"))
+                && !isEither(statement, "Principal", "NotPrincipal", PolicySyntax::isPrincipal)) {
             return Optional.of("either Principal or NotPrincipal, as \"*\" or {\"AWS\": ...}");
         }
         if (!isEither(statement, "Action", "NotAction", PolicySyntax::areTexts)) {

@@ -116,14 +116,17 @@ final class StreamTags {
         StreamErrors.require(
                 removed.size() <= Limits.TAGS_MAX && removed.stream().allMatch(TagRules::isKey),
                 "At most 50 tag keys of 1 to 128 characters are allowed.");
-        removed.forEach(StreamTags::requireCharacters);
+
         ApiOperation operation = removed.isEmpty() ? ApiOperation.TAG_STREAM : ApiOperation.UNTAG_STREAM;
-        return target.thenCompose(found -> routing.change(
-                call,
-                found.stream(),
-                requestId,
-                operation,
-                new StreamCommand.ChangeTags(found.stream().id(), found.consumer(), added, removed)));
+        return target.thenCompose(found -> {
+            removed.forEach(StreamTags::requireCharacters);
+            return routing.change(
+                    call,
+                    found.stream(),
+                    requestId,
+                    operation,
+                    new StreamCommand.ChangeTags(found.stream().id(), found.consumer(), added, removed));
+        });
     }
 
     private static void requireCharacters(String text) {

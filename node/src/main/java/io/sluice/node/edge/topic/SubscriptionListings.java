@@ -146,7 +146,7 @@ final class SubscriptionListings {
                     .setTopicArn(routing.arns().of(topic.name()))
                     .setOwner(subscription.subscriber().owner())
                     .setProtocol(subscription.subscriber().protocol())
-                    .setEndpoint(SubscriptionEndpoints.shown(subscription.subscriber()))
+                    .setEndpoint(SubscriptionEndpoints.shown(call, subscription))
                     .build());
         }
     }

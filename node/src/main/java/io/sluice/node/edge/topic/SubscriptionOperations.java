@@ -28,6 +28,7 @@ import io.sluice.node.edge.topic.settings.SubscriptionAttributes;
 import io.sluice.node.edge.topic.settings.SubscriptionEndpoints;
 import io.sluice.node.edge.topic.settings.SubscriptionSecrets;
 import io.sluice.node.edge.topic.settings.TopicArns;
+import io.sluice.node.edge.topic.settings.TopicAttributes;
 import io.sluice.node.edge.topic.settings.TopicErrors;
 import io.sluice.node.edge.topic.settings.TopicRouting;
 import io.sluice.node.model.Format;
@@ -38,6 +39,7 @@ import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.topic.Subscriber;
 import io.sluice.node.model.topic.SubscriptionVersion;
+import io.sluice.node.model.topic.WrittenPolicies;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Map;
@@ -67,6 +69,9 @@ record SubscriptionOperations(
         Subscriber subscriber = endpoints.subscriber(call, request, topic.isFifo());
         var attributes =
                 new SubscriptionAttributes(routing.arns(), subscriber).forSubscribe(call, request.getAttributesMap());
+        endpoints
+                .otherRegion(call, request.getEndpoint())
+                .ifPresent(region -> attributes.put(WrittenPolicies.ENDPOINT_REGION, region));
         attributes.replaceAll(routing::storable);
         return requireDevice(call, subscriber)
                 .thenCompose(exists -> routing.change(
@@ -129,6 +134,12 @@ record SubscriptionOperations(
                                     HexFormat.of().parseHex(given))) {
                         throw TopicErrors.invalid("Token");
                     }
+                    // The region of a link is that of its ARN. It is absent for the cluster's, which always works.
+                    TopicErrors.require(
+                            !call.caller().identity().isAnonymous()
+                                    || call.caller().region().stream()
+                                            .allMatch(status.topic().attribute(TopicAttributes.REGION)::equals),
+                            "Topic");
                     return routing.execute(
                                     call,
                                     token.tablet(),
@@ -184,7 +195,8 @@ record SubscriptionOperations(
     CompletableFuture<GetSubscriptionAttributesResponse> get(ApiCall call, GetSubscriptionAttributesRequest request) {
         return routing.subscription(call, request.getSubscriptionArn())
                 .thenApply(found -> GetSubscriptionAttributesResponse.newBuilder()
-                        .putAllAttributes(attributes(found).show(found.status(), showAddedAttributes || call.isGrpc()))
+                        .putAllAttributes(
+                                attributes(found).show(call, found.status(), showAddedAttributes || call.isGrpc()))
                         .build());
     }
 

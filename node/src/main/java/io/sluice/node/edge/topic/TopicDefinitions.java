@@ -34,8 +34,8 @@ public record TopicDefinitions(TopicArns arns, Providers providers) {
                 .subscriber(call, request, Names.isFifo(request.getTopicArn()));
         return CheckDefinitionResponse.newBuilder()
                 .setIdentifier(SubscriptionEndpoints.shown(subscriber))
-                .putAllAttributes(
-                        new SubscriptionAttributes(arns, subscriber).forSubscribe(call, request.getAttributesMap()))
+                .putAllAttributes(WrittenPolicies.withoutTexts(
+                        new SubscriptionAttributes(arns, subscriber).forSubscribe(call, request.getAttributesMap())))
                 .build();
     }
 }

@@ -77,8 +77,9 @@ final class TopicOperations {
                 .thenCompose(placed ->
                         createAt(call, id, placed, new TopicCommand.Create(placed.resource(), settings, tags)))
                 .thenApply(reply -> TopicErrors.expect(Reply.class, reply))
-                .thenCompose(created -> Futures.each(
-                        call.caller().region().stream().toList(), region -> noteRegion(call, name, region)))
+                .thenCompose(created -> call.caller().identity().trusted() && !call.isGrpc()
+                        ? noteRegion(call, name, call.caller().region().orElse(""))
+                        : CompletableFuture.completedFuture(created))
                 .thenApply(done -> CreateTopicResponse.newBuilder()
                         .setTopicArn(arns.of(name))
                         .build());
@@ -87,11 +88,16 @@ final class TopicOperations {
     /** Apart from the creation, which fails if the topic exists with other attributes. */
     private CompletableFuture<Reply> noteRegion(ApiCall call, ResourceName name, String region) {
         return routing.locate(call, arns.of(name))
-                .thenCompose(topic -> routing.execute(
-                        call,
-                        topic,
-                        RequestId.NONE,
-                        new TopicCommand.Configure(topic.id(), TopicAttributes.REGION, region)));
+                .thenCompose(topic -> routing.describe(call, topic)
+                        .thenCompose(found -> found.settings()
+                                        .attribute(TopicAttributes.REGION)
+                                        .equals(region)
+                                ? CompletableFuture.completedFuture(found)
+                                : routing.execute(
+                                        call,
+                                        topic,
+                                        RequestId.NONE,
+                                        new TopicCommand.Configure(topic.id(), TopicAttributes.REGION, region))));
     }
 
     /** Activates the name even if the attributes differ: an interrupted call may have created the topic. */
@@ -141,7 +147,13 @@ final class TopicOperations {
         return routing.locate(call, request.getTopicArn())
                 .thenCompose(topic -> routing.describe(call, topic)
                         .thenApply(described -> GetTopicAttributesResponse.newBuilder()
-                                .putAllAttributes(TopicAttributes.show(described, arns.of(topic.name())))
+                                .putAllAttributes(TopicAttributes.show(
+                                        described,
+                                        call.caller()
+                                                .region()
+                                                .map(TopicArns::new)
+                                                .orElse(arns)
+                                                .of(topic.name())))
                                 .setUndeliveredMessages(described.undelivered())
                                 .build()));
     }

@@ -1,6 +1,7 @@
 package io.sluice.node.edge.wire;
 
 import io.sluice.node.edge.access.Caller;
+import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.wire.shape.Shape;
 import io.sluice.node.edge.wire.shape.Structure;
@@ -29,30 +30,30 @@ record CallerRegions(String home) {
 
     void translateRequest(Structure request, Caller caller) {
         caller.region().ifPresent(region -> translate(request, region::equals, home));
-        if (caller.identity().trusted() && request.shape().name().equals("SubscribeInput")) {
-            // A topic may feed a queue of any region.
-            translate(request, "Endpoint"::equals, any -> true, home);
-        }
     }
 
     void translateResponse(Structure response, Caller caller) {
         caller.region().ifPresent(region -> translate(response, home::equals, region));
     }
 
-    private static Structure translate(Structure structure, Predicate<String> from, String to) {
-        return translate(structure, any -> true, from, to);
+    ApiError translateError(ApiError error, Caller caller) {
+        return caller.region()
+                .map(to -> new ApiError(
+                        error.shape(),
+                        Arn.REGION
+                                .matcher(error.text())
+                                .replaceAll(region -> region.group().equals(home) ? to : region.group())))
+                .orElse(error);
     }
 
-    private static Structure translate(
-            Structure structure, Predicate<String> members, Predicate<String> from, String to) {
+    private static Structure translate(Structure structure, Predicate<String> from, String to) {
         String attribute = "";
         for (Shape.Member member : structure.shape().members()) {
             Value value = structure.of(member);
             if (value instanceof Value.Text text && member.name().equals("AttributeName")) {
                 attribute = text.text();
-            } else if (value != null
-                    && members.test(member.name())
-                    && !member.name().equalsIgnoreCase("tags")) {
+            } else if (value != null && !member.name().equalsIgnoreCase("tags")) {
+
                 structure.put(
                         member,
                         translate(member.name().equals("AttributeValue") ? attribute : member.name(), value, from, to));
@@ -82,6 +83,8 @@ record CallerRegions(String home) {
 
     private static boolean holdsArns(String name, String text) {
         return name.startsWith("Redrive")
-                || (text.startsWith("arn:") && name.matches("\\w*(Arn|ARN)|Endpoint|TableName"));
+                || (text.startsWith("arn:") && name.matches("\\w*(Arn|ARN)|TableName"))
+                // Subscriptions know the regions of their queues and streams.
+                || (name.equals("Endpoint") && text.startsWith("arn:aws:sns:"));
     }
 }

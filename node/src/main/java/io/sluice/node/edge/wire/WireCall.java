@@ -20,6 +20,7 @@ import io.sluice.node.edge.wire.shape.Constraints;
 import io.sluice.node.edge.wire.shape.ServiceModel;
 import io.sluice.node.edge.wire.shape.Shape;
 import io.sluice.node.edge.wire.shape.Structure;
+import io.sluice.node.edge.wire.shape.Value;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -83,12 +84,25 @@ record WireCall(RoutedRequest.Call choice, String requestId, ApiMetrics metrics,
     /** SNS tells an absent ARN from an empty one, which a gRPC message cannot. */
     private static void requireArns(Structure input) {
         for (Shape.Member member : input.shape().members()) {
+            if (input.shape().name().equals("PublishInput")
+                    && member.name().equals("TopicArn")
+                    && new Value.Text("").equals(input.of(member))
+                    && !hasOtherTarget(input)) {
+                throw new ApiFailure(
+                        ErrorShape.INVALID_PARAMETER,
+                        "Invalid parameter: TopicArn Reason: An ARN must have at least 6 elements, not 1");
+            }
             if (member.required() && member.name().endsWith("Arn") && input.of(member) == null) {
                 throw new ApiFailure(
                         ErrorShape.INVALID_PARAMETER,
                         "Invalid parameter: " + member.name() + " Reason: no value for required parameter");
             }
         }
+    }
+
+    private static boolean hasOtherTarget(Structure publish) {
+        return publish.shape().members().stream()
+                .anyMatch(member -> member.name().matches("TargetArn|PhoneNumber") && publish.of(member) != null);
     }
 
     private Running refused(ApiMetrics.Measure measure, WireError fault) {
@@ -102,7 +116,8 @@ record WireCall(RoutedRequest.Call choice, String requestId, ApiMetrics metrics,
         if (reply == null) {
             ApiError error = Failures.error(thrown == null ? new IllegalStateException("no reply") : thrown);
             measure.end(StatusMapping.status(error).getCode());
-            return choice.protocol().failure(choice.service().error(error), requestId);
+            return choice.protocol()
+                    .failure(choice.service().error(regions.translateError(error, call.caller())), requestId);
         }
         if (reply instanceof EventSource<?> events) {
             return new EventStream(choice.operation(), choice.service().errors(), measure, call.memory())

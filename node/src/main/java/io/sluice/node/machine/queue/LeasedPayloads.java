@@ -62,7 +62,8 @@ final class LeasedPayloads {
                         one.firstReceivedMillis(),
                         row.sentMillis(),
                         row.payload(),
-                        row.origin()));
+                        row.origin(),
+                        row.movedAs()));
             }
         }
         List<ReceivedOne> omitted = all.subList(next, all.size());

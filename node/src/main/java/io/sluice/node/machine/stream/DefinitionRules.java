@@ -99,6 +99,11 @@ final class DefinitionRules {
         return with(context.tx(), command.stream(), definition -> {
             SortedMap<String, String> settings = new TreeMap<>(definition.settings());
             settings.putAll(command.settings());
+            if (context.moment().format() >= Format.VALUES_AS_ON_AWS
+                    && !definition.has(StreamSetting.KEY_ID)
+                    && !settings.getOrDefault(StreamSetting.KEY_ID.name(), "").isEmpty()) {
+                settings.put(StreamSetting.KEY_SINCE.name(), Long.toString(context.nowMillis()));
+            }
             settings.values().removeIf(String::isEmpty);
             StreamDefinition changed = definition.withSettings(settings);
             if (changed.has(StreamSetting.AUTO_DISTRIBUTION) && !changed.has(StreamSetting.ON_DEMAND)) {

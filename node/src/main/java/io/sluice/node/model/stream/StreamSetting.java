@@ -7,6 +7,8 @@ public enum StreamSetting {
     AUTO_DISTRIBUTION,
     RECORD_KIB_MAX,
     KEY_ID,
+    /** Set by the rules: the log time from which records count as encrypted with a KMS key. */
+    KEY_SINCE,
     POLICY,
     /** Shards have the rate limits of Kinesis. */
     RATE_LIMITS,

@@ -12,6 +12,12 @@ public final class WrittenPolicies {
     static final String ARCHIVE = "ArchivePolicy";
     static final String REPLAY = "ReplayPolicy";
 
+    /** Of a subscription: its canonical form, then optionally a line break and the text. */
+    public static final String REDRIVE = "RedrivePolicy";
+
+    /** Never shown or compared: the region with which the endpoint was written, if it was not the caller's. */
+    public static final String ENDPOINT_REGION = "EndpointRegion";
+
     private WrittenPolicies() {}
 
     public static Optional<String> text(String stored) {
@@ -20,6 +26,12 @@ public final class WrittenPolicies {
 
     /** Returns the value of any other attribute as it is. */
     public static String withoutText(String name, String stored) {
+        if (name.equals(ENDPOINT_REGION)) {
+            return "";
+        }
+        if (name.equals(REDRIVE)) {
+            return stored.split("\n", 2)[0];
+        }
         return (name.equals(ARCHIVE) || name.equals(REPLAY)) && stored.contains("{")
                 ? stored.substring(0, stored.indexOf('{'))
                 : stored;
@@ -29,5 +41,21 @@ public final class WrittenPolicies {
         SortedMap<String, String> plain = new TreeMap<>(attributes);
         plain.replaceAll(WrittenPolicies::withoutText);
         return plain;
+    }
+
+    /** A JSON text without the white space between its tokens. */
+    public static String compact(String json) {
+        StringBuilder compact = new StringBuilder();
+        boolean quoted = false;
+        boolean escaped = false;
+        for (int i = 0; i < json.length(); i++) {
+            char next = json.charAt(i);
+            if (quoted || next > ' ') {
+                compact.append(next);
+            }
+            quoted ^= next == '"' && !escaped;
+            escaped = next == '\\' && !escaped;
+        }
+        return compact.toString();
     }
 }

@@ -13,12 +13,18 @@ import java.util.Optional;
  *
  * @param origin present if the message was sent to another queue
  * @param source the message as it was before a redrive brought it here
+ * @param movedAs of a FIFO message that a move has given a new id: the one before
  */
 public record MessageRow(
         long sentMillis,
         Bytes payload,
         Optional<MessageOrigin> origin,
-        @Proto("redriven") Optional<RedriveSource> source) {
+        @Proto("redriven") Optional<RedriveSource> source,
+        Optional<MessageOrigin> movedAs) {
+    public MessageRow(long sentMillis, Bytes payload, Optional<MessageOrigin> origin, Optional<RedriveSource> source) {
+        this(sentMillis, payload, origin, source, Optional.empty());
+    }
+
     /** Message that did not come by a redrive. */
     public MessageRow(long sentMillis, Bytes payload, Optional<MessageOrigin> origin) {
         this(sentMillis, payload, origin, Optional.empty());
@@ -27,6 +33,7 @@ public record MessageRow(
     /** Approximate heap size of origin and source in bytes. */
     int weight() {
         return origin.map(MessageRow::weight).orElse(0)
+                + movedAs.map(MessageRow::weight).orElse(0)
                 + source.map(one -> 160 + weight(one.snapshot().origin())).orElse(0);
     }
 

@@ -208,8 +208,14 @@ public final class MessageValidator {
         // enabled.
         boolean byContent = given.fifo() && given.deduplicationId().isEmpty();
         String deduplicationId = byContent ? digests.deduplicationId(body) : given.deduplicationId();
-        Bytes payload = cipher.encrypt(
-                Payloads.encode(body, bodyMd5, attributes, trace, given.senderId(), given.groupId(), deduplicationId));
+        Bytes payload = cipher.encrypt(Payloads.encode(
+                body,
+                bodyMd5,
+                UserAttributes.stored(attributes),
+                trace,
+                given.senderId(),
+                given.groupId(),
+                deduplicationId));
         OptionalLong delayMillis = given.delaySeconds().isPresent() && !given.fifo()
                 ? OptionalLong.of(given.delaySeconds().getAsLong() * 1000)
                 : OptionalLong.empty();
@@ -234,6 +240,6 @@ public final class MessageValidator {
                 outgoing,
                 Digests.hex(bodyMd5),
                 attributes.isEmpty() ? "" : digests.ofAttributes(attributes),
-                trace.isEmpty() ? "" : digests.ofAttributes(TraceHeader.asAttributes(trace))));
+                trace.isEmpty() ? "" : digests.ofAttributes(TraceHeader.asAttributes(given.systemAttributes()))));
     }
 }

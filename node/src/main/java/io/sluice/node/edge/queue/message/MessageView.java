@@ -50,27 +50,36 @@ public final class MessageView {
     }
 
     /** Converts the messages of a reply that can be handed to the receiver. */
-public ReadableMessages show(LocatedResource queue, List<ReceivedOne> messages, List<ReceivedOne> following) {
-List<ReadableMessages.Shown> shown = new ArrayList<>(messages.size());
-List<ReceivedOne> withheld = new ArrayList<>();
-String reason = "";
-for (int i = 0; i < messages.size(); i++) {
-ReceivedOne one = messages.get(i);
-try { shown.add(new ReadableMessages.Shown(one, show(queue, one))); } catch (UnreadableData e) {
-reason = "Message " + id(queue.id(), one) + ": " + e.reason();
-cipher.failures().add(queue.id(), queue.name().name(), reason);
-withheld.add(one);
-if (queue.isFifo()) {
-// Its message group is in the payload, so any later message may belong to it.
-withheld.addAll(messages.subList(i + 1, messages.size()));
-withheld.addAll(following);
-break; } } }
-return new ReadableMessages(shown, withheld, reason); }
+    public ReadableMessages show(LocatedResource queue, List<ReceivedOne> messages, List<ReceivedOne> following) {
+        List<ReadableMessages.Shown> shown = new ArrayList<>(messages.size());
+        List<ReceivedOne> withheld = new ArrayList<>();
+        String reason = "";
+        for (int i = 0; i < messages.size(); i++) {
+            ReceivedOne one = messages.get(i);
+            try {
+                shown.add(new ReadableMessages.Shown(one, show(queue, one)));
+            } catch (UnreadableData e) {
+                reason = "Message " + id(queue.id(), one) + ": " + e.reason();
+                cipher.failures().add(queue.id(), queue.name().name(), reason);
+                withheld.add(one);
+                if (queue.isFifo()) {
+                    // Its message group is in the payload, so any later message may belong to it.
+                    withheld.addAll(messages.subList(i + 1, messages.size()));
+                    withheld.addAll(following);
+                    break;
+                }
+            }
+        }
+        return new ReadableMessages(shown, withheld, reason);
+    }
 
-private String id(ResourceId queue, ReceivedOne received) {
-return received.origin().map(origin -> ids.of(origin.queue(), origin.sequence())).orElseGet(() -> ids.of(queue, received.sequence())); }
+    private String id(ResourceId queue, ReceivedOne received) {
+        return received.origin()
+                .map(origin -> ids.of(origin.queue(), origin.sequence()))
+                .orElseGet(() -> ids.of(queue, received.sequence()));
+    }
 
-private Message show(LocatedResource locatedQueue, ReceivedOne received) {
+    private Message show(LocatedResource locatedQueue, ReceivedOne received) {
         ResourceId queue = locatedQueue.id();
         PayloadRecord payload = Payloads.open(received.payload(), cipher);
         Message.Builder message = Message.newBuilder()
@@ -78,7 +87,7 @@ private Message show(LocatedResource locatedQueue, ReceivedOne received) {
                 .setReceiptHandle(receipts.seal(queue, received.sequence(), received.lease()))
                 .setMd5OfBody(Digests.hex(payload.getBodyMd5().toByteArray()))
                 .setBodyBytes(payload.getBody());
-        system.write(received, payload, locatedQueue.name(), addresses, message);
+        system.write(received, payload, locatedQueue.name(), addresses, ids, message);
         if (!filter.isNone() && payload.getAttributesCount() > 0) {
             writeAttributes(payload.getAttributesList(), message);
         }

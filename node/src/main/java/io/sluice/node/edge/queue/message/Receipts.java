@@ -82,7 +82,9 @@ public final class Receipts {
         byte[] right = Arrays.copyOf(mac(queue, bytes), MAC_BYTES);
         // Constant-time comparison, so that a MAC cannot be guessed byte by byte.
         if (!MessageDigest.isEqual(right, stated)) {
-            return Validated.bad(QueueErrors.receiptHandle(handle));
+            return Validated.bad(new ApiError(
+                    ErrorShape.RECEIPT_HANDLE_IS_INVALID,
+                    "The receipt handle \"" + handle + "\" is not valid for this queue."));
         }
         ByteBuffer buffer = ByteBuffer.wrap(bytes, 1, Long.BYTES + Long.BYTES);
         return Validated.good(new Receipt(buffer.getLong(), buffer.getLong()));

@@ -5,6 +5,7 @@ import io.sluice.node.command.QueueReply.ReceivedOne;
 import io.sluice.node.edge.call.Validated;
 import io.sluice.node.edge.queue.routing.QueueAddresses;
 import io.sluice.node.edge.queue.routing.QueueErrors;
+import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.edge.resource.SequenceNumbers;
 import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.ResourceName;
@@ -93,6 +94,7 @@ final class SystemAttributes {
             PayloadRecord payload,
             ResourceName queue,
             QueueAddresses addresses,
+            MessageIds ids,
             Message.Builder message) {
         if (sender) {
             message.putAttributes(SENDER_ID, payload.getSenderId());
@@ -120,7 +122,11 @@ final class SystemAttributes {
         }
         boolean fifo = !payload.getDeduplicationId().isEmpty();
         if (deduplication && fifo) {
-            message.putAttributes(DEDUPLICATION_ID, deduplicationId(received, payload, message.getMessageId()));
+            message.putAttributes(
+                    DEDUPLICATION_ID,
+                    received.movedAs()
+                            .map(former -> ids.of(former.queue(), former.sequence()))
+                            .orElseGet(() -> deduplicationId(received, payload, message.getMessageId())));
         }
         if (sequence && fifo) {
             message.putAttributes(SEQUENCE_NUMBER, SequenceNumbers.of(received.sequence()));

@@ -1,19 +1,19 @@
 package io.sluice.node.edge.queue.message;
 
-import com.google.protobuf.ByteString;
 import io.sluice.api.v1.MessageAttributeValue;
 import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.resource.UserAttribute;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The only system attribute that users can send: {@code AWSTraceHeader}, the trace header of AWS X-Ray. */
 final class TraceHeader {
     static final String NAME = "AWSTraceHeader";
 
-    private static final String TYPE = "String";
+    private static final Set<String> TYPES = Set.of("String", "Number");
 
     private TraceHeader() {}
 
@@ -24,7 +24,7 @@ final class TraceHeader {
                 return QueueErrors.invalid("Message system attribute name '" + entry.getKey() + "' is invalid.");
             }
             MessageAttributeValue value = entry.getValue();
-            if (!value.getDataType().equals(TYPE)) {
+            if (!TYPES.contains(value.getDataType())) {
                 return QueueErrors.invalid("The type of message system attribute 'AWSTraceHeader' is invalid. You must"
                         + " use only the following supported type prefixes: String.");
             }
@@ -50,7 +50,9 @@ final class TraceHeader {
     }
 
     /** The trace header as a list of attributes, as the MD5 digest needs it. */
-    static List<UserAttribute> asAttributes(String trace) {
-        return List.of(new UserAttribute(NAME, TYPE, ByteString.copyFromUtf8(trace), false));
+    static List<UserAttribute> asAttributes(Map<String, MessageAttributeValue> given) {
+        return given.values().stream()
+                .map(value -> new UserAttribute(NAME, value.getDataType(), value.getStringValueBytes(), false))
+                .toList();
     }
 }

@@ -7,6 +7,7 @@ import io.sluice.node.edge.call.Validated;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.resource.AttributeNumbers;
 import io.sluice.node.edge.resource.UserAttribute;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -140,5 +141,27 @@ final class UserAttributes {
                             "Can't cast the value of message (user) attribute '" + name + "' to a number.");
         }
         return QueueErrors.illegal(value.getStringValue());
+    }
+
+    /** Numbers lose the zeros at both ends. The digest for the sender is of what it sent, because SDKs compare it. */
+    static List<UserAttribute> stored(List<UserAttribute> attributes) {
+        return attributes.isEmpty()
+                ? attributes
+                : attributes.stream()
+                        .map(one -> UserAttribute.isOf("Number", one.dataType())
+                                ? new UserAttribute(
+                                        one.name(),
+                                        one.dataType(),
+                                        ByteString.copyFromUtf8(
+                                                trimmed(one.value().toStringUtf8())),
+                                        false)
+                                : one)
+                        .toList();
+    }
+
+    private static String trimmed(String number) {
+        return number.contains("e") || number.contains("E")
+                ? number
+                : new BigDecimal(number).stripTrailingZeros().toPlainString();
     }
 }

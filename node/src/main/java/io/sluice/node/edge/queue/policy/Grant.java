@@ -4,9 +4,9 @@ import io.sluice.api.v1.AddPermissionRequest;
 import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.Validated;
 import io.sluice.node.edge.queue.routing.QueueErrors;
-import io.sluice.node.edge.resource.Names;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param actions distinct AWS operation names, or {@code *}
  */
 record Grant(String label, List<String> accounts, List<String> actions) {
-    private static final int LABEL_CHARS_MAX = 80;
+    /** SQS takes blanks and more than 80 characters too, against its own error text. */
+    private static final Pattern LABEL = Pattern.compile("[\\w -]{1," + QueueDocuments.POLICY_BYTES_MAX + "}");
+
     private static final int ACTIONS_MAX = QueueDocuments.ACTIONS_MAX;
     private static final Set<String> SHAREABLE = Set.of(
             "*",
@@ -66,7 +68,7 @@ record Grant(String label, List<String> accounts, List<String> actions) {
         if (label.isEmpty()) {
             return Validated.bad(QueueErrors.missing("Label"));
         }
-        return Names.isName(label, LABEL_CHARS_MAX)
+        return LABEL.matcher(label).matches()
                 ? Validated.good(label)
                 : Validated.bad(QueueErrors.invalid(
                         "Label can only include alphanumeric characters, hyphens, or underscores. 1 to 80 in length"));

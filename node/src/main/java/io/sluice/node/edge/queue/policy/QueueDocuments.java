@@ -45,7 +45,7 @@ public final class QueueDocuments {
         }
         JsonNode policy = parse(value, POLICY_BYTES_MAX);
 
-        if (policy == null || !PolicySyntax.isValid(policy)) {
+        if (policy == null || PolicySyntax.problem(policy, false).isPresent()) {
             return QueueErrors.attributeValue(QueueAttribute.POLICY.awsName());
         }
         return tooMany(PolicySyntax.listed(policy.path("Statement")));

@@ -13,6 +13,8 @@ import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueCommand.Destination;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.RejectionCode;
+import io.sluice.node.command.Reply;
 import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiError;
@@ -204,9 +206,27 @@ public final class MoveOperations {
         return ids.of(call, requestId, ApiOperation.CANCEL_MESSAGE_MOVE_TASK, source.name())
                 .compose(id ->
                         routing.execute(call, source, id.only(), new QueueCommand.CancelMove(source.id(), number)))
+                .thenCompose(reply -> reply.equals(new Reply.Rejected(RejectionCode.MOVE_MISSING))
+                        ? cancelEnded(call, source, number)
+                        : CompletableFuture.completedFuture(reply))
                 .thenApply(reply -> QueueRouting.expect(QueueReply.MoveCancelled.class, reply, source.name()))
                 .thenApply(cancelled -> CancelMessageMoveTaskResponse.newBuilder()
                         .setApproximateNumberOfMessagesMoved(cancelled.moved())
                         .build());
+    }
+
+    /** A task that is cancelled already gives its count again. */
+    private CompletableFuture<Reply> cancelEnded(ApiCall call, LocatedResource source, long number) {
+        return routing.query(call, source.tablet(), new QueueQuery.ListMoves(source.id()))
+                .thenApply(reply -> {
+                    MoveEntry move = QueueRouting.expect(QueueReply.Moves.class, reply, source.name()).moves().stream()
+                            .filter(one -> one.number() == number)
+                            .findFirst()
+                            .orElseThrow(() -> new ApiFailure(QueueErrors.missingTask()));
+                    if (move.state() != MoveState.CANCELLING && move.state() != MoveState.CANCELLED) {
+                        throw new ApiFailure(QueueErrors.invalid("Only active tasks can be cancelled."));
+                    }
+                    return new QueueReply.MoveCancelled(move.moved());
+                });
     }
 }

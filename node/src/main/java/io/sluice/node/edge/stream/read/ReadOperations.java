@@ -94,7 +94,8 @@ public final class ReadOperations {
         }
         int limit = StreamErrors.limit(request.hasLimit(), request.getLimit(), RECORDS_MAX);
         List<RecordPage> pages = iterators.stream()
-                .map(iterator -> new RecordPage(iterator, limit, map.encryption(), request.getPacked(), local.cipher()))
+                .map(iterator ->
+                        new RecordPage(iterator, limit, map::encryptionAt, request.getPacked(), local.cipher()))
                 .toList();
         call.concerns(map.tabletOf(pages.get(0).shard()));
         StreamErrors.stopIfDryRun(request.getDryRun(), "GetRecords");

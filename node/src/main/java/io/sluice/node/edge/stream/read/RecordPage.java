@@ -23,7 +23,7 @@ import java.util.function.LongFunction;
 public final class RecordPage {
     private final ShardIterator start;
     private final int limit;
-    private final String encryption;
+    private final LongFunction<String> encryption;
     private final boolean packed;
     private final PayloadCipher cipher;
     private final List<JournalBatch> batches = new ArrayList<>();
@@ -36,14 +36,14 @@ public final class RecordPage {
     private boolean full;
     private boolean ended;
     private boolean ahead = true;
-private Optional<String> failure = Optional.empty();
+    private Optional<String> failure = Optional.empty();
 
-    public RecordPage(ShardIterator start, int limit, String encryption, PayloadCipher cipher) {
+    public RecordPage(ShardIterator start, int limit, LongFunction<String> encryption, PayloadCipher cipher) {
         this(start, limit, encryption, false, cipher);
     }
 
     /** A {@code packed} page answers with batches as they are stored, instead of single records. */
-    RecordPage(ShardIterator start, int limit, String encryption, boolean packed, PayloadCipher cipher) {
+    RecordPage(ShardIterator start, int limit, LongFunction<String> encryption, boolean packed, PayloadCipher cipher) {
         this.start = start;
         this.limit = limit;
         this.room = limit;
@@ -77,9 +77,14 @@ private Optional<String> failure = Optional.empty();
                 break;
             }
             JournalBatch batch;
-try { batch = StoredBatches.slice(stored, Math.max(next, stored.first()), room - count, bytesMax - bytes, cipher); } catch (UnreadableData e) {
-fail("Records up to " + new SequenceNumber(start.id(), start.shard(), stored.next() - 1).text() + ": " + e.reason());
-break; }
+            try {
+                batch = StoredBatches.slice(
+                        stored, Math.max(next, stored.first()), room - count, bytesMax - bytes, cipher);
+            } catch (UnreadableData e) {
+                fail("Records up to " + new SequenceNumber(start.id(), start.shard(), stored.next() - 1).text() + ": "
+                        + e.reason());
+                break;
+            }
             batches.add(batch);
             next = batch.next();
             count += batch.count();
@@ -91,19 +96,26 @@ break; }
         unread = read.batches().isEmpty() ? 0 : read.next() - next;
         ended = read.closed() && unread == 0;
         ahead = next > read.next();
-        return unread > 0 && !full && failure.isEmpty(); }
+        return unread > 0 && !full && failure.isEmpty();
+    }
 
-/** Ends the page before records that the tier has not sent. */
-void endBefore(StreamReply.Tiered rest) { unread = rest.next() - next; ageMillis = Math.max(1, rest.nowMillis() - rest.blocks().get(0).firstMillis()); }
+    /** Ends the page before records that the tier has not sent. */
+    void endBefore(StreamReply.Tiered rest) {
+        unread = rest.next() - next;
+        ageMillis = Math.max(1, rest.nowMillis() - rest.blocks().get(0).firstMillis());
+    }
 
-/** Ends the page before a record that cannot be read. */
-void fail(String reason) {
-failure = Optional.of(ShardIds.of(start.shard()) + ": " + reason);
+    /** Ends the page before a record that cannot be read. */
+    void fail(String reason) {
+        String text = ShardIds.of(start.shard()) + ": " + reason;
+        failure = Optional.of(text);
+        ageMillis = Math.max(1, ageMillis);
+        cipher.failures().add(start.id(), start.stream().name(), text);
+    }
 
-ageMillis = Math.max(1, ageMillis);
-cipher.failures().add(start.id(), start.stream().name(), failure.get()); }
-
-Optional<String> failure() { return failure; }
+    Optional<String> failure() {
+        return failure;
+    }
 
     boolean isEmpty() {
         return count == 0;
@@ -168,7 +180,7 @@ Optional<String> failure() { return failure; }
     private void unpack(JournalBatch batch, LongFunction<ByteString> sequence, GetRecordsResponse.Builder response) {
         ShardRecord.Builder unpacked = ShardRecord.newBuilder()
                 .setApproximateArrivalTimestamp(batch.millis())
-                .setEncryptionTypeBytes(ByteString.copyFromUtf8(encryption));
+                .setEncryptionTypeBytes(ByteString.copyFromUtf8(encryption.apply(batch.millis())));
         long number = batch.first();
         for (StoredRecord record : StoredBatches.decode(batch.records())) {
             response.addRecords(unpacked.setSequenceNumberBytes(sequence.apply(number++))

@@ -142,7 +142,7 @@ public final class ShardSubscriptions {
                     opening.origin(),
                     opening.isGrpc(),
                     parts.memory().open(opening.account()));
-            RecordPage page = new RecordPage(position, ReadOperations.RECORDS_MAX, map.encryption(), local.cipher());
+            RecordPage page = new RecordPage(position, ReadOperations.RECORDS_MAX, map::encryptionAt, local.cipher());
             var unused = CompletableFuture.completedFuture(call)
                     .thenCompose(this::check)
                     .thenCompose(checked -> reads.read(call, map, List.of(page), waitMillis))

@@ -134,6 +134,11 @@ public final class ShardMap {
         return definition().has(StreamSetting.KEY_ID) ? "KMS" : "";
     }
 
+    /** The same for a record that arrived at this time. */
+    public String encryptionAt(long arrivalMillis) {
+        return arrivalMillis >= definition().number(StreamSetting.KEY_SINCE) ? encryption() : "";
+    }
+
     public List<ChildShard> children(int parent) {
         ArchivedShard old = archived.get(parent);
         return (old == null ? shards.values() : old.children())

@@ -1,5 +1,6 @@
 package io.sluice.node.edge.topic.settings;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.node.command.TopicReply;
 import io.sluice.node.edge.call.ApiCall;
@@ -7,12 +8,14 @@ import io.sluice.node.edge.filter.FilterPolicy;
 import io.sluice.node.edge.filter.InvalidFilterException;
 import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.JsonObjects;
+import io.sluice.node.edge.resource.MessageText;
 import io.sluice.node.edge.resource.Names;
 import io.sluice.node.edge.resource.Notifications;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.topic.Subscriber;
 import io.sluice.node.model.topic.SubscriptionVersion;
+import io.sluice.node.model.topic.WrittenPolicies;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,9 +26,10 @@ import java.util.TreeMap;
 public record SubscriptionAttributes(TopicArns arns, Subscriber subscriber) {
     public static final String RAW = "RawMessageDelivery";
     public static final String SCOPE = "FilterPolicyScope";
-    static final String REDRIVE = "RedrivePolicy";
+    static final String REDRIVE = WrittenPolicies.REDRIVE;
     private static final String FILTER = SubscriptionVersion.FILTER_POLICY;
     private static final String SCOPE_DEFAULT = "MessageAttributes";
+    private static final int REDRIVE_CHARS_MAX = 1_024;
     private static final String TARGET = "deadLetterTargetArn";
     private static final List<String> ADDED =
             List.of("DeliveriesFailed", "DeliveriesWaiting", "LastDeliveryError", "SigningSecret");
@@ -48,13 +52,16 @@ public record SubscriptionAttributes(TopicArns arns, Subscriber subscriber) {
         return value;
     }
 
-    public SortedMap<String, String> show(TopicReply.SubscriptionStatus status, boolean withAdded) {
+    public SortedMap<String, String> show(ApiCall call, TopicReply.SubscriptionStatus status, boolean withAdded) {
         SubscriptionVersion subscription = status.subscription();
         SortedMap<String, String> shown = new TreeMap<>(subscription.attributes());
         shown.put("SubscriptionArn", TopicArns.ofSubscription(arns.of(status.topic()), subscription));
         shown.put("TopicArn", arns.of(status.topic()));
         shown.put("Protocol", subscriber.protocol());
-        shown.put("Endpoint", SubscriptionEndpoints.shown(subscriber));
+        shown.put("Endpoint", SubscriptionEndpoints.shown(call, subscription));
+        shown.remove(WrittenPolicies.ENDPOINT_REGION);
+        shown.computeIfPresent(REDRIVE, (name, stored) -> stored.substring(stored.indexOf('\n') + 1));
+
         shown.put("Owner", subscriber.owner());
         shown.put("SubscriptionPrincipal", subscriber.principal());
         shown.putIfAbsent(SubscriptionVersion.AUTHENTICATED, "true");
@@ -79,7 +86,9 @@ public record SubscriptionAttributes(TopicArns arns, Subscriber subscriber) {
         if (shown.containsKey(SubscriptionVersion.REPLAY_POLICY)) {
             shown.put(SubscriptionVersion.REPLAY_POLICY, ArchivePolicies.shownReplay(subscription));
             String ended = shown.containsKey(SubscriptionVersion.REPLAY_ERROR) ? "Failed" : "Completed";
-shown.put("ReplayStatus", !status.replaying() ? ended : subscription.isConfirmed() ? "In progress" : "Pending");
+            shown.put(
+                    "ReplayStatus",
+                    !status.replaying() ? ended : subscription.isConfirmed() ? "In progress" : "Pending");
         }
         if (subscriber.isHttp()) {
             shown.put(
@@ -110,9 +119,10 @@ shown.put("ReplayStatus", !status.replaying() ? ended : subscription.isConfirmed
     }
 
     public static Optional<ResourceName> deadLetterQueue(SubscriptionVersion subscription) {
-        return TopicArns.queue(JsonObjects.parseValue(subscription.attribute(REDRIVE))
-                .path(TARGET)
-                .asText());
+        return TopicArns.queue(
+                JsonObjects.parseValue(WrittenPolicies.withoutText(REDRIVE, subscription.attribute(REDRIVE)))
+                        .path(TARGET)
+                        .asText());
     }
 
     private String check(ApiCall call, String name, Optional<String> given, String unknown) {
@@ -162,9 +172,11 @@ shown.put("ReplayStatus", !status.replaying() ? ended : subscription.isConfirmed
     }
 
     private String redrive(ApiCall call, String value) {
-        TopicErrors.require(
-                value.isEmpty() || JsonObjects.parse(value).isPresent(),
-                REDRIVE + ": unable to parse RedrivePolicy as JSON");
+        try {
+            JsonObjects.read(value);
+        } catch (JsonProcessingException malformed) {
+            throw TopicErrors.invalid(REDRIVE + ": " + JsonObjects.problem(malformed));
+        }
         JsonNode target = JsonObjects.parseValue(value).path(TARGET);
         TopicErrors.require(target.isTextual(), REDRIVE + ": missing required value");
         String text = arns.complete(call, ResourceKind.QUEUE, target.asText());
@@ -184,6 +196,11 @@ shown.put("ReplayStatus", !status.replaying() ? ended : subscription.isConfirmed
                         + (fifo
                                 ? ": must use a FIFO queue as DLQ for a FIFO Subscription to a FIFO Topic."
                                 : ": must use a standard queue as DLQ for a subscription of a standard queue."));
-        return "{\"" + TARGET + "\":\"" + arns.of(queue) + "\"}";
+        String canonical = "{\"" + TARGET + "\":\"" + arns.of(queue) + "\"}";
+        boolean keepsText = text.equals(target.asText())
+                && !value.equals(canonical)
+                && value.length() <= REDRIVE_CHARS_MAX
+                && MessageText.isLegal(value);
+        return keepsText ? canonical + "\n" + value : canonical;
     }
 }

@@ -7,12 +7,16 @@ import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.out.Mailer;
 import io.sluice.node.edge.out.Providers;
 import io.sluice.node.edge.out.Urls;
+import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.Names;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.topic.Subscriber;
+import io.sluice.node.model.topic.SubscriptionVersion;
+import io.sluice.node.model.topic.WrittenPolicies;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Checks the protocol and endpoint of a new subscription. */
@@ -25,8 +29,37 @@ public record SubscriptionEndpoints(TopicArns arns, Providers providers) {
         return PASSWORD.matcher(subscriber.endpoint()).replaceFirst("$1:****@");
     }
 
+    /** The same, with a queue or a stream in the region that it was written with, or else in the caller's. */
+    public static String shown(ApiCall call, SubscriptionVersion subscription) {
+        String endpoint = shown(subscription.subscriber());
+        return Optional.of(subscription.attribute(WrittenPolicies.ENDPOINT_REGION))
+                .filter(region -> !region.isEmpty())
+                .or(call.caller()::region)
+                .filter(region -> hasRegions(call) && !subscription.subscriber().isOutside())
+                .map(region -> Arn.REGION.matcher(endpoint).replaceFirst(region))
+                .orElse(endpoint);
+    }
+
+    /** See {@link WrittenPolicies#ENDPOINT_REGION}. */
+    public Optional<String> otherRegion(ApiCall call, String endpoint) {
+        return Arn.REGION
+                .matcher(endpoint)
+                .results()
+                .map(MatchResult::group)
+                .findFirst()
+                .filter(region -> !region.equals(call.caller().region().orElse(arns.region())));
+    }
+
+    /** In development mode a topic may feed a queue of any region. */
+    private static boolean hasRegions(ApiCall call) {
+        return call.caller().identity().trusted() && !call.isGrpc();
+    }
+
     /** The endpoint as it would be stored, unchecked. */
-    public String complete(ApiCall call, String protocol, String endpoint) {
+    public String complete(ApiCall call, String protocol, String given) {
+        String endpoint = hasRegions(call) && given.startsWith("arn:")
+                ? Arn.REGION.matcher(given).replaceFirst(arns.region())
+                : given;
         return switch (protocol) {
             case Subscriber.QUEUE -> arns.complete(call, ResourceKind.QUEUE, endpoint);
             case Subscriber.STREAM -> arns.complete(call, ResourceKind.STREAM, endpoint);

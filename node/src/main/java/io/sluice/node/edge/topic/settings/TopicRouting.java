@@ -150,6 +150,9 @@ public final class TopicRouting extends ResourceRouting {
 
     /** The value of an attribute in a form that all nodes understand. */
     public String storable(String name, String value) {
-        return format(TabletId.CATALOG) >= Format.SEVENTH ? value : WrittenPolicies.withoutText(name, value);
+        boolean later = name.equals(WrittenPolicies.REDRIVE) || name.equals(WrittenPolicies.ENDPOINT_REGION);
+        return format(TabletId.CATALOG) >= (later ? Format.VALUES_AS_ON_AWS : Format.SEVENTH)
+                ? value
+                : WrittenPolicies.withoutText(name, value);
     }
 }

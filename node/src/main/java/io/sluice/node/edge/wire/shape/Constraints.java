@@ -155,6 +155,10 @@ public final class Constraints {
                     .append(" cap=")
                     .append(size)
                     .append(']');
+        } else if (value instanceof Value.Sequence given
+                && given.elements().size() > COMPLAINTS_MAX
+                && given.elements().get(0) instanceof Structure) {
+            text.append('[').append(given.elements().size()).append(" elements]");
         } else if (value instanceof Value.Sequence given) {
             String before = "[";
             for (Value element : given.elements()) {

@@ -3,6 +3,8 @@ package io.sluice.node.machine.queue.fifo;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.Traces;
+import io.sluice.node.model.Format;
+import io.sluice.node.model.queue.MessageOrigin;
 import io.sluice.node.model.queue.MessageSnapshot;
 import io.sluice.node.model.queue.RedriveSource;
 import io.sluice.node.state.queue.FifoEntryRow;
@@ -31,7 +33,14 @@ public final class FifoArrivals {
             MessageSnapshot snapshot, Optional<RedriveSource> source, QueueLedger to, ApplyContext context) {
         MessageSnapshot begun = new MessageSnapshot(
                 snapshot.origin(), context.nowMillis(), 0, 0, 0, snapshot.payload(), snapshot.place());
-        append(begun, new MessageRow(context.nowMillis(), snapshot.payload(), Optional.empty(), source), to, context);
+        Optional<MessageOrigin> movedAs = Optional.of(MessageOrigin.at(
+                        snapshot.origin().queue(), snapshot.origin().sequence()))
+                .filter(any -> context.moment().format() >= Format.VALUES_AS_ON_AWS);
+        append(
+                begun,
+                new MessageRow(context.nowMillis(), snapshot.payload(), Optional.empty(), source, movedAs),
+                to,
+                context);
     }
 
     private static void append(MessageSnapshot snapshot, MessageRow message, QueueLedger to, ApplyContext context) {
