@@ -66,7 +66,7 @@ public record Action(String name, String comparable) {
             "kinesis:putrecords",
             "kinesis:subscribetoshard");
 
-    private Action(String name) {
+    Action(String name) {
         this(name, name.toLowerCase(Locale.ROOT));
     }
 

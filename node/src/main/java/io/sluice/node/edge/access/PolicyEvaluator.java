@@ -31,7 +31,8 @@ public final class PolicyEvaluator {
             return Verdict.ALLOWED;
         }
         Finding finding = policy.map(one -> one.about(call)).orElse(Finding.SILENT);
-        if (finding == Finding.DENIED) {
+        if (finding == Finding.DENIED
+                || policy.filter(one -> deniesImplied(one, call)).isPresent()) {
             return Verdict.DENIED;
         }
         boolean allowed = isOwn(call)
@@ -56,5 +57,11 @@ public final class PolicyEvaluator {
 
     private static boolean isInScope(RequestContext call) {
         return call.caller().identity().scope().allows(call.action(), call.arn());
+    }
+
+    private static boolean deniesImplied(Policy policy, RequestContext call) {
+        return ImpliedActions.of(call.action())
+                .filter(action -> policy.about(call.as(action)) == Finding.DENIED)
+                .isPresent();
     }
 }

@@ -55,4 +55,8 @@ public record RequestContext(
             default -> Optional.ofNullable(operationKeys.get(key.toLowerCase(Locale.ROOT)));
         };
     }
+
+    RequestContext as(Action other) {
+        return new RequestContext(caller, other, arn, owner, now, sourceArn, operationKeys);
+    }
 }

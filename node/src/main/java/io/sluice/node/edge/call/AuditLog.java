@@ -2,6 +2,9 @@ package io.sluice.node.edge.call;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.google.protobuf.Message;
+import io.sluice.api.v1.AccessKeyInfo;
+import io.sluice.api.v1.ActivateEncryptionKeyResponse;
+import io.sluice.api.v1.CreateAccessKeyResponse;
 import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.access.Caller;
 import java.net.InetAddress;
@@ -30,7 +33,7 @@ public final class AuditLog {
 
     /** The fields of a request that name what it is about. */
     private static final Pattern TARGET =
-            Pattern.compile("(.*_)?(name|arn)|queue_url|(node|tablet|key|access_key)_id|account|node");
+            Pattern.compile("(.*_)?(name|arn)|queue_url|(node|tablet|key|access_key)_id|account|node|force");
 
     /** Whoever knows the end of a subscription's ARN can unsubscribe it. */
     private static final Pattern SUBSCRIPTION_SECRET = Pattern.compile("(?<=:\\p{XDigit}{8})-[-\\p{XDigit}]{27}");
@@ -44,7 +47,12 @@ public final class AuditLog {
     }
 
     /** Logs the end of a call if it is administrative or was denied. */
-    static void ended(ApiCall call, boolean administrative, Object request, @Nullable Throwable thrown) {
+    static void ended(
+            ApiCall call,
+            boolean administrative,
+            Object request,
+            @Nullable Object response,
+            @Nullable Throwable thrown) {
         Optional<ErrorShape> error = thrown != null && Failures.cause(thrown) instanceof ApiFailure failure
                 ? Optional.of(failure.error().shape())
                 : Optional.empty();
@@ -57,7 +65,10 @@ public final class AuditLog {
                             caller.address(),
                             call.action().name())
                     .addKeyValue("principal", escaped(caller.identity().arn()))
-                    .addKeyValue("resource", escaped(targets((Message) request).collect(Collectors.joining(" "))))
+                    .addKeyValue(
+                            "resource",
+                            escaped(Stream.concat(results(response), targets((Message) request))
+                                    .collect(Collectors.joining(" "))))
                     .addKeyValue(
                             "outcome",
                             thrown == null ? "OK" : error.map(ErrorShape::name).orElse("UNKNOWN"))
@@ -83,6 +94,20 @@ public final class AuditLog {
                 .addKeyValue("action", escaped(action))
                 .addKeyValue("key", escaped(key))
                 .addKeyValue("address", address.map(InetAddress::getHostAddress).orElse(""));
+    }
+
+    /** What only the response can name. */
+    private static Stream<String> results(@Nullable Object response) {
+        if (response instanceof CreateAccessKeyResponse created) {
+            AccessKeyInfo key = created.getKey();
+            return Stream.of(
+                    "created=" + key.getKeyId(),
+                    "actions=" + key.getActionsList(),
+                    "resources=" + key.getResourcesList());
+        }
+        return response instanceof ActivateEncryptionKeyResponse activated
+                ? Stream.of("activated=" + activated.getKeyId())
+                : Stream.empty();
     }
 
     private static Stream<String> targets(Message request) {

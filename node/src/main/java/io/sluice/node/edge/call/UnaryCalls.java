@@ -83,8 +83,8 @@ public final class UnaryCalls<Q, R> implements ServerCallHandler<Q, R> {
     private Begun<R> begin(Q request, ApiCall begun) {
         CompletableFuture<R> reply = execute(request, begun);
         if (administrative || !begun.caller().identity().trusted()) {
-            var unused =
-                    reply.whenComplete((response, thrown) -> AuditLog.ended(begun, administrative, request, thrown));
+            var unused = reply.whenComplete(
+                    (response, thrown) -> AuditLog.ended(begun, administrative, request, response, thrown));
         }
         return new Begun<>(begun, reply);
     }

@@ -48,8 +48,10 @@ public class ResourceRouting {
     }
 
     /** See {@link ResourceAuthorizer#refuseIfDenied}. */
-    public CompletableFuture<LocatedResource> refuseIfDenied(ApiCall call, Action action, LocatedResource resource) {
-        return authorizer.refuseIfDenied(call, action, resource);
+    public CompletableFuture<Void> refuseIfDenied(ApiCall call, Action action, ResourceName name) {
+        return findListed(call, name)
+                .thenCompose(found -> Futures.each(
+                        found.stream().toList(), resource -> authorizer.refuseIfDenied(call, action, resource)));
     }
 
     /** See {@link ResourceAuthorizer#authorizeOwner}. */

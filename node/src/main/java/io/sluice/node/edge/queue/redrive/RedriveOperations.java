@@ -228,7 +228,8 @@ public final class RedriveOperations {
         for (String target : move.selection().orElseThrow().targets()) {
             ResourceName name =
                     new ResourceName(source.name().kind(), source.name().account(), target);
-            started.add(routing.find(call, DELETE, name)
+            started.add(routing.refuseIfDenied(call, RECEIVE, name)
+                    .thenCompose(allowed -> routing.find(call, DELETE, name))
                     .thenCompose(queue -> queue.isEmpty()
                             ? CompletableFuture.completedFuture(Optional.empty())
                             : takeBack(call, queue.get(), filter, back).thenApply(Optional::of)));

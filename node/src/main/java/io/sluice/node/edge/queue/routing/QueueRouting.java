@@ -1,12 +1,16 @@
 package io.sluice.node.edge.queue.routing;
 
+import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
+import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.CallId;
@@ -14,8 +18,10 @@ import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.PolicyCache;
 import io.sluice.node.edge.resource.ResourceAuthorizer;
 import io.sluice.node.edge.resource.ResourceRouting;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import java.util.OptionalLong;
@@ -60,7 +66,12 @@ public final class QueueRouting extends ResourceRouting {
     /** Starts a move task if the account may have another active one. The reply is a {@link QueueReply.MoveStarted}. */
     public CompletableFuture<Reply> startMove(
             ApiCall call, LocatedResource source, CallId id, QueueCommand.StartMove command) {
-        return execute(call, TabletId.CATALOG, id.step(1), new CatalogCommand.ReserveMove(source.id()))
+        CompletableFuture<Void> allowed =
+                command.destination().isEmpty() && !call.caller().identity().trusted()
+                        ? refuseIfASourceDenies(call, source, "")
+                        : CompletableFuture.allOf();
+        return allowed.thenCompose(done ->
+                        execute(call, TabletId.CATALOG, id.step(1), new CatalogCommand.ReserveMove(source.id())))
                 .thenCompose(reply -> {
                     expect(Reply.Done.class, reply, source.name());
                     return execute(call, source, id.only(), command);
@@ -79,6 +90,23 @@ public final class QueueRouting extends ResourceRouting {
                     call.ifUnheard(() -> router.undo(locatedQueue.tablet(), id, command, reply));
                     return reply;
                 });
+    }
+
+    /** A move without a destination sends to any queue whose dead letters it finds. */
+    private CompletableFuture<Void> refuseIfASourceDenies(ApiCall call, LocatedResource deadLetters, String after) {
+        return query(call, TabletId.CATALOG, new CatalogQuery.ListSources(deadLetters.id(), after, Limits.PAGE_MAX))
+                .thenApply(reply -> expect(CatalogReply.Names.class, reply, deadLetters.name()))
+                .thenCompose(page -> Futures.each(
+                                page.names(),
+                                name -> refuseIfDenied(call, Action.of(ResourceKind.QUEUE, "SendMessage"), name))
+                        .thenCompose(done -> page.more()
+                                ? refuseIfASourceDenies(
+                                        call,
+                                        deadLetters,
+                                        page.names()
+                                                .get(page.names().size() - 1)
+                                                .name())
+                                : CompletableFuture.allOf()));
     }
 
     /** Answers all long polls because the node is shutting down. Blocks for a fraction of a second. */

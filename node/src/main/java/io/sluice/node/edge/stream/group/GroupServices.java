@@ -50,7 +50,7 @@ public record GroupServices(
     private static final int LOOKUPS_MAX = 100;
 
     private static final Action CONSUME = Action.of(ResourceKind.STREAM, "ConsumeStream");
-    private static final Action READ = Action.of(ResourceKind.STREAM, "GetRecords");
+
     private static final Action SEND = Action.of(ResourceKind.QUEUE, "SendMessage");
     private static final Pattern QUEUE_NAME = Pattern.compile("[\\w.-]{1,80}");
 
@@ -88,11 +88,6 @@ public record GroupServices(
 
     CompletableFuture<LocatedResource> stream(ApiCall call, String name) {
         return routing.locate(call, routing.name(call, name, ""));
-    }
-
-    /** Policies that were written for AWS cannot name ConsumeStream, so their denial of reading holds too. */
-    CompletableFuture<LocatedResource> readableStream(ApiCall call, String name) {
-        return stream(call, name).thenCompose(stream -> routing.refuseIfDenied(call, READ, stream));
     }
 
     /** A queue that the caller may send to. */
@@ -175,7 +170,8 @@ public record GroupServices(
                 .get(stream, call.deadlineNanos())
                 .thenCompose(map -> routing.maps().having(map, from.shard(), call.deadlineNanos()))
                 .thenCompose(map -> map.has(from.shard())
-                        ? reads.readNearby(call, map, new RecordPage(start, countMax, map::encryptionAt, local.cipher()))
+                        ? reads.readNearby(
+                                        call, map, new RecordPage(start, countMax, map::encryptionAt, local.cipher()))
                                 .thenApply(Optional::of)
                         : CompletableFuture.completedFuture(Optional.empty()));
     }

@@ -58,7 +58,7 @@ record JoinRequest(GroupServices services, Supplier<CompletableFuture<Caller>> c
 
     /** Repeated while the call lasts, because keys and policies change. */
     CompletableFuture<LocatedResource> authorize() {
-        return caller.get().thenCompose(known -> services.readableStream(services.step(known), given.getStreamName()));
+        return caller.get().thenCompose(known -> services.stream(services.step(known), given.getStreamName()));
     }
 
     /** Creates the group if it is missing. */
