@@ -16,7 +16,8 @@ public enum QueueAttribute {
     REDRIVE_POLICY("RedrivePolicy", Kind.TEXT),
     REDRIVE_ALLOW_POLICY("RedriveAllowPolicy", Kind.TEXT),
     KMS_MASTER_KEY_ID("KmsMasterKeyId", Kind.TEXT),
-    KMS_DATA_KEY_REUSE_PERIOD_SECONDS("KmsDataKeyReusePeriodSeconds", number(60, 86_400, 300), Shown.IF_CHANGED_OR_WITH_KEY),
+    KMS_DATA_KEY_REUSE_PERIOD_SECONDS(
+            "KmsDataKeyReusePeriodSeconds", number(60, 86_400, 300), Shown.IF_CHANGED_OR_WITH_KEY),
     SQS_MANAGED_SSE_ENABLED("SqsManagedSseEnabled", choice(Kind.FLAG, "true", "false"), Shown.ALWAYS),
     /** Not in AWS: how long message traces are kept, in seconds. */
     TRACE_RETENTION_PERIOD("TraceRetentionPeriod", number(0, 1_209_600, 0), Shown.IF_SET),
@@ -112,6 +113,21 @@ public enum QueueAttribute {
         return value >= values.least() && value <= values.greatest();
     }
 
+    /** Tells people which values it takes; empty for a text. */
+    public String expectation() {
+        return kind() == Kind.NUMBER
+                ? "a whole number of " + unit() + " from " + values.least() + " to " + values.greatest()
+                : String.join(" or ", values.choices());
+    }
+
+    private String unit() {
+        return switch (this) {
+            case MAXIMUM_MESSAGE_SIZE -> "bytes";
+            case IN_FLIGHT_LIMIT -> "messages";
+            default -> "seconds";
+        };
+    }
+
     /** Whether the text is one of the attribute's choices. */
     public boolean allows(String value) {
         return values.choices().contains(value);
@@ -135,7 +151,11 @@ public enum QueueAttribute {
         return switch (shown) {
             case ALWAYS -> in(stored);
             case IF_SET -> stored.getOrDefault(awsName, "");
-            case IF_CHANGED_OR_WITH_KEY -> in(stored).equals(values.byDefault()) && KMS_MASTER_KEY_ID.in(stored).isEmpty() ? "" : in(stored);
+            case IF_CHANGED_OR_WITH_KEY ->
+                in(stored).equals(values.byDefault())
+                                && KMS_MASTER_KEY_ID.in(stored).isEmpty()
+                        ? ""
+                        : in(stored);
         };
     }
 }

@@ -9,13 +9,16 @@ import io.sluice.node.edge.queue.policy.QueueDocuments;
 import io.sluice.node.edge.queue.policy.RedrivePolicy;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.resource.CanonicalPolicy;
+import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.resource.MessageText;
+import io.sluice.node.edge.resource.PolicySyntax;
 import io.sluice.node.model.QueueAttribute;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -149,5 +152,19 @@ final class QueueAttributes {
             checked.put(KMS_MASTER_KEY_ID.awsName(), "");
         }
         return Validated.good(checked);
+    }
+
+    /** Adds the cause to AWS's "Invalid value", which names none. */
+    static ApiError explained(ApiError error, Map<String, String> given) {
+        return Stream.of(QueueAttribute.values())
+                .filter(attribute -> error.equals(QueueErrors.attributeValue(attribute.awsName())))
+                .findFirst()
+                .flatMap(attribute -> attribute == QueueAttribute.POLICY
+                        ? PolicySyntax.problem(JsonObjects.parseValue(attribute.in(given)), false)
+                        : Optional.of(attribute.expectation())
+                                .filter(text -> !text.isEmpty())
+                                .map(text -> "it must be " + text))
+                .map(cause -> new ApiError(error.shape(), error.text() + " Reason: " + cause + "."))
+                .orElse(error);
     }
 }

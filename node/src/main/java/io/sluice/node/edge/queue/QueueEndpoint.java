@@ -11,6 +11,7 @@ import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.CallIds;
@@ -202,6 +203,10 @@ public final class QueueEndpoint implements ServiceEndpoint {
 
     /** Validates a queue without creating it, and returns its attributes as they would be stored. */
     public SortedMap<String, String> check(ApiCall call, CreateQueueRequest request) {
-        return lifecycle.check(call, request);
+        try {
+            return lifecycle.check(call, request);
+        } catch (ApiFailure e) {
+            throw new ApiFailure(QueueAttributes.explained(e.error(), request.getAttributesMap()));
+        }
     }
 }

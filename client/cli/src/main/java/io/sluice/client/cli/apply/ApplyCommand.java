@@ -30,6 +30,6 @@ public final class ApplyCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         ResourceFile resources = ResourceFile.read(file);
-        return cluster.run((client, out) -> resources.apply(client, out, dryRun));
+        return cluster.run((client, out) -> resources.apply(client, cluster.global(), dryRun));
     }
 }

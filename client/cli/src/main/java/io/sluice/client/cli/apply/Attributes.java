@@ -5,6 +5,7 @@ import io.sluice.client.SluiceException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -22,7 +23,12 @@ final class Attributes {
         this.check = check;
         List<YamlValue> given = resource.member("attributes").members();
         wanted.putAll(implied);
-        given.forEach(attribute -> wanted.put(attribute.name(), value(plan, attribute)));
+        given.forEach(attribute -> wanted.put(attribute.name(), value(plan, resource, attribute)));
+        if (implied.isEmpty()) {
+            wanted.entrySet()
+                    .removeIf(one -> one.getKey().matches("Fifo(Queue|Topic)")
+                            && one.getValue().equalsIgnoreCase("false"));
+        }
         try {
             valid = check.apply(wanted);
         } catch (SluiceException.Rejected refused) {
@@ -62,11 +68,42 @@ final class Attributes {
         }
     }
 
-    private static String value(Plan plan, YamlValue attribute) {
-        String text = attribute.textOrJson();
-        return attribute.name().equals(JsonText.REDRIVE_POLICY)
-                ? JsonText.withTarget(text, target -> plan.deadLetterArn(attribute, target))
-                : text;
+    private static String value(Plan plan, YamlValue resource, YamlValue attribute) {
+        String text = attribute.textOrJson(YamlValue.Scalars.TYPED);
+        return switch (attribute.name()) {
+            case JsonText.REDRIVE_POLICY ->
+                JsonText.withTarget(text, target -> plan.deadLetterArn(attribute, plan.localized(target)));
+            case "Policy", "RedriveAllowPolicy" -> policy(plan, attribute);
+            case "FilterPolicy" ->
+                resource.member("attributes")
+                                .member("FilterPolicyScope")
+                                .ifGiven(YamlValue::text)
+                                .equals(Optional.of("MessageBody"))
+                        ? text
+                        : filterOfAttributes(plan, attribute, text);
+            default -> text;
+        };
+    }
+
+    private static String policy(Plan plan, YamlValue attribute) {
+        String policy = plan.localized(attribute.textOrJson(YamlValue.Scalars.POLICY));
+        plan.home()
+                .foreignArn(policy)
+                .ifPresent(arn -> plan.warn(
+                        attribute,
+                        "names " + arn + "..., but these resources have the region "
+                                + plan.home().region() + " and the account "
+                                + plan.home().account()));
+        return policy;
+    }
+
+    /** Attributes of messages are mostly texts, so the text True may well be meant. */
+    private static String filterOfAttributes(Plan plan, YamlValue attribute, String typed) {
+        String literal = attribute.textOrJson(YamlValue.Scalars.LITERAL);
+        if (!literal.equals(typed)) {
+            plan.warn(attribute, "is read as " + literal + "; write true, false or null, or quote the text");
+        }
+        return literal;
     }
 
     /** Adds the attributes one by one until the same refusal comes. */
@@ -74,7 +111,8 @@ final class Attributes {
             YamlValue resource, List<YamlValue> given, Map<String, String> implied, Exception refusal) {
         Map<String, String> tried = new TreeMap<>(implied);
         YamlValue last = resource;
-        for (YamlValue next : given) {
+        for (YamlValue next :
+                given.stream().filter(one -> wanted.containsKey(one.name())).toList()) {
             try {
                 var unused = check.apply(tried);
             } catch (SluiceException.Rejected refused) {

@@ -1,9 +1,11 @@
 package io.sluice.client.cli.apply;
 
+import io.sluice.client.ConsumerGroupClient;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.StreamInfo;
 import io.sluice.client.SubscriptionInfo;
 import io.sluice.client.cli.support.Fields;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +15,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Reads an account's resources in the form of a resource file, without counters, secrets and default values. */
-record Export(SluiceClient client) {
+record Export(SluiceClient client, Omissions omissions) {
 
     private static final Set<String> SUBSCRIPTION_ATTRIBUTES =
             Set.of("RawMessageDelivery", "FilterPolicy", "FilterPolicyScope", "RedrivePolicy", "DeliveryPolicy");
@@ -25,6 +27,7 @@ record Export(SluiceClient client) {
             "ReceiveMessageWaitTimeSeconds=0",
             "VisibilityTimeout=30",
             "SqsManagedSseEnabled=true",
+            "KmsDataKeyReusePeriodSeconds=300",
             "ContentBasedDeduplication=false",
             "DeduplicationScope=queue",
             "FifoThroughputLimit=perQueue",
@@ -33,17 +36,38 @@ record Export(SluiceClient client) {
             "FilterPolicyScope=MessageAttributes");
 
     Map<String, Object> all() {
-        Map<String, Object> queues = byName(client.queues().listQueues(""), this::queue);
-        Map<String, Object> streams = byName(client.streams().listStreams(), this::stream);
+        Set<String> queueNames = Set.copyOf(Plan.list(client, "queue", omissions.warnings()));
+        Map<String, Object> queues = byName(queueNames, name -> queue(name, queueNames));
+        Map<String, Object> streams =
+                byName(Plan.list(client, "stream", omissions.warnings()), name -> stream(name, queueNames));
         Map<String, Object> topics = byName(
-                client.topics().listTopics(),
-                name -> topic(name, Map.of("sqs", queues.keySet(), "kinesis", streams.keySet())));
-        return withoutEmpty(Fields.of("queues", queues, "topics", topics, "streams", streams));
+                Plan.list(client, "topic", omissions.warnings()),
+                name -> topic(name, Map.of("sqs", queueNames, "kinesis", streams.keySet())));
+        Map<String, Object> file = withoutEmpty(Fields.of("queues", queues, "topics", topics, "streams", streams));
+        Home home = Home.of(client);
+        if (file.toString().contains(home.account()) || file.toString().contains(home.region())) {
+            file.put(Home.KEY, Fields.of("account", home.account(), "region", home.region()));
+        }
+        omissions.ofAccount();
+        return file;
     }
 
-    private Map<String, Object> queue(String name) {
-        Map<String, String> shown = new TreeMap<>(client.queues().attributes(name, List.of("All")));
+    static Map<String, String> ofQueue(Map<String, String> attributes) {
+        Map<String, String> shown = new TreeMap<>(attributes);
         shown.remove("MaximumMessageSize", "1048576");
+        return shown;
+    }
+
+    static Map<String, String> ofSubscription(Map<String, String> attributes) {
+        Map<String, String> shown = new TreeMap<>(attributes);
+        shown.keySet().retainAll(SUBSCRIPTION_ATTRIBUTES);
+        return shown;
+    }
+
+    private Map<String, Object> queue(String name, Set<String> queues) {
+        Map<String, String> shown = ofQueue(client.queues().attributes(name, List.of("All")));
+        omissions.ofQueue(name);
+        nameDeadLetterQueue("queue " + name, shown, queues);
         return Fields.of(
                 "attributes",
                 settings(shown),
@@ -51,7 +75,22 @@ record Export(SluiceClient client) {
                 new TreeMap<>(client.queues().tags(name)));
     }
 
-    private Map<String, Object> topic(String name, Map<String, Set<String>> exported) {
+    /** A file with a dead-letter queue that does not exist would be refused. */
+    private void nameDeadLetterQueue(String owner, Map<String, String> attributes, Set<String> queues) {
+        JsonText.parse(attributes.getOrDefault(JsonText.REDRIVE_POLICY, "")).ifPresent(policy -> {
+            String target = Plan.nameOf(policy.path(JsonText.REDRIVE_TARGET).asText());
+            if (queues.contains(target)) {
+                attributes.put(
+                        JsonText.REDRIVE_POLICY,
+                        policy.put(JsonText.REDRIVE_TARGET, target).toString());
+            } else {
+                attributes.remove(JsonText.REDRIVE_POLICY);
+                omissions.add(owner, "its RedrivePolicy, because the queue " + target + " is missing");
+            }
+        });
+    }
+
+    static Map<String, String> ofTopic(SluiceClient client, String name) {
         Map<String, String> shown = new TreeMap<>(client.topics().describe(name).attributes());
         // The default policy has the topic's ARN, which another cluster would not share.
         shown.remove(
@@ -60,22 +99,36 @@ record Export(SluiceClient client) {
                         .checkTopic(name, Plan.implied(name, "FifoTopic"), Map.of())
                         .attributes()
                         .get("Policy"));
+        return shown;
+    }
+
+    private Map<String, Object> topic(String name, Map<String, Set<String>> exported) {
+        omissions.ofTopic(name);
         return Fields.of(
                 "attributes",
-                settings(shown),
+                settings(ofTopic(client, name)),
                 "tags",
                 new TreeMap<>(client.topics().tags(name)),
                 "subscriptions",
                 client.topics().subscriptions(name).stream()
-                        .map(one -> subscription(one, exported.getOrDefault(one.protocol(), Set.of())))
+                        .map(one -> subscription(one, exported))
                         .toList());
     }
 
-    private Map<String, Object> subscription(SubscriptionInfo info, Set<String> exported) {
-        Map<String, String> shown = new TreeMap<>(client.topics().subscriptionAttributes(info.arn()));
-        shown.keySet().retainAll(SUBSCRIPTION_ATTRIBUTES);
+    private Map<String, Object> subscription(SubscriptionInfo info, Map<String, Set<String>> exported) {
+        Map<String, String> all = client.topics().subscriptionAttributes(info.arn());
+        Map<String, String> shown = ofSubscription(all);
+        String owner = "subscription of " + info.endpoint() + " to " + Plan.nameOf(info.topicArn());
+        nameDeadLetterQueue(owner, shown, exported.getOrDefault("sqs", Set.of()));
+        if (all.containsKey("ReplayPolicy")) {
+            omissions.add(owner, "its ReplayPolicy");
+        }
+        if (info.endpoint().contains(":****@")) {
+            omissions.add(owner, "its password");
+        }
         String name = Plan.nameOf(info.endpoint());
-        boolean byName = exported.contains(name) && account(info.endpoint()).equals(account(info.topicArn()));
+        boolean byName = exported.getOrDefault(info.protocol(), Set.of()).contains(name)
+                && account(info.endpoint()).equals(account(info.topicArn()));
         Map<String, Object> subscription = byName
                 ? new LinkedHashMap<>(Map.of(info.protocol().equals("sqs") ? "queue" : "stream", name))
                 : Fields.of("protocol", info.protocol(), "endpoint", info.endpoint());
@@ -83,7 +136,8 @@ record Export(SluiceClient client) {
         return withoutEmpty(subscription);
     }
 
-    private Map<String, Object> stream(String name) {
+    private Map<String, Object> stream(String name, Set<String> queues) {
+        omissions.ofStream(name);
         StreamInfo info = client.streams().describe(name);
         Map<String, Object> stream = new LinkedHashMap<>(Map.of("shards", info.shards()));
         for (StreamSetting<?> setting : StreamSetting.ALL) {
@@ -93,19 +147,22 @@ record Export(SluiceClient client) {
             }
         }
         Map<String, Object> pipes = new TreeMap<>();
-        client.consumerGroups()
-                .pipes(name)
-                .forEach(pipe -> pipes.put(
+        for (ConsumerGroupClient.Pipe pipe : client.consumerGroups().pipes(name)) {
+            if (queues.contains(pipe.queue())) {
+                pipes.put(
                         pipe.name(),
                         withoutEmpty(
-                                Fields.of("queue", pipe.queue(), "filter", JsonText.meaning(pipe.filterPolicy())))));
+                                Fields.of("queue", pipe.queue(), "filter", JsonText.meaning(pipe.filterPolicy()))));
+            } else {
+                omissions.add("stream " + name, "the pipe " + pipe.name() + ", because its queue is missing");
+            }
+        }
         stream.put("tags", new TreeMap<>(client.streams().tags(name)));
         stream.put("pipes", pipes);
         return stream;
     }
 
-    private static Map<String, Object> settings(Map<String, String> shown) {
-        shown.computeIfPresent(JsonText.REDRIVE_POLICY, (name, policy) -> JsonText.withTarget(policy, Plan::nameOf));
+    static Map<String, Object> settings(Map<String, String> shown) {
         Map<String, Object> settings = new TreeMap<>();
         shown.forEach((name, value) -> {
             if (!NO_SETTING.matcher(name).matches() && !DEFAULTS.contains(name + "=" + value)) {
@@ -125,9 +182,9 @@ record Export(SluiceClient client) {
         return arn.split(":", -1)[4];
     }
 
-    private static Map<String, Object> byName(List<String> listed, Function<String, Map<String, Object>> read) {
+    private static Map<String, Object> byName(Collection<String> listed, Function<String, Map<String, Object>> read) {
         Map<String, Object> resources = new TreeMap<>();
-        listed.stream().map(Plan::nameOf).forEach(name -> resources.put(name, withoutEmpty(read.apply(name))));
+        listed.forEach(name -> resources.put(name, withoutEmpty(read.apply(name))));
         return resources;
     }
 

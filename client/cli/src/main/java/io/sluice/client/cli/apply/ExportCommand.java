@@ -1,10 +1,16 @@
 package io.sluice.client.cli.apply;
 
+import io.sluice.client.ClientConfig;
+import io.sluice.client.Transports;
 import io.sluice.client.cli.support.Cluster;
+import io.sluice.client.transport.Transport;
+import java.math.BigDecimal;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.representer.Representer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -26,8 +32,31 @@ public final class ExportCommand implements Callable<Integer> {
         layout.setIndicatorIndent(2);
         layout.setSplitLines(false);
         return cluster.run((client, out) -> {
-            Map<String, Object> resources = new Export(client).all();
-            out.print(() -> resources, () -> new Yaml(layout).dump(resources).replaceFirst("\n\\z", ""));
+            ClientConfig config = cluster.global().connection();
+            try (Transport transport = Transports.open(config, config.addresses())) {
+                Map<String, Object> resources = new Export(
+                                client,
+                                new Omissions(
+                                        transport,
+                                        config.callTimeout(),
+                                        warning -> cluster.err().println("warning: " + warning)))
+                        .all();
+                out.print(
+                        () -> resources,
+                        () -> new Yaml(new Decimals(layout), layout)
+                                .dump(resources)
+                                .replaceFirst("\n\\z", ""));
+            }
         });
+    }
+
+    /** Writes 5.0 as such, where SnakeYAML would write {@code !!float '5'}. */
+    private static final class Decimals extends Representer {
+        Decimals(DumperOptions layout) {
+            super(layout);
+            representers.put(
+                    BigDecimal.class,
+                    number -> representScalar(Tag.FLOAT, number + (((BigDecimal) number).scale() == 0 ? ".0" : "")));
+        }
     }
 }

@@ -2,11 +2,14 @@ package io.sluice.client.cli.apply;
 
 import com.google.common.base.Suppliers;
 import io.sluice.client.SluiceClient;
+import io.sluice.client.SluiceException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -17,18 +20,20 @@ final class Plan {
     private final List<Change> changes = new ArrayList<>();
     private final Names queues;
     private final Names streams;
+    private final Consumer<String> warnings;
+    private final Supplier<Home> home;
+    private final Optional<Home> origin;
 
     /** One line of the output, and the call that makes it true. */
     record Change(YamlValue place, String description, Runnable action) {}
 
     /** The resources of a kind in the file and in the cluster. A kind that the file does not use is not listed. */
     record Names(String kind, Set<String> declared, Supplier<Set<String>> existing) {
-        Names(String kind, YamlValue section, Supplier<List<String>> list) {
+        Names(String kind, YamlValue section, SluiceClient client) {
             this(
                     kind,
                     section.members().stream().map(YamlValue::name).collect(Collectors.toSet()),
-                    Suppliers.memoize(
-                            () -> list.get().stream().map(Plan::nameOf).collect(Collectors.toSet())));
+                    Suppliers.memoize(() -> Set.copyOf(list(client, kind, narrowed -> {}))));
         }
 
         boolean exists(String name) {
@@ -42,11 +47,54 @@ final class Plan {
         }
     }
 
-    Plan(SluiceClient client, YamlValue file) {
+    Plan(SluiceClient client, YamlValue file, Consumer<String> warnings) {
+        this.warnings = warnings;
+        this.home = Suppliers.memoize(() -> Home.of(client));
+        this.origin = file.member(Home.KEY).ifGiven(Home::read);
         this.client = client;
-        this.queues =
-                new Names("queue", file.member("queues"), () -> client.queues().listQueues(""));
-        this.streams = new Names("stream", file.member("streams"), client.streams()::listStreams);
+        this.queues = new Names("queue", file.member("queues"), client);
+        this.streams = new Names("stream", file.member("streams"), client);
+    }
+
+    /** The names of a kind; for a key that may not list them all, those within its scope. */
+    static List<String> list(SluiceClient client, String kind, Consumer<String> warnings) {
+        try {
+            List<String> listed = switch (kind) {
+                case "queue" -> client.queues().listQueues("");
+                case "topic" -> client.topics().listTopics();
+                default -> client.streams().listStreams();
+            };
+            return listed.stream().map(Plan::nameOf).toList();
+        } catch (SluiceException.Rejected e) {
+            if (!e.code().startsWith("AccessDenied")) {
+                throw e;
+            }
+            warnings.accept("left out: the " + kind + "s outside this key's scope");
+            return client.overview().names(kind);
+        }
+    }
+
+    void warn(YamlValue place, String text) {
+        warnings.accept(place.about(text));
+    }
+
+    /** Tells of settings that differ from their defaults, and that applying the file will not reset. */
+    void warnOfUnnamed(YamlValue resource, Map<String, String> current, Attributes named) {
+        Set<String> unnamed = new TreeSet<>(Export.settings(current).keySet());
+        unnamed.removeAll(named.wanted().keySet());
+        unnamed.remove("SqsManagedSseEnabled"); // follows KmsMasterKeyId
+        if (!unnamed.isEmpty()) {
+            warn(resource, "keeps its " + String.join(", ", unnamed) + ", which the file does not name");
+        }
+    }
+
+    /** A policy or an ARN of the file, as it reads in this cluster. */
+    String localized(String text) {
+        return origin.map(from -> from.moveTo(home.get(), text)).orElse(text);
+    }
+
+    Home home() {
+        return home.get();
     }
 
     /** The end of an ARN or a URL. */
@@ -86,9 +134,14 @@ final class Plan {
         }
     }
 
-    static Map<String, String> tags(YamlValue resource) {
+    Map<String, String> tags(YamlValue resource) {
         Map<String, String> tags = new TreeMap<>();
-        resource.member("tags").members().forEach(tag -> tags.put(tag.name(), tag.text()));
+        for (YamlValue tag : resource.member("tags").members()) {
+            if (!tag.isGiven() && !tag.text().isEmpty()) {
+                warn(tag, "gets the text '" + tag.text() + "'; quote it if that is meant");
+            }
+            tags.put(tag.name(), tag.text());
+        }
         return tags;
     }
 

@@ -16,7 +16,7 @@ record QueuePlanner(Plan plan, QueueClient queues) {
     private Runnable add(YamlValue queue) {
         queue.allowOnly("attributes", "tags");
         String name = queue.name();
-        Map<String, String> tags = Plan.tags(queue);
+        Map<String, String> tags = plan.tags(queue);
         Attributes attributes = new Attributes(
                 plan,
                 queue,
@@ -31,7 +31,9 @@ record QueuePlanner(Plan plan, QueueClient queues) {
                                 "a queue and its dead-letter queue are both FIFO or both standard"));
         if (plan.queues().exists(name)) {
             plan.addTags(queue, "queue " + name, () -> queues.tags(name), missing -> queues.tag(name, missing));
-            return () -> change(queue, attributes.missingFrom(current(name)));
+            Map<String, String> current = current(name);
+            plan.warnOfUnnamed(queue, Export.ofQueue(current), attributes);
+            return () -> change(queue, attributes.missingFrom(current));
         }
         Map<String, String> initial = attributes.wanted();
         initial.remove(JsonText.REDRIVE_POLICY);

@@ -3,9 +3,12 @@ package io.sluice.client.cli.apply;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.cli.support.Fields;
+import io.sluice.client.cli.support.GlobalOptions;
 import io.sluice.client.cli.support.Output;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.Set;
 
 /** A YAML file of queues, topics, streams and access keys. */
 public final class ResourceFile {
@@ -17,17 +20,20 @@ public final class ResourceFile {
 
     public static ResourceFile read(Path file) throws IOException {
         YamlValue root = YamlValue.read(file);
-        root.allowOnly("queues", "topics", "streams", "keys");
+        root.allowOnly("queues", "topics", "streams", "keys", Home.KEY);
         return new ResourceFile(root);
     }
 
     /** Checks the whole file, and only then makes and prints each change. */
-    public void apply(SluiceClient client, Output out, boolean dryRun) {
-        Plan plan = new Plan(client, root);
+    public void apply(SluiceClient client, GlobalOptions options, boolean dryRun) {
+        Output out = options.output();
+        Set<String> warnings = new LinkedHashSet<>();
+        Plan plan = new Plan(client, root, warnings::add);
         new QueuePlanner(plan, client.queues()).addAll(root.member("queues"));
         root.member("streams").members().forEach(new StreamPlanner(plan, client.streams())::add);
         new TopicPlanner(plan, client.topics()).addAll(root.member("topics"));
-        new KeyPlanner(plan, client.keys()).addAll(root.member("keys"));
+        new KeyPlanner(plan, client.keys(), System.getenv()).addAll(root.member("keys"));
+        warnings.forEach(warning -> options.err().println("warning: " + warning));
 
         for (Plan.Change change : plan.changes()) {
             if (!dryRun) {

@@ -20,7 +20,7 @@ record StreamPlanner(Plan plan, StreamClient streams) {
                         StreamSetting.ALL.stream().map(StreamSetting::key))
                 .toArray(String[]::new));
         String name = stream.name();
-        Map<String, String> tags = Plan.tags(stream);
+        Map<String, String> tags = plan.tags(stream);
         Optional<StreamInfo> existing =
                 Optional.of(name).filter(plan.streams()::exists).map(streams::describe);
         int before = existing.map(StreamInfo::shards).orElse(1);
@@ -56,7 +56,9 @@ record StreamPlanner(Plan plan, StreamClient streams) {
         var pipe = new ConsumerGroupClient.Pipe(
                 given.name(),
                 given.member("queue").text(),
-                given.member("filter").ifGiven(YamlValue::textOrJson).orElse(""));
+                given.member("filter")
+                        .ifGiven(filter -> filter.textOrJson(YamlValue.Scalars.TYPED))
+                        .orElse(""));
         plan.queues().requireKnown(given.member("queue"), pipe.queue());
         given.blame(() -> plan.client().definitions().checkPipe(pipe));
         YamlValue from = given.member("from");

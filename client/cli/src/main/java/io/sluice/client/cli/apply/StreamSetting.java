@@ -51,6 +51,9 @@ record StreamSetting<T>(
 
     void addChange(Plan plan, YamlValue stream, Optional<StreamInfo> existing) {
         T value = wanted(stream, existing);
+        if (!stream.member(key).isGiven() && !value.equals(initial)) {
+            plan.warn(stream, "keeps its " + key + ", which the file does not name");
+        }
         if (!value.equals(existing.map(current).orElse(initial))) {
             plan.add(
                     stream.member(key),

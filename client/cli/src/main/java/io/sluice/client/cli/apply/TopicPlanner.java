@@ -17,14 +17,14 @@ record TopicPlanner(Plan plan, TopicClient topics) {
     private record Target(String protocol, String endpoint) {}
 
     void addAll(YamlValue section) {
-        Plan.Names names = new Plan.Names("topic", section, topics::listTopics);
+        Plan.Names names = new Plan.Names("topic", section, plan.client());
         section.members().forEach(topic -> add(topic, names.exists(topic.name())));
     }
 
     private void add(YamlValue topic, boolean exists) {
         topic.allowOnly("attributes", "tags", "subscriptions");
         String name = topic.name();
-        Map<String, String> tags = Plan.tags(topic);
+        Map<String, String> tags = plan.tags(topic);
         Attributes attributes = new Attributes(
                 plan,
                 topic,
@@ -32,6 +32,7 @@ record TopicPlanner(Plan plan, TopicClient topics) {
                 given -> plan.client().definitions().checkTopic(name, given, tags));
         Map<Target, String> arns = new HashMap<>();
         if (exists) {
+            plan.warnOfUnnamed(topic, Export.ofTopic(plan.client(), name), attributes);
             attributes
                     .missingFrom(topics.describe(name).attributes())
                     .forEach((key, value) -> plan.add(
@@ -67,7 +68,12 @@ record TopicPlanner(Plan plan, TopicClient topics) {
                     "subscribe " + shown,
                     () -> topics.subscribe(topic, target.protocol, target.endpoint, attributes.wanted()));
         } else {
-            changes(attributes, topics.subscriptionAttributes(arn))
+            if (listed.endpoint.contains(":****@") && !listed.endpoint.equals(target.endpoint)) {
+                plan.warn(subscription, "exists, and its password cannot be compared; unsubscribe first to change it");
+            }
+            Map<String, String> current = topics.subscriptionAttributes(arn);
+            plan.warnOfUnnamed(subscription, Export.ofSubscription(current), attributes);
+            changes(attributes, current)
                     .forEach((key, value) -> plan.add(
                             subscription,
                             "change subscription of " + shown + ": " + key,
@@ -99,9 +105,21 @@ record TopicPlanner(Plan plan, TopicClient topics) {
         }
         subscription.allowOnly("queue", "stream", "protocol", "endpoint", "attributes");
         YamlValue endpoint = subscription.member("endpoint");
-        Target target = new Target(subscription.member("protocol").text(), endpoint.text());
-        if (target.protocol.matches("sqs|kinesis") && !target.endpoint.startsWith("arn:")) {
-            (target.protocol.equals("sqs") ? plan.queues() : plan.streams()).requireKnown(endpoint, target.endpoint);
+        Target target = new Target(
+                subscription.member("protocol").text(),
+                endpoint.text().startsWith("arn:") ? plan.localized(endpoint.text()) : endpoint.text());
+        if (target.protocol.matches("sqs|kinesis")) {
+            Plan.Names names = target.protocol.equals("sqs") ? plan.queues() : plan.streams();
+            String name = Plan.nameOf(target.endpoint);
+            if (!target.endpoint.startsWith("arn:")) {
+                names.requireKnown(endpoint, target.endpoint);
+            } else if (plan.home().foreignArn(target.endpoint).isPresent()) {
+                plan.warn(
+                        endpoint,
+                        "belongs to another account than " + plan.home().account() + ", and is not checked");
+            } else if (!names.declared().contains(name) && !names.exists(name)) {
+                plan.warn(endpoint, "there is no " + names.kind() + " " + name + ", so its messages will be dropped");
+            }
         }
         return target;
     }

@@ -10,6 +10,7 @@ import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -41,13 +42,37 @@ record YamlValue(Path file, int line, String name, @Nullable Node node) {
     private static final int JSON_DEPTH_MAX = 50;
     private static final int ALIASES_MAX = 10_000;
 
+    YamlValue {
+        if (node != null && !node.getTag().startsWith(Tag.PREFIX)) {
+            throw new YamlValue(file, line, name, null)
+                    .wrong("the tag " + node.getTag() + " is not supported; write the value itself, or quote it");
+        }
+    }
+
+    /** How scalars without quotes become JSON. */
+    enum Scalars {
+        /** As YAML 1.2 means them. */
+        TYPED,
+        /** The same, but an account's number is a text. */
+        POLICY,
+        /** Only JSON's own spellings are no texts, so {@code True} is one. */
+        LITERAL
+    }
+
     static YamlValue read(Path file) throws IOException {
         LoaderOptions options = new LoaderOptions();
         options.setMergeOnCompose(true);
         options.setMaxAliasesForCollections(ALIASES_MAX);
         try {
-            return new YamlValue(
-                    file, 1, "the file", new Yaml(options).compose(new StringReader(SavedText.read(file))));
+            YamlValue root = new YamlValue(file, 1, "the file", null);
+            for (Node node : new Yaml(options).composeAll(new StringReader(SavedText.read(file)))) {
+                YamlValue document = root.child(node);
+                if (document.isGiven()) {
+                    document.require(!root.isGiven(), "has a second document; join them, or apply each alone");
+                    root = document;
+                }
+            }
+            return root;
         } catch (MarkedYAMLException e) {
             String cause = (e.getContext() == null ? "" : e.getContext() + ", ") + e.getProblem();
             throw new YamlValue(file, e.getProblemMark().getLine() + 1, "invalid YAML", null).wrong(cause);
@@ -57,7 +82,11 @@ record YamlValue(Path file, int line, String name, @Nullable Node node) {
     }
 
     CommandFailure wrong(String cause) {
-        return new CommandFailure(ExitCode.ERROR, file + ", line " + line + ": " + name + ": " + cause);
+        return new CommandFailure(ExitCode.ERROR, about(cause));
+    }
+
+    String about(String text) {
+        return file + ", line " + line + ": " + name + ": " + text;
     }
 
     /** Makes a call whose refusal is this value's fault. */
@@ -95,10 +124,12 @@ record YamlValue(Path file, int line, String name, @Nullable Node node) {
                 .orElse(new YamlValue(file, line, key, null));
     }
 
+    /** Keys that begin with {@code x-} are free for anchors, as in Compose files. */
     void allowOnly(String... keys) {
         members()
                 .forEach(member -> member.require(
-                        List.of(keys).contains(member.name), "unknown key; expected " + String.join(", ", keys)));
+                        List.of(keys).contains(member.name) || member.name.startsWith("x-"),
+                        "unknown key; expected " + String.join(", ", keys)));
     }
 
     /** A single value counts as a list of one. */
@@ -130,11 +161,14 @@ record YamlValue(Path file, int line, String name, @Nullable Node node) {
         return Boolean.parseBoolean(text());
     }
 
-    /** A mapping or a list as JSON, and anything else as its text. */
-    String textOrJson() {
+    /** A mapping or a list as JSON, null as the empty text, and anything else as its text. */
+    String textOrJson(Scalars scalars) {
+        if (!isGiven()) {
+            return "";
+        }
         return node instanceof ScalarNode
                 ? text()
-                : appendJson(new StringBuilder(), 0).toString();
+                : appendJson(new StringBuilder(), 0, scalars).toString();
     }
 
     void require(boolean condition, String cause) {
@@ -143,20 +177,38 @@ record YamlValue(Path file, int line, String name, @Nullable Node node) {
         }
     }
 
-    private StringBuilder appendJson(StringBuilder json, int depth) {
+    private StringBuilder appendJson(StringBuilder json, int depth, Scalars scalars) {
         require(depth <= JSON_DEPTH_MAX && json.length() <= JSON_CHARS_MAX, "is too large or too deeply nested");
         if (node instanceof ScalarNode scalar) {
-            return json.append(
-                    scalar.isPlain() && JSON_LITERAL.matcher(text()).matches() ? text() : TextNode.valueOf(text()));
+            return json.append(json(scalar, scalars));
         }
         boolean mapping = node instanceof MappingNode;
         String separator = "";
         json.append(mapping ? '{' : '[');
         for (YamlValue part : mapping ? members() : elements()) {
-            part.appendJson(json.append(separator).append(mapping ? TextNode.valueOf(part.name) + ":" : ""), depth + 1);
+            part.appendJson(
+                    json.append(separator).append(mapping ? TextNode.valueOf(part.name) + ":" : ""),
+                    depth + 1,
+                    scalars);
             separator = ",";
         }
         return json.append(mapping ? '}' : ']');
+    }
+
+    private static String json(ScalarNode scalar, Scalars scalars) {
+        String text = scalar.getValue();
+        if (scalar.getTag().equals(Tag.STR) || (scalars == Scalars.POLICY && text.matches("\\d{12}"))) {
+            return TextNode.valueOf(text).toString();
+        }
+        String meant = text;
+        if (scalars != Scalars.LITERAL && scalar.getTag().equals(Tag.NULL) && !text.isEmpty()) {
+            meant = "null";
+        } else if (scalars != Scalars.LITERAL && scalar.getTag().equals(Tag.BOOL)) {
+            meant = text.toLowerCase(Locale.ROOT);
+        }
+        return JSON_LITERAL.matcher(meant).matches()
+                ? meant
+                : TextNode.valueOf(text).toString();
     }
 
     private YamlValue child(Node inner) {

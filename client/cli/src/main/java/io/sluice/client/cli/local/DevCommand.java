@@ -9,7 +9,6 @@ import io.sluice.client.cli.apply.ResourceFile;
 import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.GlobalOptions;
-import io.sluice.client.cli.support.Output;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.reflect.InvocationTargetException;
@@ -86,7 +85,7 @@ public final class DevCommand implements Callable<Integer> {
         startNode(
                 settings(options, address, ports, data),
                 address,
-                () -> resources.ifPresent(given -> apply(given, grpc, options.output())),
+                () -> resources.ifPresent(given -> apply(given, grpc, options)),
                 temporary ? () -> delete(data) : () -> {});
 
         boolean found = (port != 0 || !temporary)
@@ -149,9 +148,9 @@ public final class DevCommand implements Callable<Integer> {
         }
     }
 
-    private static void apply(ResourceFile resources, String grpc, Output out) {
+    private static void apply(ResourceFile resources, String grpc, GlobalOptions options) {
         try (SluiceClient client = SluiceClient.builder(grpc).build()) {
-            resources.apply(client, out, false);
+            resources.apply(client, options, false);
         }
     }
 

@@ -68,13 +68,18 @@ public final class Cluster {
         return global().err();
     }
 
-    private GlobalOptions global() {
+    public GlobalOptions global() {
         return GlobalOptions.of(command);
     }
 
-/** Warns if readers of a resource, given by its name, URL or ARN, have lately met data that they cannot read. */
-public void warnIfUnreadable(SluiceClient client, String kind, String resource) {
-try { client.overview().readFailure(kind, resource.replaceFirst(".*[:/]", "")).ifPresent(reason -> err().println("warning: " + reason)); } catch (SluiceException expected) {
-// Earlier releases have no overview, and the description is complete without it.
-} }
+    /** Warns if readers of a resource, given by its name, URL or ARN, have lately met data that they cannot read. */
+    public void warnIfUnreadable(SluiceClient client, String kind, String resource) {
+        try {
+            client.overview()
+                    .readFailure(kind, resource.replaceFirst(".*[:/]", ""))
+                    .ifPresent(reason -> err().println("warning: " + reason));
+        } catch (SluiceException expected) {
+            // Earlier releases have no overview, and the description is complete without it.
+        }
+    }
 }

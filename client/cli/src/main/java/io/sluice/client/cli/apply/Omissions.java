@@ -1,0 +1,145 @@
+package io.sluice.client.cli.apply;
+
+import io.grpc.MethodDescriptor;
+import io.sluice.api.v1.DescribeStreamSummaryRequest;
+import io.sluice.api.v1.GetDataProtectionPolicyRequest;
+import io.sluice.api.v1.GetDeliveryRequest;
+import io.sluice.api.v1.GetResourcePolicyRequest;
+import io.sluice.api.v1.GetSMSAttributesRequest;
+import io.sluice.api.v1.ItemServiceGrpc;
+import io.sluice.api.v1.ListMessageGroupsRequest;
+import io.sluice.api.v1.ListPlatformApplicationsRequest;
+import io.sluice.api.v1.ListSchedulesRequest;
+import io.sluice.api.v1.ListTablesRequest;
+import io.sluice.api.v1.QueueServiceGrpc;
+import io.sluice.api.v1.StreamDescriptionSummary;
+import io.sluice.api.v1.StreamServiceGrpc;
+import io.sluice.api.v1.TopicServiceGrpc;
+import io.sluice.client.SluiceException;
+import io.sluice.client.transport.CallFailure;
+import io.sluice.client.transport.CallSpec;
+import io.sluice.client.transport.Transport;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+
+/** Names the settings that resources have, and that a resource file cannot hold. */
+record Omissions(Transport transport, Duration timeout, Consumer<String> warnings) {
+    void add(String owner, String what) {
+        warnings.accept("left out of " + owner + ": " + what);
+    }
+
+    void ofQueue(String name) {
+        String owner = "queue " + name;
+        read(
+                owner,
+                QueueServiceGrpc.getGetDeliveryMethod(),
+                GetDeliveryRequest.newBuilder().setQueueUrl(name).build(),
+                delivery -> {
+                    addIf(delivery.getPaused(), owner, "its pause");
+                    addIf(delivery.getLimits().getSerializedSize() > 0, owner, "its limits of delivery");
+                });
+        read(
+                owner,
+                QueueServiceGrpc.getListSchedulesMethod(),
+                ListSchedulesRequest.newBuilder()
+                        .setQueueUrl(name)
+                        .setMaxResults(1)
+                        .build(),
+                page -> addIf(page.getTotal() > 0, owner, "its schedules"));
+        if (name.endsWith(".fifo")) {
+            read(
+                    owner,
+                    QueueServiceGrpc.getListMessageGroupsMethod(),
+                    ListMessageGroupsRequest.newBuilder().setQueueUrl(name).build(),
+                    page -> addIf(page.getMaxReceiveCount() > 0, owner, "its policy for message groups"));
+        }
+    }
+
+    void ofTopic(String name) {
+        String owner = "topic " + name;
+        read(
+                owner,
+                TopicServiceGrpc.getGetDataProtectionPolicyMethod(),
+                GetDataProtectionPolicyRequest.newBuilder().setResourceArn(name).build(),
+                found -> addIf(!found.getDataProtectionPolicy().isEmpty(), owner, "its data protection policy"));
+    }
+
+    void ofStream(String name) {
+        String owner = "stream " + name;
+        read(
+                owner,
+                StreamServiceGrpc.getDescribeStreamSummaryMethod(),
+                DescribeStreamSummaryRequest.newBuilder().setStreamName(name).build(),
+                found -> ofStream(owner, found.getStreamDescriptionSummary()));
+    }
+
+    private void ofStream(String owner, StreamDescriptionSummary stream) {
+        addIf(
+                stream.getRecordDistributionStrategy().equals("AUTO"),
+                owner,
+                "its record distribution strategy, so puts will need partition keys");
+
+        addIf(stream.getConsumerCount() > 0, owner, "its registered consumers");
+        addIf(!stream.getKeyId().isEmpty(), owner, "its encryption settings");
+        addIf(
+                stream.getEnhancedMonitoringList().stream()
+                        .anyMatch(metrics -> metrics.getShardLevelMetricsCount() > 0),
+                owner,
+                "its enhanced metrics");
+        read(
+                owner,
+                StreamServiceGrpc.getGetResourcePolicyMethod(),
+                GetResourcePolicyRequest.newBuilder()
+                        .setResourceArn(stream.getStreamArn())
+                        .build(),
+                found -> addIf(found.getPolicy().contains("Statement"), owner, "its resource policy"));
+    }
+
+    void ofAccount() {
+        String owner = "the account";
+        read(
+                owner,
+                ItemServiceGrpc.getListTablesMethod(),
+                ListTablesRequest.getDefaultInstance(),
+                page -> addIf(page.getTableNames().getNamesCount() > 0, owner, "its item tables"));
+        read(
+                owner,
+                TopicServiceGrpc.getListPlatformApplicationsMethod(),
+                ListPlatformApplicationsRequest.getDefaultInstance(),
+                page -> addIf(page.getPlatformApplicationsCount() > 0, owner, "its platform applications"));
+        read(
+                owner,
+                TopicServiceGrpc.getGetSMSAttributesMethod(),
+                GetSMSAttributesRequest.getDefaultInstance(),
+                found -> addIf(
+                        !Set.of(Map.entry("MonthlySpendLimit", "1"))
+                                .containsAll(found.getAttributesMap().entrySet()),
+                        owner,
+                        "its SMS attributes"));
+    }
+
+    private void addIf(boolean present, String owner, String what) {
+        if (present) {
+            add(owner, what);
+        }
+    }
+
+    /** A key that could export before need not have these permissions. */
+    private <Q, R> void read(String owner, MethodDescriptor<Q, R> method, Q request, Consumer<R> inspect) {
+        try {
+            inspect.accept(transport
+                    .call(method, request, CallSpec.prompt("", timeout))
+                    .join());
+        } catch (CompletionException e) {
+            if (!(e.getCause() instanceof CallFailure.Rejected rejected)) {
+                throw new SluiceException.Unavailable(owner + ": "
+                        + Objects.requireNonNullElse(e.getCause(), e).getMessage());
+            }
+            add(owner, "whatever " + method.getBareMethodName() + " would show (" + rejected.code() + ")");
+        }
+    }
+}
