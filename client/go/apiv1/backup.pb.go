@@ -627,8 +627,10 @@ type GetLogEndsResponse struct {
 	Indexes []int64 `protobuf:"varint,3,rep,packed,name=indexes,proto3" json:"indexes,omitempty"`
 	// The tablets without a leader; their indexes are -1.
 	UnavailableTabletIds []int32 `protobuf:"varint,4,rep,packed,name=unavailable_tablet_ids,json=unavailableTabletIds,proto3" json:"unavailable_tablet_ids,omitempty"`
-	unknownFields        protoimpl.UnknownFields
-	sizeCache            protoimpl.SizeCache
+	// As of now.
+	Needs         *RestoreNeeds `protobuf:"bytes,5,opt,name=needs,proto3" json:"needs,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *GetLogEndsResponse) Reset() {
@@ -685,6 +687,13 @@ func (x *GetLogEndsResponse) GetIndexes() []int64 {
 func (x *GetLogEndsResponse) GetUnavailableTabletIds() []int32 {
 	if x != nil {
 		return x.UnavailableTabletIds
+	}
+	return nil
+}
+
+func (x *GetLogEndsResponse) GetNeeds() *RestoreNeeds {
+	if x != nil {
+		return x.Needs
 	}
 	return nil
 }
@@ -1045,7 +1054,9 @@ type BackupManifest struct {
 	// The node that the files are from.
 	NodeId string `protobuf:"bytes,2,opt,name=node_id,json=nodeId,proto3" json:"node_id,omitempty"`
 	// One snapshot for each tablet.
-	Tablets       []*TabletSnapshot `protobuf:"bytes,3,rep,name=tablets,proto3" json:"tablets,omitempty"`
+	Tablets []*TabletSnapshot `protobuf:"bytes,3,rep,name=tablets,proto3" json:"tablets,omitempty"`
+	// Digests of the chunks that list the objects of the tier; each holds a ListTierObjectsResponse.
+	TierChunks    []string `protobuf:"bytes,4,rep,name=tier_chunks,json=tierChunks,proto3" json:"tier_chunks,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1101,6 +1112,13 @@ func (x *BackupManifest) GetTablets() []*TabletSnapshot {
 	return nil
 }
 
+func (x *BackupManifest) GetTierChunks() []string {
+	if x != nil {
+		return x.TierChunks
+	}
+	return nil
+}
+
 // Stored with a backup: a moment that can be restored, with the log since the point before.
 type RestorePoint struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1110,8 +1128,10 @@ type RestorePoint struct {
 	Logs []*LogRange `protobuf:"bytes,2,rep,name=logs,proto3" json:"logs,omitempty"`
 	// The tablets that had no leader. They may lack acknowledged entries, or be empty.
 	IncompleteTabletIds []int32 `protobuf:"varint,3,rep,packed,name=incomplete_tablet_ids,json=incompleteTabletIds,proto3" json:"incomplete_tablet_ids,omitempty"`
-	unknownFields       protoimpl.UnknownFields
-	sizeCache           protoimpl.SizeCache
+	// Absent in the backups of earlier releases.
+	Needs         *RestoreNeeds `protobuf:"bytes,4,opt,name=needs,proto3" json:"needs,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *RestorePoint) Reset() {
@@ -1161,6 +1181,13 @@ func (x *RestorePoint) GetLogs() []*LogRange {
 func (x *RestorePoint) GetIncompleteTabletIds() []int32 {
 	if x != nil {
 		return x.IncompleteTabletIds
+	}
+	return nil
+}
+
+func (x *RestorePoint) GetNeeds() *RestoreNeeds {
+	if x != nil {
+		return x.Needs
 	}
 	return nil
 }
@@ -1255,7 +1282,11 @@ type RestorePlan struct {
 	// No entry with a later time is applied, epoch milliseconds.
 	UntilMillis int64 `protobuf:"varint,2,opt,name=until_millis,json=untilMillis,proto3" json:"until_millis,omitempty"`
 	// True if the other configured nodes are not expected to join.
-	Alone         bool `protobuf:"varint,3,opt,name=alone,proto3" json:"alone,omitempty"`
+	Alone bool `protobuf:"varint,3,opt,name=alone,proto3" json:"alone,omitempty"`
+	// Absent if this directory has all tablets.
+	Parts *RestoreParts `protobuf:"bytes,4,opt,name=parts,proto3" json:"parts,omitempty"`
+	// With parts: the position of this node among the members, in the order of their ids, from 0.
+	Part          int32 `protobuf:"varint,5,opt,name=part,proto3" json:"part,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1311,6 +1342,157 @@ func (x *RestorePlan) GetAlone() bool {
 	return false
 }
 
+func (x *RestorePlan) GetParts() *RestoreParts {
+	if x != nil {
+		return x.Parts
+	}
+	return nil
+}
+
+func (x *RestorePlan) GetPart() int32 {
+	if x != nil {
+		return x.Part
+	}
+	return 0
+}
+
+// What a restore needs besides the backup.
+type RestoreNeeds struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The keys of encryption at rest that were in use; the last was the active one.
+	KeyIds []string `protobuf:"bytes,1,rep,name=key_ids,json=keyIds,proto3" json:"key_ids,omitempty"`
+	// Empty for a cluster without a tier.
+	TierLocation string `protobuf:"bytes,2,opt,name=tier_location,json=tierLocation,proto3" json:"tier_location,omitempty"`
+	// Whether the cluster can list the objects of its tier.
+	TierListed bool `protobuf:"varint,3,opt,name=tier_listed,json=tierListed,proto3" json:"tier_listed,omitempty"`
+	// Whether secrets are sealed with access.sealingFile.
+	SealingFile   bool `protobuf:"varint,4,opt,name=sealing_file,json=sealingFile,proto3" json:"sealing_file,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RestoreNeeds) Reset() {
+	*x = RestoreNeeds{}
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[21]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RestoreNeeds) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RestoreNeeds) ProtoMessage() {}
+
+func (x *RestoreNeeds) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[21]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RestoreNeeds.ProtoReflect.Descriptor instead.
+func (*RestoreNeeds) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{21}
+}
+
+func (x *RestoreNeeds) GetKeyIds() []string {
+	if x != nil {
+		return x.KeyIds
+	}
+	return nil
+}
+
+func (x *RestoreNeeds) GetTierLocation() string {
+	if x != nil {
+		return x.TierLocation
+	}
+	return ""
+}
+
+func (x *RestoreNeeds) GetTierListed() bool {
+	if x != nil {
+		return x.TierListed
+	}
+	return false
+}
+
+func (x *RestoreNeeds) GetSealingFile() bool {
+	if x != nil {
+		return x.SealingFile
+	}
+	return false
+}
+
+// How a backup is divided among the nodes of a new cluster. Each has the catalog.
+type RestoreParts struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Id of the backup.
+	Backup string `protobuf:"bytes,1,opt,name=backup,proto3" json:"backup,omitempty"`
+	// Number of nodes.
+	Count int32 `protobuf:"varint,2,opt,name=count,proto3" json:"count,omitempty"`
+	// By tablet number.
+	PartOfTablet  []int32 `protobuf:"varint,3,rep,packed,name=part_of_tablet,json=partOfTablet,proto3" json:"part_of_tablet,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RestoreParts) Reset() {
+	*x = RestoreParts{}
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[22]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RestoreParts) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RestoreParts) ProtoMessage() {}
+
+func (x *RestoreParts) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_backup_proto_msgTypes[22]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RestoreParts.ProtoReflect.Descriptor instead.
+func (*RestoreParts) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_backup_proto_rawDescGZIP(), []int{22}
+}
+
+func (x *RestoreParts) GetBackup() string {
+	if x != nil {
+		return x.Backup
+	}
+	return ""
+}
+
+func (x *RestoreParts) GetCount() int32 {
+	if x != nil {
+		return x.Count
+	}
+	return 0
+}
+
+func (x *RestoreParts) GetPartOfTablet() []int32 {
+	if x != nil {
+		return x.PartOfTablet
+	}
+	return nil
+}
+
 var File_sluice_api_v1_backup_proto protoreflect.FileDescriptor
 
 const file_sluice_api_v1_backup_proto_rawDesc = "" +
@@ -1349,13 +1531,14 @@ const file_sluice_api_v1_backup_proto_rawDesc = "" +
 	"\treader_id\x18\x01 \x01(\tR\breaderId\"\x17\n" +
 	"\x15CloseSnapshotResponse\"@\n" +
 	"\x11GetLogEndsRequest\x12+\n" +
-	"\x11allow_unavailable\x18\x01 \x01(\bR\x10allowUnavailable\"\x9b\x01\n" +
+	"\x11allow_unavailable\x18\x01 \x01(\bR\x10allowUnavailable\"\xce\x01\n" +
 	"\x12GetLogEndsResponse\x12\x1d\n" +
 	"\n" +
 	"cluster_id\x18\x01 \x01(\tR\tclusterId\x12\x16\n" +
 	"\x06millis\x18\x02 \x01(\x03R\x06millis\x12\x18\n" +
 	"\aindexes\x18\x03 \x03(\x03R\aindexes\x124\n" +
-	"\x16unavailable_tablet_ids\x18\x04 \x03(\x05R\x14unavailableTabletIds\"\xb3\x01\n" +
+	"\x16unavailable_tablet_ids\x18\x04 \x03(\x05R\x14unavailableTabletIds\x121\n" +
+	"\x05needs\x18\x05 \x01(\v2\x1b.sluice.api.v1.RestoreNeedsR\x05needs\"\xb3\x01\n" +
 	"\x0eReadLogRequest\x12\x1b\n" +
 	"\treader_id\x18\x01 \x01(\tR\breaderId\x12\x1b\n" +
 	"\ttablet_id\x18\x02 \x01(\x05R\btabletId\x12\x1d\n" +
@@ -1379,16 +1562,19 @@ const file_sluice_api_v1_backup_proto_rawDesc = "" +
 	"\bLogEntry\x12\x12\n" +
 	"\x04term\x18\x01 \x01(\x03R\x04term\x12\x14\n" +
 	"\x05index\x18\x02 \x01(\x03R\x05index\x12\x12\n" +
-	"\x04data\x18\x03 \x01(\fR\x04data\"\x81\x01\n" +
+	"\x04data\x18\x03 \x01(\fR\x04data\"\xa2\x01\n" +
 	"\x0eBackupManifest\x12\x1d\n" +
 	"\n" +
 	"cluster_id\x18\x01 \x01(\tR\tclusterId\x12\x17\n" +
 	"\anode_id\x18\x02 \x01(\tR\x06nodeId\x127\n" +
-	"\atablets\x18\x03 \x03(\v2\x1d.sluice.api.v1.TabletSnapshotR\atablets\"\x87\x01\n" +
+	"\atablets\x18\x03 \x03(\v2\x1d.sluice.api.v1.TabletSnapshotR\atablets\x12\x1f\n" +
+	"\vtier_chunks\x18\x04 \x03(\tR\n" +
+	"tierChunks\"\xba\x01\n" +
 	"\fRestorePoint\x12\x16\n" +
 	"\x06millis\x18\x01 \x01(\x03R\x06millis\x12+\n" +
 	"\x04logs\x18\x02 \x03(\v2\x17.sluice.api.v1.LogRangeR\x04logs\x122\n" +
-	"\x15incomplete_tablet_ids\x18\x03 \x03(\x05R\x13incompleteTabletIds\"\xa0\x01\n" +
+	"\x15incomplete_tablet_ids\x18\x03 \x03(\x05R\x13incompleteTabletIds\x121\n" +
+	"\x05needs\x18\x04 \x01(\v2\x1b.sluice.api.v1.RestoreNeedsR\x05needs\"\xa0\x01\n" +
 	"\bLogRange\x12\x1f\n" +
 	"\vfirst_index\x18\x01 \x01(\x03R\n" +
 	"firstIndex\x12\x1d\n" +
@@ -1397,12 +1583,24 @@ const file_sluice_api_v1_backup_proto_rawDesc = "" +
 	"\tcut_index\x18\x03 \x01(\x03R\bcutIndex\x12\x16\n" +
 	"\x06chunks\x18\x04 \x03(\tR\x06chunks\x12\x1f\n" +
 	"\vtail_chunks\x18\x05 \x03(\tR\n" +
-	"tailChunks\"g\n" +
+	"tailChunks\"\xae\x01\n" +
 	"\vRestorePlan\x12\x1f\n" +
 	"\vcut_indexes\x18\x01 \x03(\x03R\n" +
 	"cutIndexes\x12!\n" +
 	"\funtil_millis\x18\x02 \x01(\x03R\vuntilMillis\x12\x14\n" +
-	"\x05alone\x18\x03 \x01(\bR\x05alone2\xf2\x04\n" +
+	"\x05alone\x18\x03 \x01(\bR\x05alone\x121\n" +
+	"\x05parts\x18\x04 \x01(\v2\x1b.sluice.api.v1.RestorePartsR\x05parts\x12\x12\n" +
+	"\x04part\x18\x05 \x01(\x05R\x04part\"\x90\x01\n" +
+	"\fRestoreNeeds\x12\x17\n" +
+	"\akey_ids\x18\x01 \x03(\tR\x06keyIds\x12#\n" +
+	"\rtier_location\x18\x02 \x01(\tR\ftierLocation\x12\x1f\n" +
+	"\vtier_listed\x18\x03 \x01(\bR\n" +
+	"tierListed\x12!\n" +
+	"\fsealing_file\x18\x04 \x01(\bR\vsealingFile\"b\n" +
+	"\fRestoreParts\x12\x16\n" +
+	"\x06backup\x18\x01 \x01(\tR\x06backup\x12\x14\n" +
+	"\x05count\x18\x02 \x01(\x05R\x05count\x12$\n" +
+	"\x0epart_of_tablet\x18\x03 \x03(\x05R\fpartOfTablet2\xf2\x04\n" +
 	"\rBackupService\x12W\n" +
 	"\fOpenSnapshot\x12\".sluice.api.v1.OpenSnapshotRequest\x1a#.sluice.api.v1.OpenSnapshotResponse\x12]\n" +
 	"\x0eVerifySnapshot\x12$.sluice.api.v1.VerifySnapshotRequest\x1a%.sluice.api.v1.VerifySnapshotResponse\x12W\n" +
@@ -1426,7 +1624,7 @@ func file_sluice_api_v1_backup_proto_rawDescGZIP() []byte {
 	return file_sluice_api_v1_backup_proto_rawDescData
 }
 
-var file_sluice_api_v1_backup_proto_msgTypes = make([]protoimpl.MessageInfo, 21)
+var file_sluice_api_v1_backup_proto_msgTypes = make([]protoimpl.MessageInfo, 23)
 var file_sluice_api_v1_backup_proto_goTypes = []any{
 	(*OpenSnapshotRequest)(nil),    // 0: sluice.api.v1.OpenSnapshotRequest
 	(*OpenSnapshotResponse)(nil),   // 1: sluice.api.v1.OpenSnapshotResponse
@@ -1449,32 +1647,37 @@ var file_sluice_api_v1_backup_proto_goTypes = []any{
 	(*RestorePoint)(nil),           // 18: sluice.api.v1.RestorePoint
 	(*LogRange)(nil),               // 19: sluice.api.v1.LogRange
 	(*RestorePlan)(nil),            // 20: sluice.api.v1.RestorePlan
+	(*RestoreNeeds)(nil),           // 21: sluice.api.v1.RestoreNeeds
+	(*RestoreParts)(nil),           // 22: sluice.api.v1.RestoreParts
 }
 var file_sluice_api_v1_backup_proto_depIdxs = []int32{
 	14, // 0: sluice.api.v1.OpenSnapshotResponse.tablets:type_name -> sluice.api.v1.TabletSnapshot
-	16, // 1: sluice.api.v1.ReadLogResponse.entries:type_name -> sluice.api.v1.LogEntry
-	15, // 2: sluice.api.v1.TabletSnapshot.files:type_name -> sluice.api.v1.SnapshotFile
-	14, // 3: sluice.api.v1.BackupManifest.tablets:type_name -> sluice.api.v1.TabletSnapshot
-	19, // 4: sluice.api.v1.RestorePoint.logs:type_name -> sluice.api.v1.LogRange
-	0,  // 5: sluice.api.v1.BackupService.OpenSnapshot:input_type -> sluice.api.v1.OpenSnapshotRequest
-	2,  // 6: sluice.api.v1.BackupService.VerifySnapshot:input_type -> sluice.api.v1.VerifySnapshotRequest
-	4,  // 7: sluice.api.v1.BackupService.RecordBackup:input_type -> sluice.api.v1.RecordBackupRequest
-	6,  // 8: sluice.api.v1.BackupService.ReadSnapshot:input_type -> sluice.api.v1.ReadSnapshotRequest
-	8,  // 9: sluice.api.v1.BackupService.CloseSnapshot:input_type -> sluice.api.v1.CloseSnapshotRequest
-	10, // 10: sluice.api.v1.BackupService.GetLogEnds:input_type -> sluice.api.v1.GetLogEndsRequest
-	12, // 11: sluice.api.v1.BackupService.ReadLog:input_type -> sluice.api.v1.ReadLogRequest
-	1,  // 12: sluice.api.v1.BackupService.OpenSnapshot:output_type -> sluice.api.v1.OpenSnapshotResponse
-	3,  // 13: sluice.api.v1.BackupService.VerifySnapshot:output_type -> sluice.api.v1.VerifySnapshotResponse
-	5,  // 14: sluice.api.v1.BackupService.RecordBackup:output_type -> sluice.api.v1.RecordBackupResponse
-	7,  // 15: sluice.api.v1.BackupService.ReadSnapshot:output_type -> sluice.api.v1.ReadSnapshotResponse
-	9,  // 16: sluice.api.v1.BackupService.CloseSnapshot:output_type -> sluice.api.v1.CloseSnapshotResponse
-	11, // 17: sluice.api.v1.BackupService.GetLogEnds:output_type -> sluice.api.v1.GetLogEndsResponse
-	13, // 18: sluice.api.v1.BackupService.ReadLog:output_type -> sluice.api.v1.ReadLogResponse
-	12, // [12:19] is the sub-list for method output_type
-	5,  // [5:12] is the sub-list for method input_type
-	5,  // [5:5] is the sub-list for extension type_name
-	5,  // [5:5] is the sub-list for extension extendee
-	0,  // [0:5] is the sub-list for field type_name
+	21, // 1: sluice.api.v1.GetLogEndsResponse.needs:type_name -> sluice.api.v1.RestoreNeeds
+	16, // 2: sluice.api.v1.ReadLogResponse.entries:type_name -> sluice.api.v1.LogEntry
+	15, // 3: sluice.api.v1.TabletSnapshot.files:type_name -> sluice.api.v1.SnapshotFile
+	14, // 4: sluice.api.v1.BackupManifest.tablets:type_name -> sluice.api.v1.TabletSnapshot
+	19, // 5: sluice.api.v1.RestorePoint.logs:type_name -> sluice.api.v1.LogRange
+	21, // 6: sluice.api.v1.RestorePoint.needs:type_name -> sluice.api.v1.RestoreNeeds
+	22, // 7: sluice.api.v1.RestorePlan.parts:type_name -> sluice.api.v1.RestoreParts
+	0,  // 8: sluice.api.v1.BackupService.OpenSnapshot:input_type -> sluice.api.v1.OpenSnapshotRequest
+	2,  // 9: sluice.api.v1.BackupService.VerifySnapshot:input_type -> sluice.api.v1.VerifySnapshotRequest
+	4,  // 10: sluice.api.v1.BackupService.RecordBackup:input_type -> sluice.api.v1.RecordBackupRequest
+	6,  // 11: sluice.api.v1.BackupService.ReadSnapshot:input_type -> sluice.api.v1.ReadSnapshotRequest
+	8,  // 12: sluice.api.v1.BackupService.CloseSnapshot:input_type -> sluice.api.v1.CloseSnapshotRequest
+	10, // 13: sluice.api.v1.BackupService.GetLogEnds:input_type -> sluice.api.v1.GetLogEndsRequest
+	12, // 14: sluice.api.v1.BackupService.ReadLog:input_type -> sluice.api.v1.ReadLogRequest
+	1,  // 15: sluice.api.v1.BackupService.OpenSnapshot:output_type -> sluice.api.v1.OpenSnapshotResponse
+	3,  // 16: sluice.api.v1.BackupService.VerifySnapshot:output_type -> sluice.api.v1.VerifySnapshotResponse
+	5,  // 17: sluice.api.v1.BackupService.RecordBackup:output_type -> sluice.api.v1.RecordBackupResponse
+	7,  // 18: sluice.api.v1.BackupService.ReadSnapshot:output_type -> sluice.api.v1.ReadSnapshotResponse
+	9,  // 19: sluice.api.v1.BackupService.CloseSnapshot:output_type -> sluice.api.v1.CloseSnapshotResponse
+	11, // 20: sluice.api.v1.BackupService.GetLogEnds:output_type -> sluice.api.v1.GetLogEndsResponse
+	13, // 21: sluice.api.v1.BackupService.ReadLog:output_type -> sluice.api.v1.ReadLogResponse
+	15, // [15:22] is the sub-list for method output_type
+	8,  // [8:15] is the sub-list for method input_type
+	8,  // [8:8] is the sub-list for extension type_name
+	8,  // [8:8] is the sub-list for extension extendee
+	0,  // [0:8] is the sub-list for field type_name
 }
 
 func init() { file_sluice_api_v1_backup_proto_init() }
@@ -1488,7 +1691,7 @@ func file_sluice_api_v1_backup_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_sluice_api_v1_backup_proto_rawDesc), len(file_sluice_api_v1_backup_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   21,
+			NumMessages:   23,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -154,6 +154,7 @@ type ConsumeStreamResponse struct {
 	//	*ConsumeStreamResponse_Revoking
 	//	*ConsumeStreamResponse_Lost
 	//	*ConsumeStreamResponse_Checkpointed
+	//	*ConsumeStreamResponse_Stalled
 	Step          isConsumeStreamResponse_Step `protobuf_oneof:"step"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -250,6 +251,15 @@ func (x *ConsumeStreamResponse) GetCheckpointed() *CheckpointResult {
 	return nil
 }
 
+func (x *ConsumeStreamResponse) GetStalled() *ShardStalled {
+	if x != nil {
+		if x, ok := x.Step.(*ConsumeStreamResponse_Stalled); ok {
+			return x.Stalled
+		}
+	}
+	return nil
+}
+
 type isConsumeStreamResponse_Step interface {
 	isConsumeStreamResponse_Step()
 }
@@ -284,6 +294,11 @@ type ConsumeStreamResponse_Checkpointed struct {
 	Checkpointed *CheckpointResult `protobuf:"bytes,6,opt,name=checkpointed,proto3,oneof"`
 }
 
+type ConsumeStreamResponse_Stalled struct {
+	// The next record of a shard cannot be read. The node keeps trying, and the poll stays open.
+	Stalled *ShardStalled `protobuf:"bytes,7,opt,name=stalled,proto3,oneof"`
+}
+
 func (*ConsumeStreamResponse_Heartbeat) isConsumeStreamResponse_Step() {}
 
 func (*ConsumeStreamResponse_Assigned) isConsumeStreamResponse_Step() {}
@@ -295,6 +310,8 @@ func (*ConsumeStreamResponse_Revoking) isConsumeStreamResponse_Step() {}
 func (*ConsumeStreamResponse_Lost) isConsumeStreamResponse_Step() {}
 
 func (*ConsumeStreamResponse_Checkpointed) isConsumeStreamResponse_Step() {}
+
+func (*ConsumeStreamResponse_Stalled) isConsumeStreamResponse_Step() {}
 
 // Joins a group, which is created if it does not exist.
 type GroupJoin struct {
@@ -707,6 +724,61 @@ func (x *CheckpointResult) GetFenced() bool {
 	return false
 }
 
+// A shard that stands at a record that cannot be read. Repeated every half minute.
+type ShardStalled struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The shard.
+	Lease *Lease `protobuf:"bytes,1,opt,name=lease,proto3" json:"lease,omitempty"`
+	// Names the shard and the cause.
+	Reason        string `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ShardStalled) Reset() {
+	*x = ShardStalled{}
+	mi := &file_sluice_api_v1_consume_stream_proto_msgTypes[8]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ShardStalled) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ShardStalled) ProtoMessage() {}
+
+func (x *ShardStalled) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_consume_stream_proto_msgTypes[8]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ShardStalled.ProtoReflect.Descriptor instead.
+func (*ShardStalled) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_consume_stream_proto_rawDescGZIP(), []int{8}
+}
+
+func (x *ShardStalled) GetLease() *Lease {
+	if x != nil {
+		return x.Lease
+	}
+	return nil
+}
+
+func (x *ShardStalled) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
 var File_sluice_api_v1_consume_stream_proto protoreflect.FileDescriptor
 
 const file_sluice_api_v1_consume_stream_proto_rawDesc = "" +
@@ -719,14 +791,15 @@ const file_sluice_api_v1_consume_stream_proto_rawDesc = "" +
 	"\n" +
 	"checkpoint\x18\x04 \x01(\v2\x1e.sluice.api.v1.ShardCheckpointH\x00R\n" +
 	"checkpointB\x06\n" +
-	"\x04step\"\xf2\x02\n" +
+	"\x04step\"\xab\x03\n" +
 	"\x15ConsumeStreamResponse\x12=\n" +
 	"\theartbeat\x18\x01 \x01(\v2\x1d.sluice.api.v1.GroupHeartbeatH\x00R\theartbeat\x122\n" +
 	"\bassigned\x18\x02 \x01(\v2\x14.sluice.api.v1.LeaseH\x00R\bassigned\x127\n" +
 	"\arecords\x18\x03 \x01(\v2\x1b.sluice.api.v1.ShardRecordsH\x00R\arecords\x122\n" +
 	"\brevoking\x18\x04 \x01(\v2\x14.sluice.api.v1.LeaseH\x00R\brevoking\x12*\n" +
 	"\x04lost\x18\x05 \x01(\v2\x14.sluice.api.v1.LeaseH\x00R\x04lost\x12E\n" +
-	"\fcheckpointed\x18\x06 \x01(\v2\x1f.sluice.api.v1.CheckpointResultH\x00R\fcheckpointedB\x06\n" +
+	"\fcheckpointed\x18\x06 \x01(\v2\x1f.sluice.api.v1.CheckpointResultH\x00R\fcheckpointed\x127\n" +
+	"\astalled\x18\a \x01(\v2\x1b.sluice.api.v1.ShardStalledH\x00R\astalledB\x06\n" +
 	"\x04step\"\xb0\x02\n" +
 	"\tGroupJoin\x12\x1f\n" +
 	"\vstream_name\x18\x01 \x01(\tR\n" +
@@ -762,7 +835,10 @@ const file_sluice_api_v1_consume_stream_proto_rawDesc = "" +
 	"\n" +
 	"checkpoint\x18\x01 \x01(\v2\x1e.sluice.api.v1.ShardCheckpointR\n" +
 	"checkpoint\x12\x16\n" +
-	"\x06fenced\x18\x02 \x01(\bR\x06fencedB@\n" +
+	"\x06fenced\x18\x02 \x01(\bR\x06fenced\"R\n" +
+	"\fShardStalled\x12*\n" +
+	"\x05lease\x18\x01 \x01(\v2\x14.sluice.api.v1.LeaseR\x05lease\x12\x16\n" +
+	"\x06reason\x18\x02 \x01(\tR\x06reasonB@\n" +
 	"\x10io.sluice.api.v1B\x12ConsumeStreamProtoP\x01Z\x16sluice.io/sluice/apiv1b\x06proto3"
 
 var (
@@ -777,7 +853,7 @@ func file_sluice_api_v1_consume_stream_proto_rawDescGZIP() []byte {
 	return file_sluice_api_v1_consume_stream_proto_rawDescData
 }
 
-var file_sluice_api_v1_consume_stream_proto_msgTypes = make([]protoimpl.MessageInfo, 8)
+var file_sluice_api_v1_consume_stream_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
 var file_sluice_api_v1_consume_stream_proto_goTypes = []any{
 	(*ConsumeStreamRequest)(nil),  // 0: sluice.api.v1.ConsumeStreamRequest
 	(*ConsumeStreamResponse)(nil), // 1: sluice.api.v1.ConsumeStreamResponse
@@ -787,8 +863,9 @@ var file_sluice_api_v1_consume_stream_proto_goTypes = []any{
 	(*ShardRecords)(nil),          // 5: sluice.api.v1.ShardRecords
 	(*ShardCheckpoint)(nil),       // 6: sluice.api.v1.ShardCheckpoint
 	(*CheckpointResult)(nil),      // 7: sluice.api.v1.CheckpointResult
-	(*StartingPosition)(nil),      // 8: sluice.api.v1.StartingPosition
-	(*ShardRecord)(nil),           // 9: sluice.api.v1.ShardRecord
+	(*ShardStalled)(nil),          // 8: sluice.api.v1.ShardStalled
+	(*StartingPosition)(nil),      // 9: sluice.api.v1.StartingPosition
+	(*ShardRecord)(nil),           // 10: sluice.api.v1.ShardRecord
 }
 var file_sluice_api_v1_consume_stream_proto_depIdxs = []int32{
 	2,  // 0: sluice.api.v1.ConsumeStreamRequest.join:type_name -> sluice.api.v1.GroupJoin
@@ -801,16 +878,18 @@ var file_sluice_api_v1_consume_stream_proto_depIdxs = []int32{
 	4,  // 7: sluice.api.v1.ConsumeStreamResponse.revoking:type_name -> sluice.api.v1.Lease
 	4,  // 8: sluice.api.v1.ConsumeStreamResponse.lost:type_name -> sluice.api.v1.Lease
 	7,  // 9: sluice.api.v1.ConsumeStreamResponse.checkpointed:type_name -> sluice.api.v1.CheckpointResult
-	8,  // 10: sluice.api.v1.GroupJoin.starting_position:type_name -> sluice.api.v1.StartingPosition
-	4,  // 11: sluice.api.v1.ShardRecords.lease:type_name -> sluice.api.v1.Lease
-	9,  // 12: sluice.api.v1.ShardRecords.records:type_name -> sluice.api.v1.ShardRecord
-	4,  // 13: sluice.api.v1.ShardCheckpoint.lease:type_name -> sluice.api.v1.Lease
-	6,  // 14: sluice.api.v1.CheckpointResult.checkpoint:type_name -> sluice.api.v1.ShardCheckpoint
-	15, // [15:15] is the sub-list for method output_type
-	15, // [15:15] is the sub-list for method input_type
-	15, // [15:15] is the sub-list for extension type_name
-	15, // [15:15] is the sub-list for extension extendee
-	0,  // [0:15] is the sub-list for field type_name
+	8,  // 10: sluice.api.v1.ConsumeStreamResponse.stalled:type_name -> sluice.api.v1.ShardStalled
+	9,  // 11: sluice.api.v1.GroupJoin.starting_position:type_name -> sluice.api.v1.StartingPosition
+	4,  // 12: sluice.api.v1.ShardRecords.lease:type_name -> sluice.api.v1.Lease
+	10, // 13: sluice.api.v1.ShardRecords.records:type_name -> sluice.api.v1.ShardRecord
+	4,  // 14: sluice.api.v1.ShardCheckpoint.lease:type_name -> sluice.api.v1.Lease
+	6,  // 15: sluice.api.v1.CheckpointResult.checkpoint:type_name -> sluice.api.v1.ShardCheckpoint
+	4,  // 16: sluice.api.v1.ShardStalled.lease:type_name -> sluice.api.v1.Lease
+	17, // [17:17] is the sub-list for method output_type
+	17, // [17:17] is the sub-list for method input_type
+	17, // [17:17] is the sub-list for extension type_name
+	17, // [17:17] is the sub-list for extension extendee
+	0,  // [0:17] is the sub-list for field type_name
 }
 
 func init() { file_sluice_api_v1_consume_stream_proto_init() }
@@ -833,6 +912,7 @@ func file_sluice_api_v1_consume_stream_proto_init() {
 		(*ConsumeStreamResponse_Revoking)(nil),
 		(*ConsumeStreamResponse_Lost)(nil),
 		(*ConsumeStreamResponse_Checkpointed)(nil),
+		(*ConsumeStreamResponse_Stalled)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -840,7 +920,7 @@ func file_sluice_api_v1_consume_stream_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_sluice_api_v1_consume_stream_proto_rawDesc), len(file_sluice_api_v1_consume_stream_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   8,
+			NumMessages:   9,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -238,7 +238,9 @@ type GroupShard struct {
 	// Records after the checkpoint.
 	LagRecords int64 `protobuf:"varint,6,opt,name=lag_records,json=lagRecords,proto3" json:"lag_records,omitempty"`
 	// Age of the first of them; 0 if there is none.
-	LagMillis     int64 `protobuf:"varint,7,opt,name=lag_millis,json=lagMillis,proto3" json:"lag_millis,omitempty"`
+	LagMillis int64 `protobuf:"varint,7,opt,name=lag_millis,json=lagMillis,proto3" json:"lag_millis,omitempty"`
+	// Why its owner cannot read the next record; empty if it can.
+	Failure       string `protobuf:"bytes,8,opt,name=failure,proto3" json:"failure,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -320,6 +322,13 @@ func (x *GroupShard) GetLagMillis() int64 {
 		return x.LagMillis
 	}
 	return 0
+}
+
+func (x *GroupShard) GetFailure() string {
+	if x != nil {
+		return x.Failure
+	}
+	return ""
 }
 
 // Request of ResetConsumerGroup.
@@ -1009,7 +1018,7 @@ const file_sluice_api_v1_consumer_group_proto_rawDesc = "" +
 	"group_name\x18\x02 \x01(\tR\tgroupName\"u\n" +
 	"\x1dDescribeConsumerGroupResponse\x12!\n" +
 	"\fmember_names\x18\x01 \x03(\tR\vmemberNames\x121\n" +
-	"\x06shards\x18\x02 \x03(\v2\x19.sluice.api.v1.GroupShardR\x06shards\"\xda\x01\n" +
+	"\x06shards\x18\x02 \x03(\v2\x19.sluice.api.v1.GroupShardR\x06shards\"\xf4\x01\n" +
 	"\n" +
 	"GroupShard\x12\x19\n" +
 	"\bshard_id\x18\x01 \x01(\tR\ashardId\x12\x14\n" +
@@ -1022,7 +1031,8 @@ const file_sluice_api_v1_consumer_group_proto_rawDesc = "" +
 	"\vlag_records\x18\x06 \x01(\x03R\n" +
 	"lagRecords\x12\x1d\n" +
 	"\n" +
-	"lag_millis\x18\a \x01(\x03R\tlagMillis\"\xeb\x01\n" +
+	"lag_millis\x18\a \x01(\x03R\tlagMillis\x12\x18\n" +
+	"\afailure\x18\b \x01(\tR\afailure\"\xeb\x01\n" +
 	"\x19ResetConsumerGroupRequest\x12\x1f\n" +
 	"\vstream_name\x18\x01 \x01(\tR\n" +
 	"streamName\x12\x1d\n" +

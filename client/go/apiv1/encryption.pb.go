@@ -22,7 +22,10 @@ const (
 
 // Request of ListEncryptionKeys.
 type ListEncryptionKeysRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Whether to search all stored data for what needs the former keys. A long search fails with `SearchInProgress`, and
+	// goes on when the call is repeated at the same node.
+	FindUses      bool `protobuf:"varint,1,opt,name=find_uses,json=findUses,proto3" json:"find_uses,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -55,6 +58,13 @@ func (x *ListEncryptionKeysRequest) ProtoReflect() protoreflect.Message {
 // Deprecated: Use ListEncryptionKeysRequest.ProtoReflect.Descriptor instead.
 func (*ListEncryptionKeysRequest) Descriptor() ([]byte, []int) {
 	return file_sluice_api_v1_encryption_proto_rawDescGZIP(), []int{0}
+}
+
+func (x *ListEncryptionKeysRequest) GetFindUses() bool {
+	if x != nil {
+		return x.FindUses
+	}
+	return false
 }
 
 // Response of ListEncryptionKeys.
@@ -111,7 +121,9 @@ type EncryptionKeyStatus struct {
 	// `active`, `former` or `unused`.
 	State string `protobuf:"bytes,2,opt,name=state,proto3" json:"state,omitempty"`
 	// The running nodes whose files lack it.
-	MissingOn     []string `protobuf:"bytes,3,rep,name=missing_on,json=missingOn,proto3" json:"missing_on,omitempty"`
+	MissingOn []string `protobuf:"bytes,3,rep,name=missing_on,json=missingOn,proto3" json:"missing_on,omitempty"`
+	// With find_uses: up to 20 of the things that need a former key.
+	NeededBy      []string `protobuf:"bytes,4,rep,name=needed_by,json=neededBy,proto3" json:"needed_by,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -163,6 +175,13 @@ func (x *EncryptionKeyStatus) GetState() string {
 func (x *EncryptionKeyStatus) GetMissingOn() []string {
 	if x != nil {
 		return x.MissingOn
+	}
+	return nil
+}
+
+func (x *EncryptionKeyStatus) GetNeededBy() []string {
+	if x != nil {
+		return x.NeededBy
 	}
 	return nil
 }
@@ -263,7 +282,9 @@ func (x *ActivateEncryptionKeyResponse) GetKeyId() string {
 type RetireEncryptionKeyRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// A former key.
-	KeyId         string `protobuf:"bytes,1,opt,name=key_id,json=keyId,proto3" json:"key_id,omitempty"`
+	KeyId string `protobuf:"bytes,1,opt,name=key_id,json=keyId,proto3" json:"key_id,omitempty"`
+	// Retires it even if stored data may need it. Otherwise that data is searched, as for find_uses.
+	Force         bool `protobuf:"varint,2,opt,name=force,proto3" json:"force,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -303,6 +324,13 @@ func (x *RetireEncryptionKeyRequest) GetKeyId() string {
 		return x.KeyId
 	}
 	return ""
+}
+
+func (x *RetireEncryptionKeyRequest) GetForce() bool {
+	if x != nil {
+		return x.Force
+	}
+	return false
 }
 
 // Response of RetireEncryptionKey.
@@ -346,21 +374,24 @@ var File_sluice_api_v1_encryption_proto protoreflect.FileDescriptor
 
 const file_sluice_api_v1_encryption_proto_rawDesc = "" +
 	"\n" +
-	"\x1esluice/api/v1/encryption.proto\x12\rsluice.api.v1\"\x1b\n" +
-	"\x19ListEncryptionKeysRequest\"T\n" +
+	"\x1esluice/api/v1/encryption.proto\x12\rsluice.api.v1\"8\n" +
+	"\x19ListEncryptionKeysRequest\x12\x1b\n" +
+	"\tfind_uses\x18\x01 \x01(\bR\bfindUses\"T\n" +
 	"\x1aListEncryptionKeysResponse\x126\n" +
-	"\x04keys\x18\x01 \x03(\v2\".sluice.api.v1.EncryptionKeyStatusR\x04keys\"a\n" +
+	"\x04keys\x18\x01 \x03(\v2\".sluice.api.v1.EncryptionKeyStatusR\x04keys\"~\n" +
 	"\x13EncryptionKeyStatus\x12\x15\n" +
 	"\x06key_id\x18\x01 \x01(\tR\x05keyId\x12\x14\n" +
 	"\x05state\x18\x02 \x01(\tR\x05state\x12\x1d\n" +
 	"\n" +
-	"missing_on\x18\x03 \x03(\tR\tmissingOn\"5\n" +
+	"missing_on\x18\x03 \x03(\tR\tmissingOn\x12\x1b\n" +
+	"\tneeded_by\x18\x04 \x03(\tR\bneededBy\"5\n" +
 	"\x1cActivateEncryptionKeyRequest\x12\x15\n" +
 	"\x06key_id\x18\x01 \x01(\tR\x05keyId\"6\n" +
 	"\x1dActivateEncryptionKeyResponse\x12\x15\n" +
-	"\x06key_id\x18\x01 \x01(\tR\x05keyId\"3\n" +
+	"\x06key_id\x18\x01 \x01(\tR\x05keyId\"I\n" +
 	"\x1aRetireEncryptionKeyRequest\x12\x15\n" +
-	"\x06key_id\x18\x01 \x01(\tR\x05keyId\"\x1d\n" +
+	"\x06key_id\x18\x01 \x01(\tR\x05keyId\x12\x14\n" +
+	"\x05force\x18\x02 \x01(\bR\x05force\"\x1d\n" +
 	"\x1bRetireEncryptionKeyResponse2\xe0\x02\n" +
 	"\x11EncryptionService\x12i\n" +
 	"\x12ListEncryptionKeys\x12(.sluice.api.v1.ListEncryptionKeysRequest\x1a).sluice.api.v1.ListEncryptionKeysResponse\x12r\n" +

@@ -211,7 +211,9 @@ type ResourceSummary struct {
 	// What it feeds; at most 50.
 	Links []*ResourceLink `protobuf:"bytes,15,rep,name=links,proto3" json:"links,omitempty"`
 	// Stored in a stream. Set only in a request for one name.
-	Records       int64 `protobuf:"varint,16,opt,name=records,proto3" json:"records,omitempty"`
+	Records int64 `protobuf:"varint,16,opt,name=records,proto3" json:"records,omitempty"`
+	// A message or record that a reader has failed to read in the last five minutes, and why; empty for none.
+	ReadFailure   string `protobuf:"bytes,17,opt,name=read_failure,json=readFailure,proto3" json:"read_failure,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -356,6 +358,13 @@ func (x *ResourceSummary) GetRecords() int64 {
 		return x.Records
 	}
 	return 0
+}
+
+func (x *ResourceSummary) GetReadFailure() string {
+	if x != nil {
+		return x.ReadFailure
+	}
+	return ""
 }
 
 // A way that messages take.
@@ -585,7 +594,7 @@ const file_sluice_api_v1_overview_proto_rawDesc = "" +
 	"\x05total\x18\x02 \x01(\x05R\x05total\x12\x1e\n" +
 	"\n" +
 	"incomplete\x18\x03 \x01(\bR\n" +
-	"incomplete\"\x9e\x04\n" +
+	"incomplete\"\xc1\x04\n" +
 	"\x0fResourceSummary\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x10\n" +
 	"\x03arn\x18\x02 \x01(\tR\x03arn\x12\x18\n" +
@@ -604,7 +613,8 @@ const file_sluice_api_v1_overview_proto_rawDesc = "" +
 	"\x06shards\x18\r \x01(\x05R\x06shards\x12#\n" +
 	"\rslowest_group\x18\x0e \x01(\tR\fslowestGroup\x121\n" +
 	"\x05links\x18\x0f \x03(\v2\x1b.sluice.api.v1.ResourceLinkR\x05links\x12\x18\n" +
-	"\arecords\x18\x10 \x01(\x03R\arecords\"d\n" +
+	"\arecords\x18\x10 \x01(\x03R\arecords\x12!\n" +
+	"\fread_failure\x18\x11 \x01(\tR\vreadFailure\"d\n" +
 	"\fResourceLink\x12\x12\n" +
 	"\x04type\x18\x01 \x01(\tR\x04type\x12\x12\n" +
 	"\x04kind\x18\x02 \x01(\tR\x04kind\x12\x12\n" +

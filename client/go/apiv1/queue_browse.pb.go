@@ -583,7 +583,9 @@ type BrowsedMessage struct {
 	// How the message became a dead letter; absent when it is not one.
 	DeadLetter *DeadLetterStory `protobuf:"bytes,92,opt,name=dead_letter,json=deadLetter,proto3" json:"dead_letter,omitempty"`
 	// 0 to 9; 4 unless the sender set another.
-	Priority      int32 `protobuf:"varint,18,opt,name=priority,proto3" json:"priority,omitempty"`
+	Priority int32 `protobuf:"varint,18,opt,name=priority,proto3" json:"priority,omitempty"`
+	// Why its content cannot be read; empty if it can. Body, digest and attributes are then empty.
+	Unreadable    string `protobuf:"bytes,19,opt,name=unreadable,proto3" json:"unreadable,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -765,6 +767,13 @@ func (x *BrowsedMessage) GetPriority() int32 {
 	return 0
 }
 
+func (x *BrowsedMessage) GetUnreadable() string {
+	if x != nil {
+		return x.Unreadable
+	}
+	return ""
+}
+
 // A user attribute of a browsed message.
 type BrowsedAttribute struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -882,7 +891,7 @@ const file_sluice_api_v1_queue_browse_proto_rawDesc = "" +
 	"\x04more\x18\x03 \x01(\bR\x04more\x12\x18\n" +
 	"\ascanned\x18\x04 \x01(\x03R\ascanned\x12\x1b\n" +
 	"\tat_millis\x18\x05 \x01(\x03R\batMillis\x12\x16\n" +
-	"\x06failed\x18\x06 \x01(\x03R\x06failed\"\x8c\b\n" +
+	"\x06failed\x18\x06 \x01(\x03R\x06failed\"\xac\b\n" +
 	"\x0eBrowsedMessage\x12\x1d\n" +
 	"\n" +
 	"message_id\x18\x01 \x01(\tR\tmessageId\x121\n" +
@@ -909,7 +918,10 @@ const file_sluice_api_v1_queue_browse_proto_rawDesc = "" +
 	"\x0ffailed_receives\x18[ \x03(\v2\x1c.sluice.api.v1.FailedReceiveR\x0efailedReceives\x12?\n" +
 	"\vdead_letter\x18\\ \x01(\v2\x1e.sluice.api.v1.DeadLetterStoryR\n" +
 	"deadLetter\x12\x1a\n" +
-	"\bpriority\x18\x12 \x01(\x05R\bpriority\x1ae\n" +
+	"\bpriority\x18\x12 \x01(\x05R\bpriority\x12\x1e\n" +
+	"\n" +
+	"unreadable\x18\x13 \x01(\tR\n" +
+	"unreadable\x1ae\n" +
 	"\x16MessageAttributesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x125\n" +
 	"\x05value\x18\x02 \x01(\v2\x1f.sluice.api.v1.BrowsedAttributeR\x05value:\x028\x01\"\xa1\x01\n" +
