@@ -10,6 +10,7 @@ import io.sluice.node.app.config.TlsSettings;
 import io.sluice.node.app.meters.Histograms;
 import io.sluice.node.app.meters.ProcessMeters;
 import io.sluice.node.app.recovery.Recovery;
+import io.sluice.node.app.recovery.RestoreNetwork;
 import io.sluice.node.app.tls.NodeTls;
 import io.sluice.node.app.tls.TlsException;
 import io.sluice.node.cluster.Formation;
@@ -103,7 +104,7 @@ final class Node {
         shutdown.add("certificate-watch", tls::close);
         // The HTTP port starts first and stops last, so that /readyz can report a long recovery or shutdown.
         HttpApiServer http = startHttp(bind, tls.edge());
-        recover(dataDir, new Recovery.Network(config.bindAddress(), tls.peers()));
+        recover(dataDir, new RestoreNetwork(config.bindAddress(), tls.peers()));
         if (alone) {
             Formation.foundAlone(dataDir.path(), config.nodeId());
         }
@@ -146,7 +147,7 @@ final class Node {
         }
     }
 
-    private void recover(DataDir dataDir, Recovery.Network network) throws StartException {
+    private void recover(DataDir dataDir, RestoreNetwork network) throws StartException {
         readiness.startWaitsFor(() -> Optional.of("replaying a backup"));
         try {
             new Recovery(dataDir.path(), members, NodeSettings.store(config.storage()), network).runIfStaged();

@@ -10,9 +10,9 @@ import io.sluice.node.leader.stream.tier.MeteredStore;
 import io.sluice.node.leader.stream.tier.ObjectOperations;
 import io.sluice.node.leader.stream.tier.Ownership;
 import io.sluice.node.leader.stream.tier.StoreIdentity;
-import io.sluice.node.leader.stream.tier.TabletTier;
 import io.sluice.node.leader.stream.tier.Tier;
 import io.sluice.node.leader.stream.tier.TierDuty;
+import io.sluice.node.leader.stream.tier.TierPolicy;
 import io.sluice.node.leader.stream.tier.TierReader;
 import io.sluice.node.leader.stream.tier.TierScrubber;
 import io.sluice.node.leader.stream.tier.TierTask;
@@ -75,7 +75,7 @@ record TierSetup(TierReader reader, ObjectOperations objects, DescribeTierRespon
             throws StartException {
         String clusterId = running.logEnds().clusterId();
         ClusterBlocks blocks = new ClusterBlocks(running.router());
-        var policy = new TabletTier.Policy(
+        var policy = new TierPolicy(
                 clusterId, settings.adoptedClusters(), settings.deleteDelay().toMillis());
         String location = settings.location() + (settings.s3Endpoint().isEmpty() ? "" : " at " + settings.s3Endpoint());
         var place = new StoreIdentity.Place(clusterId, running.members().self(), location, dataDir.resolve("tier.txt"));

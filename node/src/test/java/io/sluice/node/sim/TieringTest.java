@@ -24,6 +24,7 @@ import io.sluice.node.leader.stream.tier.Ownership;
 import io.sluice.node.leader.stream.tier.StoreIdentity;
 import io.sluice.node.leader.stream.tier.TabletTier;
 import io.sluice.node.leader.stream.tier.Tier;
+import io.sluice.node.leader.stream.tier.TierPolicy;
 import io.sluice.node.leader.stream.tier.TierReport;
 import io.sluice.node.leader.stream.tier.TierScrubber;
 import io.sluice.node.machine.assembly.Machines;
@@ -317,7 +318,7 @@ final class TieringTest {
 
     private Tier cluster(String id, String... adopted) throws IOException {
         if (!clusters.containsKey(id)) {
-            var policy = new TabletTier.Policy(id, List.of(adopted), HOUR);
+            var policy = new TierPolicy(id, List.of(adopted), HOUR);
             clusters.put(
                     id,
                     new Tier(

@@ -13,7 +13,6 @@ import io.sluice.node.model.catalog.KeyUse;
 import io.sluice.node.model.catalog.ReplicaSet;
 import io.sluice.node.raft.PlacedVoters;
 import io.sluice.node.raft.StoredReplica;
-import io.sluice.node.raft.api.PeerTls;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.catalog.CatalogTables;
 import io.sluice.node.storage.StoreEngine;
@@ -26,7 +25,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -39,11 +37,8 @@ import org.slf4j.LoggerFactory;
  * cluster's nodes out, and the new secret voids its receipts. The staged files are not changed, so an interrupted
  * recovery begins again.
  */
-public record Recovery(Path dataDir, Members members, StoreConfig store, Network network) {
+public record Recovery(Path dataDir, Members members, StoreConfig store, RestoreNetwork network) {
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
-
-    /** How the nodes of a restore in parts reach each other. */
-    public record Network(String bindHost, Optional<PeerTls> tls) {}
 
     public void runIfStaged() throws IOException {
         Staging staging = Staging.in(dataDir);

@@ -40,7 +40,7 @@ final class RestoreExchange implements AutoCloseable {
         void writeTo(OutputStream out) throws IOException;
     }
 
-    RestoreExchange(Path dataDir, Members members, Recovery.Network network) throws IOException {
+    RestoreExchange(Path dataDir, Members members, RestoreNetwork network) throws IOException {
         this.members = members;
         this.files = new RestoreFiles(dataDir);
         this.fetched = Staging.in(dataDir).root().resolve("fetched");

@@ -21,10 +21,10 @@ public final class RequestIdErrors {
     public static Optional<ApiError> of(RejectionCode code) {
         return switch (code) {
             case REQUEST_ID_REUSED ->
-                Optional.of(
-                        new ApiError(
-                                ErrorShape.IDEMPOTENT_PARAMETER_MISMATCH,
-                                "The request id was already used for a request with other content. Give each call its own id."));
+                Optional.of(new ApiError(
+                        ErrorShape.IDEMPOTENT_PARAMETER_MISMATCH,
+                        "The request id was already used for a request with other content."
+                                + " Give each call its own id."));
             case REQUEST_ID_EXPIRED ->
                 Optional.of(new ApiError(
                         ErrorShape.REQUEST_ID_EXPIRED,

@@ -46,7 +46,7 @@ public final class TabletTables {
                     CODEC.executedRequests(), row -> 64 + 28 * row.hashes().size()));
 
     public static final List<Table<?, ?>> ALL =
-            List.of(APPLIED, REPLIES, EXECUTED_REQUESTS, OUTBOX_CHANNELS, OUTBOX, INBOX, FORMAT);
+            List.of(APPLIED, REPLIES, OUTBOX_CHANNELS, OUTBOX, INBOX, FORMAT, EXECUTED_REQUESTS);
 
     private TabletTables() {}
 

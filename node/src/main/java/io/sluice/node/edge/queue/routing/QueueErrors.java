@@ -278,11 +278,7 @@ public final class QueueErrors {
             case TOO_MANY_MOVES -> tooManyMoves(detail);
             case NO_PRIORITIES -> noPriorities();
             case TOO_MANY_PARKED -> tooManyParked(detail, queue);
-            case GROUP_MISSING ->
-                new ApiError(
-                        ErrorShape.RESOURCE_NOT_FOUND,
-                        "Message group " + detail + " of queue " + queue.name()
-                                + " has no message that is not delayed.");
+            case GROUP_MISSING -> missingGroup(detail, queue);
             case NO_DEAD_LETTERS -> noDeadLetters(queue);
             case TOO_MANY -> new ApiError(ErrorShape.OVER_LIMIT, "The cluster has no room for more queues.");
             case LIMIT_REACHED -> new ApiError(ErrorShape.OVER_LIMIT, detail);
@@ -307,6 +303,12 @@ public final class QueueErrors {
             case KEY_REUSED, KEYS_FULL, LIFETIME_TOO_LONG -> sending(rejected, queue);
             default -> throw new IllegalStateException("not a rejection of queues: " + rejected);
         };
+    }
+
+    private static ApiError missingGroup(String group, ResourceName queue) {
+        return new ApiError(
+                ErrorShape.RESOURCE_NOT_FOUND,
+                "Message group " + group + " of queue " + queue.name() + " has no message that is not delayed.");
     }
 
     /** A short poll of a standard queue that has reached its limit of messages in flight. */

@@ -20,7 +20,7 @@ public final class Ownership {
     private static final long LEASE_MILLIS_MIN = 30_000;
     private static final long RENEWAL_MILLIS_MAX = 600_000;
 
-    private final TabletTier.Policy policy;
+    private final TierPolicy policy;
     private final MeteredStore store;
     private final ClusterBlocks blocks;
     private final LongSupplier clockMillis;
@@ -39,7 +39,7 @@ public final class Ownership {
         LEAVE_TO_OWNER
     }
 
-    public Ownership(TabletTier.Policy policy, MeteredStore store, ClusterBlocks blocks, LongSupplier clockMillis) {
+    public Ownership(TierPolicy policy, MeteredStore store, ClusterBlocks blocks, LongSupplier clockMillis) {
         this.policy = policy;
         this.store = store;
         this.blocks = blocks;

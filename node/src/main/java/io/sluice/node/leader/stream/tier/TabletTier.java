@@ -32,11 +32,6 @@ import org.slf4j.LoggerFactory;
 public record TabletTier(Log log, Tier tier) {
     private static final Logger LOG = LoggerFactory.getLogger(TabletTier.class);
 
-    /** An upload may take as long as the delay of deletions, within these bounds. Then it is garbage. */
-    private static final long UPLOAD_MILLIS_MIN = 20_000;
-
-    private static final long UPLOAD_MILLIS_MAX = 3_600_000;
-
     /** A segment file goes with its last record, so quiet shards must upload too. */
     private static final long WAITING_MILLIS_MAX = 3_600_000;
 
@@ -49,14 +44,6 @@ public record TabletTier(Log log, Tier tier) {
         long millis();
 
         int format();
-    }
-
-    /** This cluster, and the settings of its tier. */
-    public record Policy(String clusterId, List<String> adoptedClusters, long deleteDelayMillis) {
-        /** How long an upload may take, and how long a deletion is put off. */
-        long graceMillis() {
-            return Math.min(UPLOAD_MILLIS_MAX, Math.max(UPLOAD_MILLIS_MIN, deleteDelayMillis));
-        }
     }
 
     /** The shards with objects, or else those that have had records; read page by page. */

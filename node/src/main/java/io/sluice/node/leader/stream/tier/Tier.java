@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
  */
 public record Tier(
         MeteredStore store,
-        TabletTier.Policy policy,
+        TierPolicy policy,
         StoreIdentity identity,
         Ownership ownership,
         ClusterBlocks blocks,

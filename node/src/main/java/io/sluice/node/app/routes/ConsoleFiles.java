@@ -1,4 +1,4 @@
-package io.sluice.node.app;
+package io.sluice.node.app.routes;
 
 import com.google.common.base.Suppliers;
 import com.google.common.hash.Hashing;
@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Serves the console's files from the node's jar. They hold no data, so they need no key. */
-final class ConsoleFiles implements HttpService {
+public final class ConsoleFiles implements HttpService {
     private static final String PAGE = "/console/index.html";
     private static final Pattern FILE = Pattern.compile("/console(/[a-z]+)?/[\\w-]+\\.(js|css|svg|txt)");
     private static final Map<String, String> TYPES = Map.of(
@@ -43,7 +43,7 @@ final class ConsoleFiles implements HttpService {
     private final Supplier<String> policy = Suppliers.memoize(this::contentSecurityPolicy);
 
     /** The root belongs to AWS's protocols, unless a browser asks for it without parameters. */
-    static boolean serves(HttpRequest request) {
+    public static boolean serves(HttpRequest request) {
         return request.method() == HttpMethod.GET
                 && (FILE.matcher(request.path()).matches()
                         || request.path().matches("/console/?")

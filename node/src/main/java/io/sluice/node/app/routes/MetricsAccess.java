@@ -1,4 +1,4 @@
-package io.sluice.node.app;
+package io.sluice.node.app.routes;
 
 import com.linecorp.armeria.common.HttpHeaderNames;
 import com.linecorp.armeria.common.HttpStatus;
@@ -17,20 +17,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** Lets only keys with {@code sluice:GetMetrics} read the metrics, which name the resources of all accounts. */
-final class MetricsAccess {
+public final class MetricsAccess {
     private static final Action GET_METRICS = Action.ofAdministration("GetMetrics");
 
     private volatile Function<Metadata, CompletableFuture<Action>> check =
             headers -> CompletableFuture.failedFuture(ProposeFailure.unknown("the node is starting"));
 
-    void use(Authenticator callers, String clusterAccount) {
+    public void use(Authenticator callers, String clusterAccount) {
         check = headers -> callers.of(headers, Attributes.EMPTY)
                 .thenApply(caller ->
                         Access.ofCluster(caller, GET_METRICS, clusterAccount).orThrow());
     }
 
     /** Completes with OK, or with the status of the refusal. */
-    CompletableFuture<HttpStatus> decide(ServiceRequestContext context) {
+    public CompletableFuture<HttpStatus> decide(ServiceRequestContext context) {
         String authorization = context.request().headers().get(HttpHeaderNames.AUTHORIZATION, "");
         Metadata headers = new Metadata();
         headers.put(Authenticator.AUTHORIZATION, authorization);
