@@ -263,7 +263,7 @@ final class LifecycleTest {
         assertThat(attributes("All"))
                 .containsEntry("KmsMasterKeyId", "alias/key")
                 .containsEntry("SqsManagedSseEnabled", "false")
-                .doesNotContainKey("KmsDataKeyReusePeriodSeconds");
+                .containsEntry("KmsDataKeyReusePeriodSeconds", "300");
         assertFails(
                 () -> set(Map.of()),
                 Status.Code.INVALID_ARGUMENT,

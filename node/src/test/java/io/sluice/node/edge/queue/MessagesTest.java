@@ -288,7 +288,7 @@ final class MessagesTest {
                 () -> delete("mail", handle),
                 Status.Code.INVALID_ARGUMENT,
                 "ReceiptHandleIsInvalid",
-                "The input receipt handle \"" + handle + "\" is not a valid receipt handle.");
+                "The receipt handle \"" + handle + "\" is not valid for this queue.");
         assertFails(
                 () -> delete("jobs", ""),
                 Status.Code.INVALID_ARGUMENT,

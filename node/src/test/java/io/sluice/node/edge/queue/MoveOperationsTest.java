@@ -190,12 +190,12 @@ final class MoveOperationsTest {
     }
 
     @Test
-    void cancelsRunningMovesOnly() {
+    void cancelsAMoveAndCancelsItAgain() {
         String handle = start(from(ARN + "dead"));
         assertThat(cancel(handle)).isZero();
 
         assertThat(list(1).get(0).getStatus()).isEqualTo("CANCELLED");
-        assertFails(() -> cancel(handle), Status.Code.NOT_FOUND, "ResourceNotFoundException", "Task does not exist.");
+        assertThat(cancel(handle)).isZero();
         for (String garbage : new String[] {"?", "e30=", "bm8="}) {
             assertFails(
                     () -> cancel(garbage),

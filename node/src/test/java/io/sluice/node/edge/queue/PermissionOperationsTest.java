@@ -214,7 +214,7 @@ final class PermissionOperationsTest {
             delimiter = '|',
             value = {
                 "'' | 111111111111 | SendMessage | MissingParameter | The request must contain the parameter Label.",
-                "a b | 111111111111 | SendMessage | InvalidParameterValue | Label can only include alphanumeric"
+                "a.b | 111111111111 | SendMessage | InvalidParameterValue | Label can only include alphanumeric"
                         + " characters, hyphens, or underscores. 1 to 80 in length",
                 "one | '' | SendMessage | InvalidParameterValue | Value [] for parameter PrincipalId is invalid."
                         + " Reason: Unable to verify.",

@@ -60,6 +60,7 @@ final class PolicyTest {
                 "{'Version':'2008-10-17','Id':'i','Statement':[{'Sid':'a','Effect':'Allow',"
                         + "'Principal':{'AWS':'arn:aws:iam::111111111111:root'},'Action':['SQS:SendMessage']}]}",
                 "{'Statement':[{'Effect':'Allow','NotPrincipal':{'AWS':['1','2']},'NotAction':'SQS:DeleteQueue'}]}",
+                "{'Statement':{'Effect':'Allow','Action':'SQS:*'}}",
             })
     void takesWhatHasTheForm(String policy) {
         assertThat(taken(policy)).isTrue();
@@ -76,7 +77,6 @@ final class PolicyTest {
                 "{'Version':'2020-01-01','Statement':{'Effect':'Allow','Principal':'*','Action':'SQS:*'}}",
                 "{'Statement':{'Principal':'*','Action':'SQS:*'}}",
                 "{'Statement':{'Effect':'allow','Principal':'*','Action':'SQS:*'}}",
-                "{'Statement':{'Effect':'Allow','Action':'SQS:*'}}",
                 "{'Statement':{'Effect':'Allow','Principal':'somebody','Action':'SQS:*'}}",
                 "{'Statement':{'Effect':'Allow','Principal':{},'Action':'SQS:*'}}",
                 "{'Statement':{'Effect':'Allow','Principal':{'AWS':[]},'Action':'SQS:*'}}",

@@ -43,7 +43,7 @@ final class ReceiptsTest {
         Receipts otherCluster = new Receipts(() -> Optional.of("ff".repeat(32)));
 
         assertThat(opened(sameCluster, QUEUE, handle)).isEqualTo(new Receipt(5, 1).toString());
-        assertThat(opened(otherCluster, QUEUE, handle)).contains("is not a valid receipt handle");
+        assertThat(opened(otherCluster, QUEUE, handle)).contains("is not valid for this queue");
     }
 
     @Test
@@ -51,7 +51,7 @@ final class ReceiptsTest {
         String handle = receipts.seal(QUEUE, 5, 1);
 
         assertThat(opened(receipts, new ResourceId(13), handle))
-                .isEqualTo("The input receipt handle \"" + handle + "\" is not a valid receipt handle.");
+                .isEqualTo("The receipt handle \"" + handle + "\" is not valid for this queue.");
     }
 
     @Test
@@ -61,7 +61,9 @@ final class ReceiptsTest {
             char other = handle.charAt(i) == 'A' ? 'B' : 'A';
             String forged = handle.substring(0, i) + other + handle.substring(i + 1);
 
-            assertThat(opened(receipts, QUEUE, forged)).as("%d", i).contains("is not a valid receipt handle");
+            assertThat(opened(receipts, QUEUE, forged))
+                    .as("%d", i)
+                    .containsAnyOf("is not a valid receipt handle", "is not valid for this queue");
         }
     }
 

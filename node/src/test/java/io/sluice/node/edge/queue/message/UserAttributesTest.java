@@ -164,8 +164,11 @@ final class UserAttributesTest {
                                         StandardCharsets.UTF_8))
                                 .build())))
                 .isEqualTo("8cbe4db156db8a94db8b801b7addb984");
-        assertThat(digests.ofAttributes(TraceHeader.asAttributes(
-                        "Root=1-5759e988-bd862e3fe1be46a994272793;Parent=53995c3f42cd8ad8;Sampled=1")))
+        assertThat(digests.ofAttributes(TraceHeader.asAttributes(Map.of(
+                        "AWSTraceHeader",
+                        value(
+                                "String",
+                                "Root=1-5759e988-bd862e3fe1be46a994272793;Parent=53995c3f42cd8ad8;Sampled=1")))))
                 .isEqualTo("5ae4d5d7636402d80f4eb6d213245a88");
     }
 

@@ -82,8 +82,8 @@ final class RecordPageTest {
 
     /** A replica answers with two batches at a time. */
     private GetRecordsResponse read(long from, int limit, int bytesMax, boolean packed) {
-        RecordPage page =
-                new RecordPage(new ShardIterator(NAME, STREAM, 2, from, 0), limit, "", packed, new PayloadCipher());
+        RecordPage page = new RecordPage(
+                new ShardIterator(NAME, STREAM, 2, from, 0), limit, millis -> "", packed, new PayloadCipher());
         boolean more = true;
         while (more) {
             List<JournalBatch> read = batches.stream()
