@@ -353,6 +353,7 @@ tier:
   deleteDelay: 7d
 
   # After a restore: the ids of former clusters that are gone for good, so that this one may delete their objects.
+  # It must name the cluster that this one was restored from. A cluster that still runs keeps its objects.
   adoptedClusters: []
 
 logging:

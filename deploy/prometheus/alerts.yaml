@@ -233,6 +233,20 @@ groups:
         annotations:
           summary: "{{ $labels.node }} cannot read tiered records"
           runbook: deploy/runbooks/SluiceTierUnreadable.md
+      - alert: SluiceTierProblem
+        expr: sluice_tier_problems{job="sluice"} > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} has a problem with the tier"
+          runbook: deploy/runbooks/SluiceTierProblem.md
+      - alert: SluiceUnreadable
+        expr: increase(sluice_unreadable_total{job="sluice"}[5m]) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} cannot read stored messages or records"
+          runbook: deploy/runbooks/SluiceUnreadable.md
       - alert: SluiceKeyFileBad
         expr: sluice_encryption_file_bad{job="sluice"} == 1
         for: 1m
