@@ -124,7 +124,67 @@ def errors_name_the_first_cause() -> None:
     refused("38 precision digits", sns.publish, **topic, Message="m", MessageAttributes=long_number)
 
 
+def regions_read_back_as_written() -> None:
+    sqs.create_queue(QueueName="abroad")
+    topic = sns.create_topic(Name="regional")["TopicArn"]
+    endpoint = arn("sqs", "abroad", "ap-south-1")
+    subscription = sns.subscribe(TopicArn=topic, Protocol="sqs", Endpoint=endpoint)["SubscriptionArn"]
+    assert sns.get_subscription_attributes(SubscriptionArn=subscription)["Attributes"]["Endpoint"] == endpoint
+    assert topic in sns.get_topic_attributes(TopicArn=topic)["Attributes"]["Policy"]
+
+    east = boto3.client("sns", endpoint_url=ENDPOINT, region_name="us-east-1")
+    again = east.create_topic(Name="regional")["TopicArn"]
+    east.publish(TopicArn=again, Message="m")
+    assert json.loads(receive("abroad")["Body"])["TopicArn"] == again
+
+
+def numbers_are_exact_and_lose_their_zeros() -> None:
+    sqs.create_queue(QueueName="amounts")
+    topic = sns.create_topic(Name="amounts")["TopicArn"]
+    redrive = json.dumps({"deadLetterTargetArn": arn("sqs", "far")}, indent=1)
+    attributes = {"FilterPolicy": '{"n": [{"numeric": [">", 0]}]}', "RedrivePolicy": redrive}
+    made = sns.subscribe(TopicArn=topic, Protocol="sqs", Endpoint=arn("sqs", "amounts"), Attributes=attributes)
+    shown = sns.get_subscription_attributes(SubscriptionArn=made["SubscriptionArn"])["Attributes"]
+    assert (shown["FilterPolicy"], shown["RedrivePolicy"]) == ('{"n":[{"numeric":[">",0]}]}', redrive)
+    attributes["FilterPolicy"] = shown["FilterPolicy"]
+    again = sns.subscribe(TopicArn=topic, Protocol="sqs", Endpoint=arn("sqs", "amounts"), Attributes=attributes)
+    assert again["SubscriptionArn"] == made["SubscriptionArn"]
+
+    small = {"n": {"DataType": "Number", "StringValue": "0.00000040"}}
+    sns.publish(TopicArn=topic, Message="small", MessageAttributes=small)
+    assert json.loads(receive("amounts")["Body"])["Message"] == "small"
+    sqs.send_message(QueueUrl="amounts", MessageBody="m", MessageAttributes=small)
+    assert receive("amounts", MessageAttributeNames=["n"])["MessageAttributes"]["n"]["StringValue"] == "0.0000004"
+
+
+def a_fifo_dead_letter_returns_under_its_first_id() -> None:
+    sqs.create_queue(QueueName="dead.fifo", Attributes={"FifoQueue": "true"})
+    redrive = json.dumps({"deadLetterTargetArn": arn("sqs", "dead.fifo"), "maxReceiveCount": 1})
+    sqs.create_queue(QueueName="back.fifo", Attributes={"FifoQueue": "true", "RedrivePolicy": redrive})
+    sent = sqs.send_message(QueueUrl="back.fifo", MessageBody="m", MessageGroupId="g", MessageDeduplicationId="d")
+    receive("back.fifo", VisibilityTimeout=0)
+    sqs.receive_message(QueueUrl="back.fifo", WaitTimeSeconds=1)
+    receive("dead.fifo", VisibilityTimeout=0)
+    sqs.start_message_move_task(SourceArn=arn("sqs", "dead.fifo"))
+    assert receive("back.fifo")["Attributes"]["MessageDeduplicationId"] == sent["MessageId"]
+
+
+def only_later_records_claim_encryption() -> None:
+    stream = {"StreamName": "kms"}
+    kinesis.create_stream(**stream, ShardCount=1)
+    shard = kinesis.put_record(**stream, PartitionKey="k", Data=b"before")["ShardId"]
+    kinesis.start_stream_encryption(**stream, EncryptionType="KMS", KeyId="alias/k")
+    kinesis.put_record(**stream, PartitionKey="k", Data=b"after")
+    start = kinesis.get_shard_iterator(**stream, ShardId=shard, ShardIteratorType="TRIM_HORIZON")["ShardIterator"]
+    records = kinesis.get_records(ShardIterator=start)["Records"]
+    assert [record.get("EncryptionType") for record in records] == [None, "KMS"]
+
+
 arns_follow_the_caller_and_messages_stay_as_they_are()
+regions_read_back_as_written()
+numbers_are_exact_and_lose_their_zeros()
+a_fifo_dead_letter_returns_under_its_first_id()
+only_later_records_claim_encryption()
 a_hook_on_this_machine_is_confirmed_and_leaves_with_one_click()
 urls_of_emulators_work()
 a_reader_at_the_end_is_not_behind()

@@ -1,6 +1,7 @@
 package io.sluice.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.api.v1.Message;
 import io.sluice.api.v1.ReceiveMessageRequest;
@@ -50,5 +51,18 @@ final class RequestIdTest {
                     .isNotEmpty()
                     .isEqualTo(first);
         }
+    }
+
+    @Test
+    void theSameIdWithOtherContentIsRefusedByName() {
+        Cluster cluster = CLUSTER.get();
+        String url = cluster.createQueue("request-reused", Map.of());
+        Requests.send(cluster.endpoints().get(0), url, "first", "send-1");
+
+        for (Endpoint endpoint : cluster.endpoints()) {
+            assertThatThrownBy(() -> Requests.send(endpoint, url, "second", "send-1"))
+                    .hasMessageContaining("already used for a request with other content");
+        }
+        assertThat(Requests.counters(cluster.endpoints().get(1), url)).containsExactly(1L, 0L, 0L);
     }
 }

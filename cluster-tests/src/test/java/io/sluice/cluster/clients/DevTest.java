@@ -105,6 +105,9 @@ final class DevTest {
             streams: {clicks: {pipes: {to-checkouts: {queue: never}}}}       | delete it first
             keys: {k: {id: a/b, secret: s}}                                  | line 3: k:
             streams: [                                                       | line 3: invalid YAML
+            keys: {k: {id: k, secret: '${UNSET}'}}                           | the variable UNSET is not set
+            topics: {t: {attributes: {DisplayName: !GetAtt a.Arn}}}          | the tag !GetAtt is not supported
+            "  b: {attributes: {DelaySeconds: 30s}}"                         | seconds
             """)
     void aWrongFileIsRefusedBeforeAnythingChanges(String wrong, String error) throws IOException {
         assertThat(apply("queues:\n  never:\n" + wrong.replace('~', '\n')))

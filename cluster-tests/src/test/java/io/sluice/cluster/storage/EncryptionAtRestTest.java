@@ -25,14 +25,10 @@ import io.sluice.cluster.harness.Operator;
 import io.sluice.cluster.harness.Ports;
 import io.sluice.cluster.harness.Topics;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -67,7 +63,7 @@ final class EncryptionAtRestTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.of(() -> {
         Directories.delete(SHARED);
-        addKey(KEYS);
+        KeyFiles.addKey(KEYS);
         return configured(ClusterPlan.ofThree());
     });
 
@@ -80,10 +76,13 @@ final class EncryptionAtRestTest {
         try (SluiceClient client = cluster.client()) {
             assertThat(operator.run("status")).contains("Data on disk is not encrypted");
             write(client, "plain");
+            await("plain records in the tier")
+                    .atMost(Cluster.HEALTHY_WITHIN)
+                    .until(() -> Metrics.of(cluster).sum("sluice_tier_stored_bytes") > 2_000_000);
             try (NumberedWrites load = new NumberedWrites(cluster, "load")) {
                 String first = client.encryption().activate("");
                 write(client, "secret");
-                addKey(KEYS);
+                KeyFiles.addKey(KEYS);
                 operator.run("encryption activate");
                 assertThat(operator.run("encryption list")).containsPattern(first + " +former");
                 load.awaitMore();
@@ -179,7 +178,7 @@ final class EncryptionAtRestTest {
 
     private void aWrongKeyKeepsTheNodeOut(NodeProcess node) {
         node.kill();
-        addKey(SHARED.resolve("wrong"));
+        KeyFiles.addKey(SHARED.resolve("wrong"));
         node.set("SLUICE_ENCRYPTION_KEY_FILE", SHARED.resolve("wrong").toString());
         node.start();
         await().atMost(Cluster.HEALTHY_WITHIN).until(() -> !node.isAlive());
@@ -216,20 +215,5 @@ final class EncryptionAtRestTest {
                 .with(
                         "SLUICE_TOPICS_SMS_URL",
                         "smpp://sluice@127.0.0.1:" + Ports.free(1).get(0));
-    }
-
-    private static void addKey(Path file) {
-        byte[] key = new byte[32];
-        new SecureRandom().nextBytes(key);
-        try {
-            Files.createDirectories(SHARED);
-            Files.writeString(
-                    file,
-                    Base64.getEncoder().encodeToString(key) + "\n",
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.APPEND);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

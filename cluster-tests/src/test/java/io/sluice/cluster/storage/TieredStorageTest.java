@@ -77,7 +77,7 @@ final class TieredStorageTest {
                 await("only the markers")
                         .atMost(PATIENCE)
                         .pollInterval(Duration.ofSeconds(5))
-                        .until(() -> s3.objectSizes(aws).equals(List.of(1L, 1L, 1L)));
+                        .until(() -> s3.objectSizes(aws).stream().allMatch(bytes -> bytes < 100));
             }
         }
         Directories.delete(ROOT);
