@@ -35,6 +35,9 @@ import software.amazon.awssdk.utils.Md5Utils;
 public final class S3Store implements ObjectStore {
     private static final Pattern LOCATION = Pattern.compile("s3://([^/]+)/*(.*?)/*");
 
+    /** The object ends before the range begins. */
+    private static final int RANGE_NOT_SATISFIABLE = 416;
+
     private final String bucket;
     private final String prefix;
     private final S3Client s3;
@@ -126,7 +129,9 @@ public final class S3Store implements ObjectStore {
             return call.get();
         } catch (SdkException e) {
             String text = "cannot " + verb + " s3://" + bucket + "/" + prefix + key + ": " + e.getMessage();
-            if (e instanceof SdkServiceException response && response.statusCode() == HttpStatusCode.NOT_FOUND) {
+            if (e instanceof SdkServiceException response
+                    && (response.statusCode() == HttpStatusCode.NOT_FOUND
+                            || response.statusCode() == RANGE_NOT_SATISFIABLE)) {
                 throw new Missing(text, e);
             }
             throw mayPass(e) ? new Unavailable(text, e) : new IOException(text, e);

@@ -218,13 +218,19 @@ final class TieringTest {
         assertThatThrownBy(() -> tier("own")).hasMessageContaining("n2 has left no marker");
     }
 
-    @Test
-    void recordsWhoseObjectIsLostBeforeTheyLeaveTheDisksAreUploadedAgain() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void recordsWhoseObjectGoesBadBeforeTheyLeaveTheDisksAreUploadedAgain(boolean lost) throws IOException {
         for (int i = 0; i < 3; i++) {
             put(20);
             upload("own");
         }
-        Files.delete(objects().get(1));
+        Path second = objects().get(1);
+        if (lost) {
+            Files.delete(second);
+        } else {
+            Files.write(second, new byte[(int) Files.size(second)]);
+        }
         tier("own");
         assertThat(localRecords()).isEqualTo(2);
 

@@ -85,15 +85,28 @@ public record ClusterBlocks(Router router) {
 
     /** The objects from a position on, without those of some tablets. Reads page by page. */
     public Iterable<StoredObject> from(Cursor start, List<TabletId> skipped) {
-        int count = ((CatalogReply.Cluster) query(TabletId.CATALOG, new CatalogQuery.DescribeCluster()))
-                .tablets()
-                .size();
-        return Iterables.concat(IntStream.range(start.tablet, count)
+
+        return Iterables.concat(IntStream.range(start.tablet, tabletCount())
                 .mapToObj(TabletId::new)
                 .filter(tablet -> !skipped.contains(tablet))
                 .<Iterable<StoredObject>>map(tablet ->
                         () -> new TabletObjects(tablet, tablet.value() == start.tablet ? start : Cursor.FIRST))
                 .toList());
+    }
+
+    /** Whether the cluster has an object. Works before an upgrade is finalized. */
+    boolean anyExists() {
+        Query uploaded = new StreamQuery.TierShards(new ResourceId(0), 0, true);
+        return IntStream.range(1, tabletCount())
+                .filter(tablet -> router.format(new TabletId(tablet)) >= Format.EIGHTH)
+                .mapToObj(tablet -> (StreamReply.TierShards) query(new TabletId(tablet), uploaded))
+                .anyMatch(page -> !page.shards().isEmpty());
+    }
+
+    private int tabletCount() {
+        return ((CatalogReply.Cluster) query(TabletId.CATALOG, new CatalogQuery.DescribeCluster()))
+                .tablets()
+                .size();
     }
 
     /** The cluster that this one was restored from; empty if none is known. */

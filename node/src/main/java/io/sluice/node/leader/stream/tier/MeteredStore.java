@@ -55,6 +55,17 @@ public final class MeteredStore implements AutoCloseable {
                 .isPresent();
     }
 
+    /** Whether the block exists, and has its checksum. */
+    boolean isIntact(TierBlock block) throws IOException {
+        byte[] bytes = find(block).orElse(new byte[0]);
+        try {
+            TierObject.decode(block, bytes);
+            return true;
+        } catch (IOException damaged) {
+            return false;
+        }
+    }
+
     /** The bytes of a block, unchecked; empty if its object is missing. */
     Optional<byte[]> find(TierBlock block) throws IOException {
         return ifPresent(to -> to.get(block.object(), block.offset(), block.size()));

@@ -20,12 +20,14 @@ public record ObjectOperations(Tier tier, LongSupplier clockMillis) {
     public Optional<String> check(StoredObject object) throws IOException {
         List<TierBlock> checked = new ArrayList<>();
         for (TierBlock block : object.blocks()) {
-            Optional<byte[]> bytes = tier.store().find(block);
-            if (bytes.isEmpty()) {
-                return problem(object, object.key() + " is missing");
-            }
             try {
+                Optional<byte[]> bytes = tier.store().find(block);
+                if (bytes.isEmpty()) {
+                    return problem(object, object.key() + " is missing");
+                }
                 checked.add(withKeys(block, bytes.get()));
+            } catch (ObjectStore.Unavailable e) {
+                throw e;
             } catch (IOException damaged) {
                 return problem(object, String.valueOf(damaged.getMessage()));
             }
@@ -66,7 +68,8 @@ public record ObjectOperations(Tier tier, LongSupplier clockMillis) {
                         checked.get(0).first()));
         tier.blocks().execute(object.tablet(), new StreamCommand.PlanObject(object.stream(), plan));
         tier.store().put(plan.object(), content);
-        tier.identity().recordUpload();
+        tier.identity().checkUpload();
+        tier.identity().recordUploads();
         if (update(object, checked, Optional.of(plan)) instanceof Reply.Rejected) {
             throw new IOException("copying " + object.key() + " took too long");
         }

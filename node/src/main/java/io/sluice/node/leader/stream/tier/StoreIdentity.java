@@ -44,6 +44,7 @@ public final class StoreIdentity {
     private final TierReport report;
     private final Supplier<Map<NodeId, TierStatus>> peers;
     private String knownLocation = "";
+    private boolean unrecordedUpload;
 
     /** This node, its configured store, and the file in which it remembers its marker. */
     public record Place(String clusterId, NodeId node, String location, Path file) {}
@@ -114,15 +115,25 @@ public final class StoreIdentity {
     }
 
     /** To be called between an upload and its commit, because the mount may have gone in between. */
-    public synchronized void recordUpload() throws IOException {
+    public synchronized void checkUpload() throws IOException {
         requireOwn();
         requireNotMoved();
-        mark();
+        unrecordedUpload = true;
+    }
+
+    /** Raises the marker's number if an object was uploaded since. No local copy may be deleted before that. */
+    public synchronized void recordUploads() throws IOException {
+        if (unrecordedUpload) {
+            requireOwn();
+            mark();
+            unrecordedUpload = false;
+        }
     }
 
     /** Returns once the other nodes have seen this node's last upload in their own store. */
     public void awaitConfirmation() throws IOException {
         requireShared();
+        recordUploads();
         long sequence = report.sequence.get();
         for (int poll = 0; ; poll++) {
             List<NodeId> behind = peers.get().entrySet().stream()
@@ -170,7 +181,13 @@ public final class StoreIdentity {
 
     /** A new node needs a sign of the cluster, unless that has no objects. A restored cluster has no markers yet. */
     private void requireTraces() throws IOException {
-        if (!store.list(TierLayout.markers(place.clusterId)).isEmpty() || !blocks.canList()) {
+        if (!store.list(TierLayout.markers(place.clusterId)).isEmpty()) {
+            return;
+        }
+        if (!blocks.canList()) {
+            if (blocks.anyExists()) {
+                throw new IOException(place.location + " has no marker of this cluster" + REMEDY);
+            }
             return;
         }
         List<StoredObject> samples =

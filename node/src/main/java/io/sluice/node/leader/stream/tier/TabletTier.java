@@ -20,7 +20,6 @@ import io.sluice.objects.TierLayout;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -84,7 +83,7 @@ public record TabletTier(Log log, Tier tier) {
         log.execute(new StreamCommand.PlanObject(shard.stream(), plan));
         LOG.debug("planned an object key={}", key);
         tier.store().put(key, object.takeContent());
-        tier.identity().recordUpload();
+        tier.identity().checkUpload();
         LOG.debug("uploaded an object key={}", key);
         // A key that is no longer active may be retired before this object is known to need it.
         if (!encryptor.equals(tier.encryptor().get())
@@ -94,6 +93,7 @@ public record TabletTier(Log log, Tier tier) {
             return false;
         }
         LOG.debug("committed an object key={}", key);
+        tier.identity().recordUploads();
         return full;
     }
 
@@ -131,26 +131,28 @@ public record TabletTier(Log log, Tier tier) {
 
     /**
      * Checks that the store has the objects of the records that have been local for long enough. Returns the step that
-     * removes those from the disks. The records of a missing object are uploaded again instead.
+     * removes those from the disks. The records of a bad object are uploaded again instead.
      */
     public Runnable prepareTrim(TierShard shard, long localMillis) throws IOException {
         long beforeMillis = log.millis() - localMillis;
         if (log.format() < Format.CHECKED_TIER) {
             return () -> trim(shard, localMillis, 0, beforeMillis);
         }
-        Map<String, TierBlock> lastBlocks = new LinkedHashMap<>();
-        ((StreamReply.Blocks) log.query(new StreamQuery.Blocks(shard.stream(), shard.shard(), 0, true)))
+        List<TierBlock> due = ((StreamReply.Blocks)
+                        log.query(new StreamQuery.Blocks(shard.stream(), shard.shard(), 0, true)))
                 .blocks().stream()
                         .map(LocatedBlock::block)
                         .takeWhile(block -> block.firstMillis() <= beforeMillis)
-                        .forEach(block -> lastBlocks.put(block.object(), block));
+                        .toList();
         Runnable step = () -> {};
         long checked = 0;
-        for (TierBlock block : lastBlocks.values()) {
-            if (!tier.store().has(block)) {
+        for (TierBlock block : due) {
+            // A block is read once, before its first record goes. Its last one may go an hour later.
+            boolean wasRead = block.firstMillis() < shard.trimmableMillis();
+            if (!(wasRead ? tier.store().has(block) : tier.store().isIntact(block))) {
                 tier.identity().requireOwn(); // otherwise the mount is missing, and not the object
                 LOG.error(
-                        "an object is missing in the tier; uploading what the disks have of it key={}", block.object());
+                        "an object is missing or damaged; uploading what the disks have of it key={}", block.object());
                 log.execute(new StreamCommand.UploadAgain(
                         shard.stream(), shard.shard(), checked, tier.policy().deleteDelayMillis()));
                 break;

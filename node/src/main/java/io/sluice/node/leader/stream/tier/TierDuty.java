@@ -16,6 +16,7 @@ import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.StreamSetting;
 import io.sluice.node.model.stream.TierShard;
 import io.sluice.node.raft.api.Tablets;
+import io.sluice.objects.ObjectStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -159,18 +160,28 @@ public final class TierDuty {
         shared.identity().requireShared();
         ToLongFunction<TierShard> localMillis = localRetentions();
         List<Runnable> steps = new ArrayList<>();
+        IOException failure = null;
         for (TabletTier tier : led()) {
             for (TierShard shard : tier.shards(true)
                     .filter(one -> tier.isTrimDue(one, localMillis.applyAsLong(one)))
                     .limit(Limits.SHARDS_KEPT_MAX)
                     .toList()) {
-                steps.add(tier.prepareTrim(shard, localMillis.applyAsLong(shard)));
+                try {
+                    steps.add(tier.prepareTrim(shard, localMillis.applyAsLong(shard)));
+                } catch (ObjectStore.Unavailable e) {
+                    throw e;
+                } catch (IOException ofThisShard) {
+                    failure = ofThisShard;
+                }
                 if (steps.size() == TRIMS_MAX) {
                     confirmAndRun(steps);
                 }
             }
         }
         confirmAndRun(steps);
+        if (failure != null) {
+            throw failure;
+        }
     }
 
     private void confirmAndRun(List<Runnable> trims) throws IOException {
