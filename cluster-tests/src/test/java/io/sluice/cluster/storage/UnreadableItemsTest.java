@@ -3,6 +3,7 @@ package io.sluice.cluster.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.client.ConsumerGroupClient;
 import io.sluice.client.OutgoingMessage;
 import io.sluice.client.OutgoingRecord;
@@ -73,6 +74,7 @@ final class UnreadableItemsTest {
         onlyItsMessageGroupStops();
         onlyTheReplayFails(archived);
         aPipeStopsAndSaysWhy();
+        aBackupIsNotWhole();
 
         Files.writeString(KEYS, line + Files.readString(KEYS));
         List<String> piped = new ArrayList<>();
@@ -94,7 +96,8 @@ final class UnreadableItemsTest {
                         "VisibilityTimeout",
                         "3",
                         "RedrivePolicy",
-                        "{\"deadLetterTargetArn\": \"arn:aws:sqs:us-east-1:000000000000:dead\", \"maxReceiveCount\": 2}"));
+                        "{\"deadLetterTargetArn\": \"arn:aws:sqs:us-east-1:000000000000:dead\","
+                                + " \"maxReceiveCount\": 2}"));
         cluster.createQueue("ordered.fifo", Map.of("FifoQueue", "true", "ContentBasedDeduplication", "true"));
         api.call(
                 "Topic/CreateTopic",
@@ -128,6 +131,8 @@ final class UnreadableItemsTest {
         sendToGroup("a", "behind");
         sendToGroup("b", "beside");
 
+        JsonNode first = api.call("Queue/ReceiveMessage", "{queueUrl: 'ordered.fifo', maxNumberOfMessages: 10}");
+        assertThat(first.toString()).contains(lostKey).doesNotContain("behind");
         assertThat(bodies("ordered.fifo")).containsExactly("beside");
         assertThat(api.call("Queue/ListMessageGroups", "{queueUrl: 'ordered.fifo'}")
                         .toString())
@@ -160,6 +165,15 @@ final class UnreadableItemsTest {
                 assertThat(operator.run("stream group describe ledger pipe:p")).contains(lostKey));
         eventually(() ->
                 assertThat(operator.run("msg peek piped")).contains("plain").doesNotContain("sound"));
+    }
+
+    private void aBackupIsNotWhole() {
+        Path backups = cluster.directory().resolve("backups");
+        operator.run("backup create " + backups);
+
+        assertThat(operator.attempt("backup verify " + backups + " --key-file " + KEYS)
+                        .output())
+                .contains("lacks the encryption keys [" + lostKey);
     }
 
     private void sendToGroup(String group, String body) throws Exception {

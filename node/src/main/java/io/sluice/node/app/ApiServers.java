@@ -400,7 +400,7 @@ final class ApiServers {
                 .addAllKeyIds(running.memberAdministration()
                         .describe(deadlineNanos)
                         .encryptionKeys()
-                        .ids())
+                        .needed())
                 .setTierLocation(tier.description().getLocation())
                 .setTierListed(tier.objects().tier().blocks().canList())
                 .setSealingFile(access.seal().sealing() != AccessKey.Sealing.CLEAR)

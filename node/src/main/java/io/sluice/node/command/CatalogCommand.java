@@ -272,7 +272,7 @@ public sealed interface CatalogCommand extends Command {
     record SetEncryptionKeys(EncryptionKeys keys) implements CatalogCommand {
         @Override
         public int formatMin() {
-            return Format.EIGHTH;
+            return keys.retiredByForce().isEmpty() ? Format.EIGHTH : Format.KEY_USAGE;
         }
 
         @Override

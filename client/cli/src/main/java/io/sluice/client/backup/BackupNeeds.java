@@ -96,7 +96,7 @@ public final class BackupNeeds {
         if (!location.isEmpty() && !point.getNeeds().getTierListed()) {
             unchecked.add("the tier " + location);
         } else if (!location.isEmpty() && !Repository.idOf(point).equals(id)) {
-            unchecked.add("for times after its snapshot, later objects in the tier " + location);
+            unchecked.add("any objects that were uploaded after its snapshot to the tier " + location);
         }
     }
 

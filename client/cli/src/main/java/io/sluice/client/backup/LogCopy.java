@@ -10,6 +10,7 @@ import io.sluice.client.SluiceException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,9 @@ final class LogCopy {
     /** By tablet, the first entry that is not stored yet. A new tablet begins at 0. */
     private final Map<Integer, Long> next = new HashMap<>();
 
+    /** A point names the keys of all earlier ones too, so the last tells what the whole backup needs. */
+    private final Set<String> keys = new LinkedHashSet<>();
+
     private long millis;
 
     LogCopy(Repository repository, Sources source, ByteProgress progress) {
@@ -41,12 +45,14 @@ final class LogCopy {
     }
 
     LogCopy after(List<TabletSnapshot> snapshot) {
+        keys.clear();
         snapshot.forEach(tablet -> next.put(tablet.getTabletId(), tablet.getIndex() + 1));
         return this;
     }
 
     LogCopy after(RestorePoint point) {
         millis = point.getMillis();
+        keys.addAll(point.getNeeds().getKeyIdsList());
         for (int tablet = 0; tablet < point.getLogsCount(); tablet++) {
             next.put(tablet, point.getLogs(tablet).getNextIndex());
         }
@@ -68,7 +74,9 @@ final class LogCopy {
                 .setMillis(Math.max(millis + 1, cut.getMillis()))
                 .addAllIncompleteTabletIds(unavailable);
         if (later.hasNeeds()) {
-            point.setNeeds(later.getNeeds());
+            keys.addAll(cut.getNeeds().getKeyIdsList());
+            keys.addAll(later.getNeeds().getKeyIdsList());
+            point.setNeeds(later.getNeeds().toBuilder().clearKeyIds().addAllKeyIds(keys));
         }
         for (int tablet = 0; tablet < ends.size(); tablet++) {
             long first = next.getOrDefault(tablet, 0L);

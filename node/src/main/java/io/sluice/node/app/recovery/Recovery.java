@@ -110,8 +110,7 @@ public record Recovery(Path dataDir, Members members, StoreConfig store, Restore
         });
         Set<String> used = restorers.union("keys", own);
         if (!used.contains(KeyUse.ANY)) {
-            catalog.apply(new CatalogCommand.SetEncryptionKeys(new EncryptionKeys(
-                    keys.epoch() + 1, keys.ids().stream().filter(used::contains).toList())));
+            catalog.apply(new CatalogCommand.SetEncryptionKeys(keys.keeping(used::contains)));
         }
     }
 

@@ -108,15 +108,19 @@ public record EncryptionEndpoint(
 
     private RetireEncryptionKeyResponse retire(ApiCall call, RetireEncryptionKeyRequest request) {
         List<String> held = own(statusOfAll()).getHeldKeysList();
+        List<String> needed =
+                catalog.describe(call.deadlineNanos()).encryptionKeys().needed();
+        require(
+                needed.contains(request.getKeyId()) || held.contains(request.getKeyId()),
+                "the cluster uses only the keys " + needed);
         change(call, keys -> {
-            require(
-                    keys.ids().contains(request.getKeyId()) || held.contains(request.getKeyId()),
-                    "the cluster uses only the keys " + keys.ids());
             require(!keys.active().equals(Optional.of(request.getKeyId())), "the active key cannot be retired");
-            if (keys.ids().contains(request.getKeyId()) && !request.getForce()) {
+            if (keys.needed().contains(request.getKeyId()) && !request.getForce()) {
                 requireUnused(call, keys, request.getKeyId());
             }
-            return keys.without(request.getKeyId());
+            return request.getForce() && surveys.canSearch()
+                    ? keys.retiringByForce(request.getKeyId())
+                    : keys.without(request.getKeyId());
         });
         return RetireEncryptionKeyResponse.getDefaultInstance();
     }
@@ -140,7 +144,7 @@ public record EncryptionEndpoint(
         while (true) {
             EncryptionKeys stored = catalog.describe(call.deadlineNanos()).encryptionKeys();
             EncryptionKeys next = decision.apply(stored);
-            if (!next.ids().equals(stored.ids())) {
+            if (!next.ids().equals(stored.ids()) || !next.needed().equals(stored.needed())) {
                 catalog.execute(TabletId.CATALOG, new CatalogCommand.SetEncryptionKeys(next), call.deadlineNanos());
             } else if (statusOfAll().values().stream()
                     .allMatch(status -> next.ids().equals(status.getUsedKeysList()))) {

@@ -27,7 +27,7 @@ public final class KeySurveys {
 
     /** Searches for a few seconds, and returns the survey if it has ended. Otherwise throws, with its progress. */
     public synchronized KeySurvey complete(CatalogReply.Cluster cluster) {
-        if (router.format(TabletId.CATALOG) < Format.KEY_USAGE) {
+        if (!canSearch()) {
             throw new ApiFailure(
                     ErrorShape.INVALID_STATE, "What needs a key is known only after 'sluice cluster finalize'.");
         }
@@ -48,5 +48,10 @@ public final class KeySurveys {
         }
         running = null;
         return survey;
+    }
+
+    /** False until an upgrade is finalized. */
+    public boolean canSearch() {
+        return router.format(TabletId.CATALOG) >= Format.KEY_USAGE;
     }
 }
