@@ -122,10 +122,14 @@ record Layout(Placement placement, List<NodeView> nodes) {
         if (count(node) + 1 >= node.replicasMax()) {
             return Optional.of(memoryLimit(node));
         }
-        long reserve = Math.min(RESERVE_BYTES_MAX, node.disk().bytes() / 10);
-        return node.disk().low() || freeBytes(node) < bytes(set) + reserve
+        return node.disk().low() || !hasRoom(node, bytes(set))
                 ? Optional.of("the disk of " + name + " has no room")
                 : Optional.empty();
+    }
+
+    boolean hasRoom(NodeView node, long bytes) {
+        return freeBytes(node)
+                >= bytes + Math.min(RESERVE_BYTES_MAX, node.disk().bytes() / 10);
     }
 
     static String memoryLimit(NodeView node) {

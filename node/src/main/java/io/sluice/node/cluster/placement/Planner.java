@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 
 /**
  * Chooses the next moves. Pure. Repairs and removals come first and run side by side, one copy to each node. Balancing
- * makes one move at a time in a healthy cluster. Each of its moves improves zones, disks or counts and worsens none
- * that comes earlier in this list, so it ends. Among such moves it takes the one that evens out stored and written
- * bytes most.
+ * makes one move at a time in a healthy cluster. Each of its moves allows a repair, or improves zones, disks or counts
+ * and worsens none that comes earlier in this list, so it ends. Among such moves it takes the one that evens out stored
+ * and written bytes most.
  */
 final class Planner {
     static final double DISK_HIGH = 0.8;
@@ -135,7 +135,8 @@ final class Planner {
                         .thenComparingDouble(swap -> -swap.shareGain)
                         .thenComparingLong(Swap::bytes))
                 .toList();
-        return Stream.<Predicate<Swap>>of(swap -> swap.zoneGain > 0, this::relievesDisk, this::evensCounts)
+        return Stream.<Predicate<Swap>>of(
+                        this::makesRoom, swap -> swap.zoneGain > 0, this::relievesDisk, this::evensCounts)
                 .flatMap(rule -> swaps.stream().filter(rule))
                 .findFirst()
                 .map(Swap::move);
@@ -166,6 +167,14 @@ final class Planner {
                 (AMOUNT_NEGLIGIBLE + layout.nodes().stream().mapToLong(sum).sum());
         long moved = amounts.apply(from).getOrDefault(set.tablet(), 0L);
         return moved / total * (sum.applyAsLong(from) - sum.applyAsLong(to) - moved) / total;
+    }
+
+    /** A tablet may lack a replica because the only nodes with room have one already. Its repair follows this move. */
+    private boolean makesRoom(Swap swap) {
+        return layout.placement().sets().stream()
+                .filter(set -> set.voters().size() < layout.wantedReplicas() && !set.includes(swap.from.peer()))
+                .anyMatch(set -> !layout.hasRoom(swap.from, layout.bytes(set))
+                        && layout.hasRoom(swap.from, layout.bytes(set) - swap.bytes));
     }
 
     private boolean relievesDisk(Swap swap) {

@@ -45,6 +45,17 @@ final class PlannerTest {
     }
 
     @Test
+    void anotherTabletMakesRoomForOneThatLacksAReplica() {
+        SimulatedNodes nodes = new SimulatedNodes(2, "", "", "", "", "");
+        List<PeerId> two = List.of(peer(4), peer(5));
+        nodes.placement = nodes.placement.with(new ReplicaSet(new TabletId(3), 0, two, two, two));
+        nodes.placement.sets().forEach(set -> nodes.sizes.put(set.tablet(), 390L));
+
+        assertThat(nodes.settle()).isEqualTo(2);
+        assertThat(nodes.placement.sets()).allMatch(set -> set.voters().size() == 3);
+    }
+
+    @Test
     void aRepairDoesNotWaitForTheMoveOfAHealthyTablet() {
         SimulatedNodes nodes = new SimulatedNodes(2, "", "", "", "", "");
         List<PeerId> exposed = List.of(peer(1), peer(2), peer(5));
