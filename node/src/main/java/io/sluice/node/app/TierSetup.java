@@ -56,6 +56,8 @@ record TierSetup(TierReader reader, ObjectOperations objects, DescribeTierRespon
                     scrubber.round();
                 }
             }));
+        } else {
+            running.tierReport().markStarted();
         }
         ExecutorService readers =
                 Executors.newFixedThreadPool(TierReader.THREADS, new DefaultThreadFactory("tier-reader", true));

@@ -205,6 +205,19 @@ final class TieringTest {
     }
 
     @Test
+    void aNodeThatIsStartingStopsNoUpload() throws IOException {
+        start("own", "n2", folder, new TierReport()).requireOwn();
+        StatusResponse.Builder status = StatusResponse.newBuilder();
+        new TierReport().addTo(status);
+        peers.put(new NodeId("n2"), status.getTier());
+        put(20);
+
+        tier("own");
+
+        assertThat(localRecords()).isZero();
+    }
+
+    @Test
     void aCopiedMarkerDoesNotShowThatAStoreIsShared() throws IOException {
         start("own", "n2", folder, new TierReport()).requireOwn();
         put(20);

@@ -82,6 +82,14 @@ public final class StoreIdentity {
 
     /** Throws unless this node's store is the cluster's. */
     public synchronized void requireOwn() throws IOException {
+        try {
+            checkAndClaim();
+        } finally {
+            report.markStarted();
+        }
+    }
+
+    private void checkAndClaim() throws IOException {
         String text = store.findText(key(place.node)).orElse("");
         Optional<Marker> marker = Marker.parse(text).filter(found -> found.sequence >= report.sequence.get());
         if (!text.equals(ACCEPTED + report.token)) {
@@ -235,7 +243,7 @@ public final class StoreIdentity {
     private boolean hasMarker(NodeId node, TierStatus status) throws IOException {
         Optional<String> text = store.findText(key(node));
         if (status.getToken().isEmpty()) {
-            return text.isPresent(); // it runs an earlier release
+            return text.isPresent(); // it is starting, or runs an earlier release
         }
         Optional<Marker> fresh = text.flatMap(Marker::parse)
                 .filter(marker -> marker.token.equals(status.getToken()) && marker.sequence >= status.getSequence());

@@ -22,7 +22,17 @@ public final class TierReport {
     private final Map<String, String> problemsByTask = new ConcurrentHashMap<>();
     private volatile List<String> notices = List.of();
 
+    private volatile boolean started;
+
+    /** Until then the node reports nothing, so that the others do not wait for its new marker while it starts. */
+    public void markStarted() {
+        started = true;
+    }
+
     public void addTo(StatusResponse.Builder status) {
+        if (!started) {
+            return;
+        }
         status.getTierBuilder()
                 .setToken(token)
                 .setSequence(sequence.get())
