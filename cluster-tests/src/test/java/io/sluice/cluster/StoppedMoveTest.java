@@ -66,8 +66,9 @@ final class StoppedMoveTest {
         long moved = cancel(handle);
         nodes.leadElsewhere(dead);
         assertThat(cancel(handle)).isEqualTo(moved).isPositive();
-        assertThat(nodes.refusal(queues -> queues.cancelMessageMoveTask(cancelling(handle, "cancel-again"))))
-                .isEqualTo("ResourceNotFoundException: Task does not exist.");
+        assertThat(nodes.ask(queues -> queues.cancelMessageMoveTask(cancelling(handle, "cancel-again")))
+                        .getApproximateNumberOfMessagesMoved())
+                .isEqualTo(moved);
         assertThat(nodes.refusal(queues -> queues.cancelMessageMoveTask(cancelling("none", "cancel-none"))))
                 .isEqualTo("InvalidParameterValue: Value for parameter TaskHandle is invalid.");
         assertStopped(dead, to, moved);

@@ -90,7 +90,7 @@ final class MessageErrors {
                         DELETE,
                         RECEIPT_HANDLE_IS_INVALID,
                         "{'QueueUrl':'refused-jobs','ReceiptHandle':'<foreign>'}",
-                        "The input receipt handle \"<foreign>\" is not a valid receipt handle."),
+                        "The receipt handle \"<foreign>\" is not valid for this queue."),
                 ErrorCase.of(DELETE, MISSING_PARAMETER, "{'QueueUrl':'refused-jobs','ReceiptHandle':''}"),
                 ErrorCase.of(
                         HIDE,
