@@ -25,7 +25,7 @@ final class FollowerAppender extends GrpcLogAppender {
     /** Ratis would ask a follower that fetches a snapshot again and again, without a pause. */
     private static final long SNAPSHOT_POLL_MILLIS = 100;
 
-    /** About five seconds. A read also fails while its file is being renamed or purged. */
+    /** About five seconds. A read also fails while its file is being purged. */
     private static final int FAILED_READS_MAX = 50;
 
     private final LeavingVoterLast order;

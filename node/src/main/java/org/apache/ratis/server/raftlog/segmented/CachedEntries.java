@@ -1,13 +1,29 @@
 package org.apache.ratis.server.raftlog.segmented;
 
+import java.io.File;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Iterator;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.util.AutoCloseableLock;
+import org.apache.ratis.util.SizeInBytes;
 
 /** The entries that a log keeps on the heap. Ratis lets only classes of this package evict single ones. */
 public final class CachedEntries {
+    private static final Field LOADER = field("cacheLoader");
+    private static final Field ENTRY_SIZE_MAX = field("maxOpSize");
+
     private CachedEntries() {}
 
     /**
-     * Evicts the entries up to an index. They must be on disk, where Ratis reads them if it needs them again. It then
+     * Evicts the entries up to an index. They must be on disk, where they are read if Ratis needs them again. That
      * caches their whole file, so the cached entries of a file are always its last ones.
      */
     public static void evictThrough(RaftLog raftLog, long last) {
@@ -15,6 +31,7 @@ public final class CachedEntries {
         for (LogSegment file = files.getSegment(last);
                 file != null;
                 file = files.getSegment(file.getStartIndex() - 1)) {
+            replaceLoader(raftLog, file);
             for (long index = Math.min(last, file.getEndIndex()); index >= file.getStartIndex(); index--) {
                 LogSegment.LogRecord record = file.getLogRecord(index);
                 if (record == null || file.getEntryFromCache(record.getTermIndex()) == null) {
@@ -33,13 +50,108 @@ public final class CachedEntries {
     }
 
     public static long bytes(RaftLog raftLog) {
-        SegmentedRaftLogCache files = ((SegmentedRaftLog) raftLog).getRaftLogCache();
-        long bytes = 0;
-        for (LogSegment file = files.getSegment(files.getEndIndex());
-                file != null;
-                file = files.getSegment(file.getStartIndex() - 1)) {
-            bytes += file.getTotalCacheSize();
+        SegmentedRaftLog log = (SegmentedRaftLog) raftLog;
+        SegmentedRaftLogCache files = log.getRaftLogCache();
+        // Without the lock, Ratis fails to name the last index while it closes the open file.
+        AutoCloseableLock lock = log.readLock();
+        try (lock) {
+            long bytes = 0;
+            for (LogSegment file = files.getSegment(files.getEndIndex());
+                    file != null;
+                    file = files.getSegment(file.getStartIndex() - 1)) {
+                bytes += file.getTotalCacheSize();
+            }
+            return bytes;
         }
-        return bytes;
+    }
+
+    private static void replaceLoader(RaftLog log, LogSegment file) {
+        try {
+            if (!(LOADER.get(file) instanceof Loader)) {
+                synchronized (file) { // Ratis loads under this lock
+                    LOADER.set(file, new Loader(log, file, (SizeInBytes) ENTRY_SIZE_MAX.get(file)));
+                }
+            }
+        } catch (IllegalAccessException e) {
+            throw new LinkageError("cannot replace " + LOADER, e);
+        }
+    }
+
+    private static Field field(String name) {
+        try {
+            Field field = LogSegment.class.getDeclaredField(name);
+            field.setAccessible(true);
+            return field;
+        } catch (NoSuchFieldException e) {
+            throw new LinkageError("this version of Ratis loads its log differently", e);
+        }
+    }
+
+    /**
+     * Loads a file that may still change. Ratis's own loader expects that the log's thread has finished with the file.
+     * So it looks for a closed or truncated file under a name that the file does not have yet, and fails at the
+     * half-written end of an open one. Either would close a replica that is replaying its log.
+     */
+    private static final class Loader extends LogSegment.LogEntryLoader {
+        /** A file can be renamed between the search and the read. */
+        private static final int ATTEMPTS = 3;
+
+        private final RaftLog log;
+        private final LogSegment file;
+        private final SizeInBytes entrySizeMax;
+
+        Loader(RaftLog log, LogSegment file, SizeInBytes entrySizeMax) {
+            file.super(null);
+            this.log = log;
+            this.file = file;
+            this.entrySizeMax = entrySizeMax;
+        }
+
+        @Override
+        public LogEntryProto load(LogSegment.LogRecord wanted) throws IOException {
+            for (int attempt = 1; ; attempt++) {
+                try {
+                    return read(find(), wanted.getTermIndex());
+                } catch (NoSuchFileException e) {
+                    if (attempt == ATTEMPTS) {
+                        throw e;
+                    }
+                }
+            }
+        }
+
+        /** Every name of the file has its first index. */
+        private File find() throws IOException {
+            Path expected = file.getFile().toPath();
+            String names = "log_{inprogress_" + file.getStartIndex() + "," + file.getStartIndex() + "-*}";
+            try (DirectoryStream<Path> found = Files.newDirectoryStream(expected.getParent(), names)) {
+                Iterator<Path> paths = found.iterator();
+                if (paths.hasNext()) {
+                    return paths.next().toFile();
+                }
+            }
+            throw new NoSuchFileException(expected.toString());
+        }
+
+        /** Reads only what is fsynced and not truncated. Entries that are not fsynced have never been evicted. */
+        private LogEntryProto read(File from, TermIndex wanted) throws IOException {
+            long last = Math.max(wanted.getIndex(), Math.min(file.getEndIndex(), log.getFlushIndex()));
+            LogEntryProto found = null;
+            try (SegmentedRaftLogInputStream in = new SegmentedRaftLogInputStream(
+                    from, LogSegmentStartEnd.valueOf(file.getStartIndex()), entrySizeMax, null)) {
+                for (long index = file.getStartIndex(); index <= last; index++) {
+                    LogEntryProto entry = in.nextEntry();
+                    if (entry == null || entry.getIndex() != index) {
+                        throw new RaftLogIOException(from + " lacks entry " + index);
+                    }
+                    file.putEntryCache(TermIndex.valueOf(entry), entry, LogSegment.Op.LOAD_SEGMENT_FILE);
+                    found = wanted.equals(TermIndex.valueOf(entry)) ? entry : found;
+                }
+            }
+            if (found == null) {
+                throw new RaftLogIOException(from + " lacks entry " + wanted);
+            }
+            return found;
+        }
     }
 }
