@@ -89,7 +89,7 @@ final class MachineChaosTest {
 
     @Test
     void fault01Kills() throws Exception {
-        run("kills", load -> {
+        runCrashes("kills", load -> {
             for (int count = 1; count <= 3; count++) {
                 leaderFirst(load, count).forEach(NodeProcess::kill);
                 recover(load);
@@ -102,7 +102,7 @@ final class MachineChaosTest {
     @Test
     @Tag("ci")
     void fault02PowerLoss() throws Exception {
-        run("power", load -> {
+        runCrashes("power", load -> {
             for (int count = 1; count <= 3; count++) {
                 cutPower(leaderFirst(load, count));
                 recover(load);
@@ -276,6 +276,18 @@ final class MachineChaosTest {
             faults.make(load);
             writes.setPaused(true);
         });
+    }
+
+    /** A node that ends by itself after its restart would go unnoticed otherwise, because it is started again. */
+    private void runCrashes(String name, FaultRun.Faults faults) throws Exception {
+        List<String> before = cluster.reasonsForEnding();
+        try {
+            run(name, faults);
+        } finally {
+            assertThat(cluster.reasonsForEnding())
+                    .as("nodes that ended by themselves")
+                    .isEqualTo(before);
+        }
     }
 
     private void cutPower(List<NodeProcess> nodes) {

@@ -196,6 +196,15 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
+    /** The lines in which the nodes said why they ended by themselves, over all their starts. */
+    public List<String> reasonsForEnding() throws IOException {
+        List<String> reasons = new ArrayList<>();
+        for (NodeProcess node : nodes) {
+            node.reasonsForEnding().forEach(reason -> reasons.add(node + " " + reason));
+        }
+        return reasons;
+    }
+
     /** Where configuration, logs and data are. */
     public Path directory() {
         return directory;

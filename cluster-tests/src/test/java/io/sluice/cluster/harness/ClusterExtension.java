@@ -1,7 +1,6 @@
 package io.sluice.cluster.harness;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -130,10 +129,7 @@ public final class ClusterExtension
         current().markDamaged();
         System.out.println(context.getDisplayName() + " failed; configuration, logs and data of the nodes are in "
                 + get().directory());
-        List<String> ends = new ArrayList<>();
-        for (NodeProcess node : get().nodes()) {
-            node.reasonsForEnding().forEach(reason -> ends.add(node + " " + reason));
-        }
+        List<String> ends = get().reasonsForEnding();
         throw ends.isEmpty()
                 ? thrown
                 : new AssertionError(thrown.getMessage() + "\nNodes that ended by themselves: " + ends, thrown);
