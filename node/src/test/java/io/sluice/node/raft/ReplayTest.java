@@ -9,7 +9,6 @@ import io.sluice.node.model.NodeId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Objects;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,11 +37,11 @@ final class ReplayTest {
 
             cluster.applying.holdUp(restarted);
             cluster.start(restarted, LIMITS);
-            RaftLog log = log(cluster, restarted);
+            RaftLog log = cluster.log(restarted);
             await().atMost(WITHIN).until(() -> log.getLastCommittedIndex() >= replayed);
-            appendUpTo(cluster, log);
+            appendTo(cluster, log);
             changeLeader(cluster, restarted);
-            long last = appendUpTo(cluster, log);
+            long last = appendTo(cluster, log);
             cluster.applying.goOn();
 
             await().atMost(WITHIN).until(() -> cluster.appliedIndex(restarted) >= last || !cluster.fatal.isEmpty());
@@ -51,7 +50,7 @@ final class ReplayTest {
     }
 
     /** Returns the index of a new entry, once a follower's log has taken it. */
-    private static long appendUpTo(TestCluster cluster, RaftLog log) {
+    private static long appendTo(TestCluster cluster, RaftLog log) {
         cluster.proposeAnywhere();
         long index = cluster.appliedIndex(cluster.leader());
         await().atMost(WITHIN).until(() -> log.getNextIndex() > index);
@@ -67,11 +66,5 @@ final class ReplayTest {
             cluster.host(cluster.leader()).transfer(TABLET, next).join();
             return cluster.leader().equals(next);
         });
-    }
-
-    private static RaftLog log(TestCluster cluster, NodeId node) {
-        TabletStateMachine machine =
-                cluster.host(node).hosted(TABLET).orElseThrow().stateMachine();
-        return Objects.requireNonNull(machine.division()).getRaftLog();
     }
 }

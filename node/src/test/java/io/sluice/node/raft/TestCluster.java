@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -42,6 +43,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.ExitUtils;
 
 /** Three nodes on loopback in one JVM. */
@@ -211,6 +213,11 @@ public final class TestCluster implements AutoCloseable {
 
     public long appliedIndex(NodeId node) {
         return host(node).replica(TABLET).orElseThrow().appliedIndex();
+    }
+
+    public RaftLog log(NodeId node) {
+        TabletStateMachine machine = host(node).hosted(TABLET).orElseThrow().stateMachine();
+        return Objects.requireNonNull(machine.division()).getRaftLog();
     }
 
     /** How far the log of a node is durable. */

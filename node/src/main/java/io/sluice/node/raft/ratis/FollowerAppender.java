@@ -1,6 +1,7 @@
 package io.sluice.node.raft.ratis;
 
 import io.sluice.node.storage.file.StoreFailure;
+import java.lang.reflect.Field;
 import java.util.function.ToLongFunction;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -9,8 +10,10 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppenderBase;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.server.raftlog.segmented.CachedEntries;
+import org.apache.ratis.util.DataQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +31,7 @@ final class FollowerAppender extends GrpcLogAppender {
     /** About five seconds. A read also fails while its file is being purged. */
     private static final int FAILED_READS_MAX = 50;
 
+    private final DataQueue<?> buffer = bufferOf(this);
     private final LeavingVoterLast order;
     private final LogLoads loads;
     private final LostAcknowledgement acknowledgement;
@@ -120,6 +124,9 @@ final class FollowerAppender extends GrpcLogAppender {
             }
             return request;
         } catch (RaftLogIOException e) {
+            // Ratis keeps the entries that it has read so far. It would fail on them next time, and start an appender
+            // that counts the failures anew and whose follower no longer counts for commits.
+            buffer.clear();
             int failures = failedReads + 1;
             failedReads = failures;
             if (failures == FAILED_READS_MAX) {
@@ -147,6 +154,16 @@ final class FollowerAppender extends GrpcLogAppender {
     private boolean isSilent() {
         return getFollower().getLastRpcResponseTime().elapsedTimeMs()
                 > getServer().properties().maxRpcTimeoutMs() + AppendBackoff.OUTAGE_MILLIS;
+    }
+
+    private static DataQueue<?> bufferOf(LogAppenderBase appender) {
+        try {
+            Field field = LogAppenderBase.class.getDeclaredField("buffer");
+            field.setAccessible(true);
+            return (DataQueue<?>) field.get(appender);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("this version of Ratis collects its appends differently", e);
+        }
     }
 
     private boolean continuesSnapshot(FollowerInfo follower) {

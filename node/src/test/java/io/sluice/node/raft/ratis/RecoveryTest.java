@@ -27,6 +27,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.ratis.server.raftlog.segmented.CachedEntries;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -134,6 +135,33 @@ public class RecoveryTest {
             cluster.start(follower, LIMITS);
 
             assertThat(cluster.host(follower).lifecycle().damaged()).containsExactly(TABLET);
+        }
+    }
+
+    @Test
+    void aLeaderGivesUpItsLogIfAnEntryInTheMiddleOfAnAppendIsDamaged() throws Exception {
+        try (TestCluster cluster = new TestCluster(folder).startAll(LIMITS)) {
+            NodeId away = cluster.followers().get(0);
+            awaitCount(cluster, away, cluster.proposeAnywhere());
+            cluster.stop(away);
+            for (int i = 0; i < 10; i++) {
+                cluster.proposeAnywhere(1, 1_000);
+            }
+            NodeId leader = cluster.leader();
+            long last = cluster.appliedIndex(leader);
+            await().atMost(30, TimeUnit.SECONDS).until(() -> CachedEntries.isOnlyOnDisk(cluster.log(leader), last));
+            try (RandomAccessFile file =
+                    new RandomAccessFile(lastSegment(cluster.directory(leader)).toFile(), "rw")) {
+                file.seek(5_000);
+                file.write(0x55);
+            }
+
+            cluster.start(away, LIMITS);
+
+            await().atMost(30, TimeUnit.SECONDS).until(() -> cluster.appliedIndex(away) >= last);
+            await().atMost(30, TimeUnit.SECONDS)
+                    .until(() -> cluster.host(leader).lifecycle().damaged().contains(TABLET));
+            assertThat(cluster.fatal).isEmpty();
         }
     }
 
