@@ -33,6 +33,11 @@ final class PeriodicTasks implements AutoCloseable {
         hurry(HURRIED_RUNS_MAX, () -> run(name, round), awaited, () -> every(millis, name, round));
     }
 
+    /** Runs a round now, beside the periodic ones. */
+    void once(String name, Runnable round) {
+        executor.execute(() -> run(name, round));
+    }
+
     private void hurry(int runsLeft, Runnable round, BooleanSupplier awaited, Runnable afterwards) {
         if (runsLeft == 0 || !awaited.getAsBoolean()) {
             afterwards.run();

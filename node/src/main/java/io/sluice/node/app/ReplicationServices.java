@@ -384,7 +384,7 @@ final class ReplicationServices {
         NodeSurvey survey = new NodeSurvey(members, config.cluster().repairAfter(), System::nanoTime);
         var placement = new PlacementAdministration(new PlacementCatalog(on.router), status, survey);
         new PlacementTasks(members, on.host, on.catalog, placement)
-                .start(on.tasks::every, on.spares, disk, on.formation.foundingFormat(), meters);
+                .start(on.tasks::every, on.tasks::once, on.spares, disk, on.formation.foundingFormat(), meters);
         Supplier<List<PeerId>> deadWithoutReplicas =
                 () -> on.catalog.cluster().map(placement::deadWithoutReplicas).orElse(List.of());
         on.tasks.every(

@@ -6,6 +6,7 @@ import io.sluice.node.cluster.StatusPoll;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.routing.CatalogCache;
 import io.sluice.node.raft.RaftHost;
+import java.util.function.BiConsumer;
 
 /** Starts the periodic work of planning and moving on one node. */
 public record PlacementTasks(
@@ -20,7 +21,14 @@ public record PlacementTasks(
         void every(long millis, String name, Runnable round);
     }
 
-    public void start(Scheduler tasks, SpareTablets spares, DiskStatus disk, int foundingFormat, MeterRegistry meters) {
+    /** @param once runs a task that may block */
+    public void start(
+            Scheduler tasks,
+            BiConsumer<String, Runnable> once,
+            SpareTablets spares,
+            DiskStatus disk,
+            int foundingFormat,
+            MeterRegistry meters) {
         PlacementCatalog catalog = administration.catalog();
         StatusPoll statuses = administration.statusPoll();
         PlacementDuty duty = new PlacementDuty(host, local, catalog, administration.survey(), statuses, foundingFormat);
@@ -29,7 +37,9 @@ public record PlacementTasks(
             spares.round(administration);
             duty.round();
         });
-        tasks.every(STEP_MILLIS, "replica-mover", new ReplicaMover(members, host, local, catalog, statuses)::round);
+        ReplicaMover mover =
+                new ReplicaMover(members, host, local, catalog, statuses, round -> once.accept("replica-mover", round));
+        tasks.every(STEP_MILLIS, "replica-mover", mover::round);
         tasks.every(SIZES_MILLIS, "replica-sizes", () -> {
             if (local.placement().hasSets()) {
                 disk.measureReplicas(host);

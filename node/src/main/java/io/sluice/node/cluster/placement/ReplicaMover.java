@@ -20,16 +20,27 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries out the moves of the tablets that this node leads. The catalog has the whole plan, so any leader goes on. */
+/**
+ * Carries out the moves of the tablets that this node leads. The catalog has the whole plan, so any leader goes on.
+ *
+ * @param extraRounds runs a round as soon as a step has ended
+ */
 public record ReplicaMover(
-        Members members, RaftHost host, CatalogCache local, PlacementCatalog catalog, StatusPoll statusPoll) {
+        Members members,
+        RaftHost host,
+        CatalogCache local,
+        PlacementCatalog catalog,
+        StatusPoll statusPoll,
+        Executor extraRounds) {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaMover.class);
 
-    /** Runs one round; blocks. For one thread only, so that no move ends while a change of voters begins. */
-    public void round() {
+    /** Runs one round; blocks. One at a time, so that no move ends while a change of voters begins. */
+    public synchronized void round() {
         List<Tablets.Replica> led = local.placement().moves().stream()
                 .flatMap(set -> host.replica(set.tablet()).stream())
                 .filter(Tablets.Replica::ready)
@@ -70,11 +81,16 @@ public record ReplicaMover(
         } else if (Statuses.hasMajority(set.target(), statuses)
                 && set.incoming().stream()
                         .allMatch(peer -> set.created().contains(peer) && Statuses.isRunning(peer, statuses))) {
-            var unused = begin(set, replica, statuses).whenComplete((done, thrown) -> {
-                if (thrown != null) {
-                    LOG.info("cannot move a replica yet, will retry tablet={}: {}", set.tablet(), thrown.toString());
-                }
-            });
+            var unused = begin(set, replica, statuses).whenComplete((done, thrown) -> stepEnded(set, thrown));
+        }
+    }
+
+    /** A tablet needs three of its four voters until the giver is removed, so that does not wait for the next round. */
+    private void stepEnded(ReplicaSet set, @Nullable Throwable thrown) {
+        if (thrown == null) {
+            extraRounds.execute(this::round);
+        } else {
+            LOG.info("cannot move a replica yet, will retry tablet={}: {}", set.tablet(), thrown.toString());
         }
     }
 
