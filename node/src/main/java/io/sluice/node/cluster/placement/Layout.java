@@ -19,6 +19,15 @@ record Layout(Placement placement, List<NodeView> nodes) {
         return new Layout(placement.with(set), nodes);
     }
 
+    /** As it will be when a move has ended, and the giver has deleted its replica. */
+    Layout after(ReplicaSet move) {
+        return new Layout(
+                placement.with(move.completed(move.planned())),
+                nodes.stream()
+                        .map(node -> node.isRunning() ? node.after(move, bytes(move)) : node)
+                        .toList());
+    }
+
     NodeView node(PeerId peer) {
         return nodes.stream()
                 .filter(node -> node.peer().equals(peer))
@@ -42,6 +51,11 @@ record Layout(Placement placement, List<NodeView> nodes) {
 
     boolean hasMajority(List<PeerId> voters) {
         return 2 * runningAmong(voters) > voters.size();
+    }
+
+    /** Voters on dead or leaving nodes do not count. */
+    boolean lacksReplica(ReplicaSet set) {
+        return set.voters().stream().filter(peer -> !node(peer).mustBeEmptied()).count() < wantedReplicas();
     }
 
     long bytes(ReplicaSet set) {

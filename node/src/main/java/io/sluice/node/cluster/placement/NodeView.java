@@ -3,8 +3,10 @@ package io.sluice.node.cluster.placement;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.ReplicaSet;
 import io.sluice.peer.v1.ReplicaReport;
 import io.sluice.peer.v1.StatusResponse;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -66,6 +68,20 @@ record NodeView(
     /** A node without a zone fails alone. */
     String failureDomain() {
         return zone.isEmpty() ? "node " + peer : zone;
+    }
+
+    /** This node after the move of a tablet of so many bytes. */
+    NodeView after(ReplicaSet move, long bytes) {
+        Map<TabletId, Long> next = new HashMap<>(held);
+        long freeBytes = disk.freeBytes + held.getOrDefault(move.tablet(), 0L);
+        if (move.planned().contains(peer)) {
+            next.put(move.tablet(), bytes);
+            freeBytes -= bytes;
+        } else {
+            next.remove(move.tablet());
+        }
+        Disk left = new Disk(disk.bytes, freeBytes, disk.low);
+        return new NodeView(peer, health, leaving, zone, replicasMax, left, next, writeRates);
     }
 
     NodeView asLeaving() {

@@ -155,7 +155,7 @@ record PlacementChanges(Layout layout) {
         do {
             moves = Planner.plan(end).moves();
             for (ReplicaSet move : moves) {
-                end = end.with(move.completed(move.planned()));
+                end = end.after(move);
             }
         } while (!moves.isEmpty());
         for (ReplicaSet set : end.placement().sets()) {

@@ -73,7 +73,7 @@ public record PlacementReport(
             return Optional.of(PlacementChanges.noMajority(set));
         }
         List<NodeView> nodes = set.voters().stream().map(layout::node).toList();
-        if (nodes.stream().filter(node -> !node.mustBeEmptied()).count() < layout.wantedReplicas()) {
+        if (layout.lacksReplica(set)) {
             return Optional.of(set.tablet() + " needs another replica: "
                     + (layout.receivers(set).findAny().isPresent() ? "it waits for its turn" : layout.obstacles(set)));
         }

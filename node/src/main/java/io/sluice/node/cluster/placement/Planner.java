@@ -14,10 +14,10 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * Chooses the next moves. Pure. Repairs and removals come first and run side by side, one copy to each node. Balancing
- * makes one move at a time in a healthy cluster. Each of its moves allows a repair, or improves zones, disks or counts
- * and worsens none that comes earlier in this list, so it ends. Among such moves it takes the one that evens out stored
- * and written bytes most.
+ * Chooses the next moves. Pure. Repairs and removals come first and run side by side, one copy to each node. If a
+ * repair finds no room, another tablet makes it. Balancing makes one move at a time in a healthy cluster. Each of its
+ * moves improves zones, disks or counts and worsens none that comes earlier in this list, so it ends. Among such moves
+ * it takes the one that evens out stored and written bytes most.
  */
 final class Planner {
     static final double DISK_HIGH = 0.8;
@@ -49,7 +49,12 @@ final class Planner {
             layout = layout.with(
                     now.isMoving() ? planner.review(now) : planner.repair(now).orElse(now));
         }
-        return new Planner(layout).balance().map(layout::with).orElse(layout).placement();
+        Planner planner = new Planner(layout);
+        return planner.makeRoom()
+                .or(planner::balance)
+                .map(layout::with)
+                .orElse(layout)
+                .placement();
     }
 
     private ReplicaSet review(ReplicaSet move) {
@@ -120,14 +125,46 @@ final class Planner {
     private record Swap(
             ReplicaSet move, NodeView from, NodeView to, long bytes, int zoneGain, int countGap, double shareGain) {}
 
+    /** A tablet may lack a replica because the only nodes with room have one already. Its repair follows this move. */
+    private Optional<ReplicaSet> makeRoom() {
+        List<ReplicaSet> lacking = layout.placement().sets().stream()
+                .filter(set -> layout.lacksReplica(set) && layout.hasMajority(set.voters()))
+                .toList();
+        if (lacking.isEmpty()
+                || !layout.placement().moves().isEmpty()
+                || !layout.nodes().stream().allMatch(node -> node.mustBeEmptied() || isAtRest(node))) {
+            return Optional.empty();
+        }
+        return swaps().stream()
+                .filter(swap -> lacking.stream().anyMatch(set -> makesRoom(swap, set)))
+                .findFirst()
+                .map(Swap::move);
+    }
+
+    private boolean makesRoom(Swap swap, ReplicaSet lacking) {
+        return !lacking.includes(swap.from.peer())
+                && !layout.hasRoom(swap.from, layout.bytes(lacking))
+                && layout.hasRoom(swap.from, layout.bytes(lacking) - swap.bytes);
+    }
+
     private Optional<ReplicaSet> balance() {
         if (layout.placement().balancingPaused()
                 || !layout.placement().moves().isEmpty()
                 || !layout.nodes().stream().allMatch(this::isAtRest)) {
             return Optional.empty();
         }
-        List<Swap> swaps = layout.placement().sets().stream()
+        List<Swap> swaps = swaps();
+        return Stream.<Predicate<Swap>>of(swap -> swap.zoneGain > 0, this::relievesDisk, this::evensCounts)
+                .flatMap(rule -> swaps.stream().filter(rule))
+                .findFirst()
+                .map(Swap::move);
+    }
+
+    /** The moves of fully running tablets that worsen no zones, the best for the balance first. */
+    private List<Swap> swaps() {
+        return layout.placement().sets().stream()
                 .filter(set -> set.voters().size() >= SWAP_VOTERS_MIN)
+                .filter(set -> set.voters().stream().map(layout::node).allMatch(this::isAtRest))
                 .flatMap(set -> layout.receivers(set)
                         .flatMap(to -> set.voters().stream().map(from -> swap(set, layout.node(from), to))))
                 .filter(swap -> swap.zoneGain >= 0)
@@ -135,11 +172,6 @@ final class Planner {
                         .thenComparingDouble(swap -> -swap.shareGain)
                         .thenComparingLong(Swap::bytes))
                 .toList();
-        return Stream.<Predicate<Swap>>of(
-                        this::makesRoom, swap -> swap.zoneGain > 0, this::relievesDisk, this::evensCounts)
-                .flatMap(rule -> swaps.stream().filter(rule))
-                .findFirst()
-                .map(Swap::move);
     }
 
     private boolean isAtRest(NodeView node) {
@@ -167,14 +199,6 @@ final class Planner {
                 (AMOUNT_NEGLIGIBLE + layout.nodes().stream().mapToLong(sum).sum());
         long moved = amounts.apply(from).getOrDefault(set.tablet(), 0L);
         return moved / total * (sum.applyAsLong(from) - sum.applyAsLong(to) - moved) / total;
-    }
-
-    /** A tablet may lack a replica because the only nodes with room have one already. Its repair follows this move. */
-    private boolean makesRoom(Swap swap) {
-        return layout.placement().sets().stream()
-                .filter(set -> set.voters().size() < layout.wantedReplicas() && !set.includes(swap.from.peer()))
-                .anyMatch(set -> !layout.hasRoom(swap.from, layout.bytes(set))
-                        && layout.hasRoom(swap.from, layout.bytes(set) - swap.bytes));
     }
 
     private boolean relievesDisk(Swap swap) {

@@ -56,6 +56,21 @@ final class PlannerTest {
     }
 
     @Test
+    void anotherTabletMakesRoomForTheReplicaOfADeadNodeAlsoWithoutBalancing() {
+        SimulatedNodes nodes = new SimulatedNodes(2, "", "", "", "", "", "");
+        List<PeerId> exposed = List.of(peer(4), peer(5), peer(6));
+        nodes.placement = nodes.placement
+                .withSettings(3, true)
+                .with(new ReplicaSet(new TabletId(3), 0, exposed, exposed, exposed));
+        nodes.placement.sets().forEach(set -> nodes.sizes.put(set.tablet(), 390L));
+        nodes.health.put(peer(6), NodeView.Health.DEAD);
+
+        changes(nodes).checkRemoval(peer(6));
+        assertThat(nodes.settle()).isEqualTo(2);
+        assertThat(nodes.placement.sets()).allMatch(set -> nodes.layout().runningAmong(set.voters()) == 3);
+    }
+
+    @Test
     void aRepairDoesNotWaitForTheMoveOfAHealthyTablet() {
         SimulatedNodes nodes = new SimulatedNodes(2, "", "", "", "", "");
         List<PeerId> exposed = List.of(peer(1), peer(2), peer(5));
