@@ -33,4 +33,9 @@ public final class TierLayout {
     public static String leases(String cluster) {
         return markers(cluster) + "/.leases";
     }
+
+    /** When a lease ends, in epoch milliseconds. One that cannot be read never does. */
+    public static long leaseEndMillis(String lease) {
+        return lease.matches("\\d{1,18}") ? Long.parseLong(lease) : Long.MAX_VALUE;
+    }
 }

@@ -66,6 +66,7 @@ public final class TierMove {
         folders.add(cluster);
         for (String folder : folders) {
             copyIfPresent(TierLayout.owner(folder));
+            TierObjects.copyLeases(from, to, folder);
         }
         // For a store that will be mounted at the old path.
         copyIfPresent(TierLayout.identity(cluster));
@@ -110,7 +111,7 @@ public final class TierMove {
                 out.accept(object.getKey() + " is missing or damaged");
                 return;
             }
-            to.put(object.getKey(), content.get());
+            TierObjects.write(to, object, content.get());
         }
         folders.add(TierLayout.folderOf(object.getKey()));
         progress.add(content.get().length);

@@ -68,6 +68,9 @@ public record ObjectOperations(Tier tier, LongSupplier clockMillis) {
                         checked.get(0).first()));
         tier.blocks().execute(object.tablet(), new StreamCommand.PlanObject(object.stream(), plan));
         tier.store().put(plan.object(), content);
+        if (!Arrays.equals(tier.store().get(plan.object()), content)) {
+            throw new IOException("the store has damaged the copy of " + object.key());
+        }
         tier.identity().checkUpload();
         tier.identity().recordUploads();
         if (update(object, checked, Optional.of(plan)) instanceof Reply.Rejected) {

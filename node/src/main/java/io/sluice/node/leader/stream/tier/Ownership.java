@@ -120,7 +120,7 @@ public final class Ownership {
         for (String cluster : store.list(TierLayout.leases(folder))) {
             if (!cluster.equals(policy.clusterId())
                     && store.findText(TierLayout.leases(folder) + "/" + cluster)
-                            .filter(end -> !end.matches("\\d{1,18}") || Long.parseLong(end) > clockMillis.getAsLong())
+                            .filter(lease -> TierLayout.leaseEndMillis(lease) > clockMillis.getAsLong())
                             .isPresent()) {
                 readers.add(cluster);
             }
