@@ -331,7 +331,7 @@ final class TieringTest {
     private static void trim(TabletTier tier) throws IOException {
         for (TierShard shard : tier.shards(true).toList()) {
             tier.expire(shard);
-            tier.prepareTrim(shard, 0).run();
+            tier.prepareTrim(shard, 0).step().run();
         }
     }
 

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -130,13 +131,21 @@ public record TabletTier(Log log, Tier tier) {
     }
 
     /**
-     * Checks that the store has the objects of the records that have been local for long enough. Returns the step that
-     * removes those from the disks. The records of a bad object are uploaded again instead.
+     * What the check of a shard's objects allows.
+     *
+     * @param step removes the records of the sound objects from the disks
+     * @param badObject the first that is missing or damaged
      */
-    public Runnable prepareTrim(TierShard shard, long localMillis) throws IOException {
+    public record Trim(Runnable step, Optional<String> badObject) {}
+
+    /**
+     * Checks that the store has the objects of the records that have been local for long enough. The records of a bad
+     * object are uploaded again.
+     */
+    public Trim prepareTrim(TierShard shard, long localMillis) throws IOException {
         long beforeMillis = log.millis() - localMillis;
         if (log.format() < Format.CHECKED_TIER) {
-            return () -> trim(shard, localMillis, 0, beforeMillis);
+            return new Trim(() -> trim(shard, localMillis, 0, beforeMillis), Optional.empty());
         }
         List<TierBlock> due = ((StreamReply.Blocks)
                         log.query(new StreamQuery.Blocks(shard.stream(), shard.shard(), 0, true)))
@@ -155,12 +164,12 @@ public record TabletTier(Log log, Tier tier) {
                         "an object is missing or damaged; uploading what the disks have of it key={}", block.object());
                 log.execute(new StreamCommand.UploadAgain(
                         shard.stream(), shard.shard(), checked, tier.policy().deleteDelayMillis()));
-                break;
+                return new Trim(step, Optional.of(block.object()));
             }
             checked = block.next();
             step = () -> trim(shard, localMillis, block.next(), Math.min(beforeMillis, block.lastMillis()));
         }
-        return step;
+        return new Trim(step, Optional.empty());
     }
 
     private void trim(TierShard shard, long localMillis, long before, long beforeMillis) {

@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 
@@ -46,6 +47,7 @@ public final class TierDuty {
     private final Tablets tablets;
     private final Tier shared;
     private final TierReport report;
+    private final BadUploads badUploads = new BadUploads(System::nanoTime);
     private volatile boolean trimIsDue;
     private volatile long waitingBytes;
     private volatile long overdueMillis;
@@ -153,6 +155,7 @@ public final class TierDuty {
     }
 
     private void trim() throws IOException {
+        badUploads.requireNoPause();
         if (!trimIsDue) {
             return;
         }
@@ -160,6 +163,7 @@ public final class TierDuty {
         shared.identity().requireShared();
         ToLongFunction<TierShard> localMillis = localRetentions();
         List<Runnable> steps = new ArrayList<>();
+        Optional<String> badObject = Optional.empty();
         IOException failure = null;
         for (TabletTier tier : led()) {
             for (TierShard shard : tier.shards(true)
@@ -167,7 +171,9 @@ public final class TierDuty {
                     .limit(Limits.SHARDS_KEPT_MAX)
                     .toList()) {
                 try {
-                    steps.add(tier.prepareTrim(shard, localMillis.applyAsLong(shard)));
+                    TabletTier.Trim trim = tier.prepareTrim(shard, localMillis.applyAsLong(shard));
+                    steps.add(trim.step());
+                    badObject = badObject.or(trim::badObject);
                 } catch (ObjectStore.Unavailable e) {
                     throw e;
                 } catch (IOException ofThisShard) {
@@ -178,7 +184,13 @@ public final class TierDuty {
                 }
             }
         }
+        if (badObject.isPresent()) {
+            badUploads.roundFound(badObject.get());
+        } else if (!steps.isEmpty()) {
+            badUploads.roundWasClean();
+        }
         confirmAndRun(steps);
+        badUploads.requireNoPause();
         if (failure != null) {
             throw failure;
         }
