@@ -284,6 +284,26 @@ final class TieringTest {
     }
 
     @Test
+    void aClusterThatWasTakenForGoneGetsItsFolderBack() throws IOException {
+        assertThat(cluster("rehearsal", "own").ownership().decide("own")).isEqualTo(Ownership.Verdict.DELETE);
+        assertThat(cluster("own").ownership().decide("own")).isEqualTo(Ownership.Verdict.DELETE);
+    }
+
+    @Test
+    void aNodeAndACopyOfItsDiskBothStopUsingTheStore() throws IOException {
+        StoreIdentity original = cluster("own").identity();
+        original.requireOwn();
+        StoreIdentity copy = start("own", "n1", folder, new TierReport());
+        copy.requireOwn();
+
+        for (StoreIdentity each : List.of(original, copy, original, original)) {
+            assertThatThrownBy(each::requireShared).hasMessageContaining("another process uses");
+        }
+        original.accept();
+        original.requireShared();
+    }
+
+    @Test
     void theScrubReportsADamagedObjectUntilItIsBackAndReadersGetWhatPrecedesIt() throws IOException {
         for (int i = 0; i < 2; i++) {
             put(20);

@@ -50,7 +50,8 @@ public final class Ownership {
     public Verdict decide(String folder) throws IOException {
         String owner = store.findText(TierLayout.owner(folder)).orElse(folder);
         boolean owns = owner.equals(policy.clusterId());
-        if (!owns && !adopts(folder, owner)) {
+        // A cluster that was taken for gone gets its own folder back, once the adopter's lease has ended.
+        if (!owns && !folder.equals(policy.clusterId()) && !adopts(folder, owner)) {
             return Verdict.LEAVE_TO_OWNER;
         }
         if (!otherReaders(folder).isEmpty()) {

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -38,6 +39,9 @@ public final class StoreIdentity {
     private static final int CONFIRMATION_POLLS = 100;
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** Several times the interval at which an idle node looks at its marker. */
+    private static final long TWIN_NANOS = TimeUnit.MINUTES.toNanos(5);
+
     private final Place place;
     private final MeteredStore store;
     private final ClusterBlocks blocks;
@@ -45,6 +49,10 @@ public final class StoreIdentity {
     private final Supplier<Map<NodeId, TierStatus>> peers;
     private String knownLocation = "";
     private boolean unrecordedUpload;
+    private boolean claimed;
+
+    /** When another process last wrote this node's marker. */
+    private OptionalLong twinSeenNanos = OptionalLong.empty();
 
     /** This node, its configured store, and the file in which it remembers its marker. */
     public record Place(String clusterId, NodeId node, String location, Path file) {}
@@ -84,6 +92,7 @@ public final class StoreIdentity {
     public synchronized void requireOwn() throws IOException {
         try {
             checkAndClaim();
+            requireNoTwin();
         } finally {
             report.markStarted();
         }
@@ -104,9 +113,23 @@ public final class StoreIdentity {
                         + " is not the store that this node has written to, or an older copy of it" + REMEDY);
             }
         }
-        if (marker.filter(found -> found.token.equals(report.token)).isEmpty()
-                || !knownLocation.equals(place.location)) {
+        boolean isOwn = marker.filter(found -> found.token.equals(report.token)).isPresent();
+        if (claimed && marker.isPresent() && !isOwn) {
+            twinSeenNanos = OptionalLong.of(System.nanoTime());
+        }
+        if (!isOwn || !knownLocation.equals(place.location)) {
             claim();
+        }
+    }
+
+    /**
+     * A node that runs on a copy of this one's data directory has the same cluster id, so no lease keeps the two from
+     * deleting each other's objects. Each goes on claiming the marker, so both notice for as long as both run.
+     */
+    private void requireNoTwin() throws IOException {
+        if (twinSeenNanos.isPresent() && System.nanoTime() - twinSeenNanos.getAsLong() < TWIN_NANOS) {
+            throw new IOException("another process uses " + place.location + " as " + place.node
+                    + " of this cluster; stop the one that runs on a copy of the data directory");
         }
     }
 
@@ -176,6 +199,7 @@ public final class StoreIdentity {
                 store.putText(key(peer.getKey()), ACCEPTED + peer.getValue().getToken());
             }
         }
+        twinSeenNanos = OptionalLong.empty();
         claim();
     }
 
@@ -254,6 +278,7 @@ public final class StoreIdentity {
     private void claim() throws IOException {
         store.putText(TierLayout.identity(place.clusterId), place.clusterId);
         mark();
+        claimed = true;
     }
 
     /** The store comes first, so that after a crash it is never behind the file. */
