@@ -72,6 +72,7 @@ final class UnreadableItemsTest {
 
         neighboursAreDelivered();
         onlyItsMessageGroupStops();
+        aMessageBeforeItIsDeliveredAgainAndNotSkipped();
         onlyTheReplayFails(archived);
         aPipeStopsAndSaysWhy();
         aBackupIsNotWhole();
@@ -99,6 +100,8 @@ final class UnreadableItemsTest {
                         "{\"deadLetterTargetArn\": \"arn:aws:sqs:us-east-1:000000000000:dead\","
                                 + " \"maxReceiveCount\": 2}"));
         cluster.createQueue("ordered.fifo", Map.of("FifoQueue", "true", "ContentBasedDeduplication", "true"));
+        cluster.createQueue("second.fifo", Map.of("FifoQueue", "true", "ContentBasedDeduplication", "true"));
+        sendToGroup("second.fifo", "a", "plain");
         api.call(
                 "Topic/CreateTopic",
                 "{name: 'events', attributes: {ArchivePolicy: '{\"MessageRetentionPeriod\": 1}'}}");
@@ -108,7 +111,8 @@ final class UnreadableItemsTest {
 
         lostKey = client.encryption().activate("");
         client.queues().send("orders", OutgoingMessage.of("lost"));
-        sendToGroup("a", "lost");
+        sendToGroup("ordered.fifo", "a", "lost");
+        sendToGroup("second.fifo", "a", "lost");
         client.topics().publish("events", TopicMessage.of("lost"));
         client.streams().put("ledger", OutgoingRecord.of("key", "lost"));
         operator.run("schedule put scheduled lost --in 1h");
@@ -128,8 +132,8 @@ final class UnreadableItemsTest {
     }
 
     private void onlyItsMessageGroupStops() throws Exception {
-        sendToGroup("a", "behind");
-        sendToGroup("b", "beside");
+        sendToGroup("ordered.fifo", "a", "behind");
+        sendToGroup("ordered.fifo", "b", "beside");
 
         JsonNode first = api.call("Queue/ReceiveMessage", "{queueUrl: 'ordered.fifo', maxNumberOfMessages: 10}");
         assertThat(first.toString()).contains(lostKey).doesNotContain("behind");
@@ -137,6 +141,19 @@ final class UnreadableItemsTest {
         assertThat(api.call("Queue/ListMessageGroups", "{queueUrl: 'ordered.fifo'}")
                         .toString())
                 .containsIgnoringCase("parked");
+    }
+
+    private void aMessageBeforeItIsDeliveredAgainAndNotSkipped() throws Exception {
+        String receive = "{queueUrl: 'second.fifo', maxNumberOfMessages: 10, visibilityTimeout: 1}";
+        assertThat(api.call("Queue/ReceiveMessage", receive).toString()).contains("plain", lostKey);
+
+        eventually(() -> assertThat(bodies("second.fifo")).containsExactly("plain"));
+        eventually(() -> {
+            api.call("Queue/ReceiveMessage", receive);
+            assertThat(api.call("Queue/ListMessageGroups", "{queueUrl: 'second.fifo'}")
+                            .toString())
+                    .containsIgnoringCase("parked");
+        });
     }
 
     private void onlyTheReplayFails(Instant from) {
@@ -176,10 +193,10 @@ final class UnreadableItemsTest {
                 .contains("lacks the encryption keys [" + lostKey);
     }
 
-    private void sendToGroup(String group, String body) throws Exception {
+    private void sendToGroup(String queue, String group, String body) throws Exception {
         api.call(
                 "Queue/SendMessage",
-                "{queueUrl: 'ordered.fifo', messageGroupId: '%s', messageBody: '%s'}".formatted(group, body));
+                "{queueUrl: '%s', messageGroupId: '%s', messageBody: '%s'}".formatted(queue, group, body));
     }
 
     private List<String> bodies(String queue) {

@@ -448,8 +448,8 @@ public sealed interface QueueCommand extends Command {
 
     /**
      * Tells that received messages were not handed to their receiver. On a standard queue each is unreadable, and stays
-     * in flight with this reason. On a FIFO queue the first is: its group is parked, and all are returned without
-     * counting the receive.
+     * in flight with this reason. On a FIFO queue the first is: all are returned without counting the receive, and
+     * its message group is parked if nothing precedes it.
      */
     record ReportUnreadable(ResourceId queue, List<Receipt> receipts, String reason) implements QueueCommand {
         @Override

@@ -124,12 +124,16 @@ public final class FifoRules {
         return new QueueReply.Settled(replies);
     }
 
-    /** Parks the message group of the first receipt, and takes all these receives back. */
+    /**
+     * Takes all these receives back, and parks the message group of the first if that is the group's head. A sound
+     * message before it must still be delivered again, and must not be the one that the operator skips.
+     */
     public static Reply parkAt(List<Receipt> receipts, FifoQueue queue) {
         FifoMessages messages = queue.messages();
-        messages.find(receipts.get(0).sequence())
+        long unreadable = receipts.get(0).sequence();
+        messages.find(unreadable)
                 .map(row -> queue.groups().of(row.group()))
-                .filter(group -> group.parkedMillis == 0)
+                .filter(group -> group.parkedMillis == 0 && group.first() == unreadable)
                 .ifPresent(group -> group.parkedMillis = queue.context().nowMillis());
         for (Receipt receipt : receipts) {
             messages.find(receipt.sequence())
