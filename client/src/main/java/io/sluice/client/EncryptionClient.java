@@ -7,10 +7,10 @@ import io.sluice.api.v1.EncryptionServiceGrpc;
 import io.sluice.api.v1.ListEncryptionKeysRequest;
 import io.sluice.api.v1.RetireEncryptionKeyRequest;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /** Chooses the keys of encryption at rest. The keys are in a file on each node, and never travel. */
 public final class EncryptionClient {
@@ -25,7 +25,8 @@ public final class EncryptionClient {
     /**
      * A key.
      *
-     * @param state {@code active}, {@code former} or {@code unused}
+     * @param state {@code active}, {@code former} or {@code unused}; in {@link #uses} also {@code retired}, for a key
+     *     that nodes may lack although data needs it
      * @param missingOn the running nodes whose files lack it
      */
     public record Key(String id, String state, List<String> missingOn) {}
@@ -35,9 +36,11 @@ public final class EncryptionClient {
                 EncryptionServiceGrpc.getListEncryptionKeysMethod(),
                 ListEncryptionKeysRequest.getDefaultInstance(),
                 Duration.ZERO);
-        return answer.getKeysList().stream()
-                .map(key -> new Key(key.getKeyId(), key.getState(), List.copyOf(key.getMissingOnList())))
-                .toList();
+        return answer.getKeysList().stream().map(EncryptionClient::key).toList();
+    }
+
+    private static Key key(EncryptionKeyStatus status) {
+        return new Key(status.getKeyId(), status.getState(), List.copyOf(status.getMissingOnList()));
     }
 
     /** Encrypts all new data with a key, and returns its id. An empty id stands for the last key in the file. */
@@ -47,11 +50,14 @@ public final class EncryptionClient {
                 .getKeyId();
     }
 
-    /** Searches all stored data, and names for each former key up to 20 things that need it. */
-    public Map<String, List<String>> uses(Consumer<String> progress) {
+    /** Searches all stored data, and names for each key but the active one up to 20 things that need it. */
+    public Map<Key, List<String>> uses(Consumer<String> progress) {
         var request = ListEncryptionKeysRequest.newBuilder().setFindUses(true).build();
-        return search(EncryptionServiceGrpc.getListEncryptionKeysMethod(), request, progress).getKeysList().stream()
-                .collect(Collectors.toMap(EncryptionKeyStatus::getKeyId, key -> List.copyOf(key.getNeededByList())));
+        Map<Key, List<String>> uses = new LinkedHashMap<>();
+        search(EncryptionServiceGrpc.getListEncryptionKeysMethod(), request, progress)
+                .getKeysList()
+                .forEach(status -> uses.put(key(status), List.copyOf(status.getNeededByList())));
+        return uses;
     }
 
     /** Lets nodes run without a former key. Refused while stored data may need it. */

@@ -69,6 +69,7 @@ final class UnreadableItemsTest {
         operator.run("encryption retire --force " + lostKey);
         KeyFiles.removeKey(KEYS, line);
         eventually(() -> assertThat(operator.run("msg peek orders")).contains("(unreadable)"));
+        assertThat(operator.run("encryption list")).containsPattern(lostKey + " +retired .*queue orders");
 
         neighboursAreDelivered();
         onlyItsMessageGroupStops();

@@ -57,36 +57,40 @@ public record EncryptionEndpoint(
                 EncryptionServiceGrpc.getListEncryptionKeysMethod(),
                 (call, request) -> request.getFindUses()
                         ? CompletableFuture.supplyAsync(() -> listWithUses(call), executor)
-                        : CompletableFuture.completedFuture(list(statusPoll.latest())));
+                        : CompletableFuture.completedFuture(list(statusPoll.latest(), Set.of())));
         binder.blocking(service, EncryptionServiceGrpc.getActivateEncryptionKeyMethod(), executor, this::activate);
         binder.blocking(service, EncryptionServiceGrpc.getRetireEncryptionKeyMethod(), executor, this::retire);
         return service.build();
     }
 
-    private ListEncryptionKeysResponse list(Map<NodeId, StatusResponse> statuses) {
+    private ListEncryptionKeysResponse list(Map<NodeId, StatusResponse> statuses, Set<String> needed) {
         List<String> used = own(statuses).getUsedKeysList();
         Set<String> ids = new LinkedHashSet<>(used);
         statuses.values().forEach(status -> ids.addAll(status.getHeldKeysList()));
+        ids.addAll(needed);
         ListEncryptionKeysResponse.Builder response = ListEncryptionKeysResponse.newBuilder();
         for (String id : ids) {
             String inUse = used.indexOf(id) == used.size() - 1 ? "active" : "former";
+            String notInUse = needed.contains(id) ? "retired" : "unused";
             response.addKeysBuilder()
                     .setKeyId(id)
-                    .setState(used.contains(id) ? inUse : "unused")
+                    .setState(used.contains(id) ? inUse : notInUse)
                     .addAllMissingOn(lacking(id, statuses));
         }
         return response.build();
     }
 
+    /** Also finds the keys that were retired although data needs them: by force, or by an earlier release. */
     private ListEncryptionKeysResponse listWithUses(ApiCall call) {
-        ListEncryptionKeysResponse.Builder response = list(statusPoll.latest()).toBuilder();
-        List<EncryptionKeyStatus.Builder> former = response.getKeysBuilderList().stream()
-                .filter(key -> key.getState().equals("former"))
-                .toList();
-        if (!former.isEmpty()) {
-            KeySurvey survey = surveys.complete(catalog.describe(call.deadlineNanos()));
-            former.forEach(key -> key.addAllNeededBy(survey.neededBy(key.getKeyId())));
+        Map<NodeId, StatusResponse> statuses = statusPoll.latest();
+        if (own(statuses).getUsedKeysCount() == 0) {
+            return list(statuses, Set.of());
         }
+        KeySurvey survey = surveys.complete(catalog.describe(call.deadlineNanos()));
+        ListEncryptionKeysResponse.Builder response = list(statuses, survey.keys()).toBuilder();
+        response.getKeysBuilderList().stream()
+                .filter(key -> !key.getState().equals("active"))
+                .forEach(key -> key.addAllNeededBy(survey.neededBy(key.getKeyId())));
         return response.build();
     }
 
@@ -108,11 +112,15 @@ public record EncryptionEndpoint(
 
     private RetireEncryptionKeyResponse retire(ApiCall call, RetireEncryptionKeyRequest request) {
         List<String> held = own(statusOfAll()).getHeldKeysList();
-        List<String> needed =
-                catalog.describe(call.deadlineNanos()).encryptionKeys().needed();
+        EncryptionKeys before = catalog.describe(call.deadlineNanos()).encryptionKeys();
+        List<String> needed = before.needed();
         require(
                 needed.contains(request.getKeyId()) || held.contains(request.getKeyId()),
                 "the cluster uses only the keys " + needed);
+        // An earlier release may have retired it without a search.
+        if (!needed.contains(request.getKeyId()) && !needed.isEmpty() && !request.getForce() && surveys.canSearch()) {
+            requireUnused(call, before, request.getKeyId());
+        }
         change(call, keys -> {
             require(!keys.active().equals(Optional.of(request.getKeyId())), "the active key cannot be retired");
             if (keys.needed().contains(request.getKeyId()) && !request.getForce()) {

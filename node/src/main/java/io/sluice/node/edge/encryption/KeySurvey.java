@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -67,6 +69,13 @@ public final class KeySurvey {
 
     public long bytes() {
         return bytes;
+    }
+
+    /** The keys that rows have been found to need. */
+    public SortedSet<String> keys() {
+        SortedSet<String> keys = new TreeSet<>(uses.keySet());
+        keys.remove(KeyUse.ANY);
+        return keys;
     }
 
     /** Some of what has been found to need a key, such as "queue orders: messages". Blocks. */

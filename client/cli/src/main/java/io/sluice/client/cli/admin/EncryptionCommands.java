@@ -7,6 +7,7 @@ import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.Output;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -56,8 +57,11 @@ public final class EncryptionCommands {
         @Override
         public Integer call() {
             return cluster.run(CALL, (client, out) -> {
-                List<EncryptionClient.Key> keys = client.encryption().keys();
-                Map<String, List<String>> uses = uses(client);
+                Map<EncryptionClient.Key, List<String>> found = uses(client);
+                List<EncryptionClient.Key> keys =
+                        found.isEmpty() ? client.encryption().keys() : List.copyOf(found.keySet());
+                Map<String, List<String>> uses = new LinkedHashMap<>();
+                found.forEach((key, neededBy) -> uses.put(key.id(), neededBy));
                 List<List<String>> rows = keys.stream()
                         .map(key -> List.of(
                                 key.id(),
@@ -72,7 +76,7 @@ public final class EncryptionCommands {
             });
         }
 
-        private Map<String, List<String>> uses(SluiceClient client) {
+        private Map<EncryptionClient.Key, List<String>> uses(SluiceClient client) {
             try {
                 return client.encryption().uses(cluster.err()::println);
             } catch (SluiceException e) {
