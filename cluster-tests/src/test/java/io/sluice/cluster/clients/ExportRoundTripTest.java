@@ -78,6 +78,7 @@ final class ExportRoundTripTest {
                     .replace("$arn", arn(call))
                     .replace("$name", call.name)
                     .replace("$home", region + ":$account")
+                    .replace("$region", region)
                     .replace("$account", account)
                     .split(" ", 2);
             return api.call(words[0], words[1]);

@@ -5,12 +5,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The account and region of the resources that a caller creates. */
 record Home(String account, String region) {
     static final String KEY = "exportedFrom";
 
-    private static final Pattern ARN = Pattern.compile("arn:aws:(sqs|sns|kinesis):([a-z0-9-]+):(\\d{12}):");
+    /** The beginning of an ARN of our services. In a policy each part may have wildcards, which may span the rest. */
+    private static final Pattern ARN = Pattern.compile("(arn:[a-z*?]+:(?:sqs|sns|kinesis|[a-z]*[*?][a-z*?]*):)"
+            + "([a-z0-9*?-]+)((?::([0-9*?]+))?:?)");
+
+    private static final int REGION = 2;
+    private static final int ACCOUNT = 4;
 
     static Home of(SluiceClient client) {
         String[] arn = client.definitions()
@@ -32,9 +38,7 @@ record Home(String account, String region) {
             return text;
         }
         return ARN.matcher(text)
-                .replaceAll(arn -> arn.group(3).equals(account) || arn.group(2).equals(region)
-                        ? "arn:aws:$1:" + target.region + ":$3:"
-                        : "$0")
+                .replaceAll(arn -> hasOwnRegion(arn) ? "$1" + target.region + "$3" : "$0")
                 .replaceAll("(?<=[:\"])" + account + "(?=:)|(?<=\")" + account + "(?=\")", target.account);
     }
 
@@ -42,8 +46,18 @@ record Home(String account, String region) {
     Optional<String> foreignArn(String text) {
         return ARN.matcher(text)
                 .results()
-                .filter(arn -> !equals(new Home(arn.group(3), arn.group(2))))
+                .filter(arn -> !allows(arn.group(REGION), region) || !allows(arn.group(ACCOUNT), account))
                 .map(MatchResult::group)
                 .findFirst();
+    }
+
+    private boolean hasOwnRegion(MatchResult arn) {
+        return arn.group(REGION).equals(region)
+                || (account.equals(arn.group(ACCOUNT)) && arn.group(REGION).matches("[^*?]+"));
+    }
+
+    private static boolean allows(@Nullable String pattern, String value) {
+        return pattern == null
+                || value.matches(pattern.replaceAll("\\*+", ".*").replace('?', '.'));
     }
 }
