@@ -34,11 +34,6 @@ public final class BackupNeeds {
         this.point = repository.point(id, time);
     }
 
-    /** False for a backup of an earlier release. */
-    public boolean areRecorded() {
-        return point.hasNeeds();
-    }
-
     public List<String> keys() {
         return point.getNeeds().getKeyIdsList();
     }
@@ -56,6 +51,9 @@ public final class BackupNeeds {
     /** Reads all objects that the snapshot refers to, if the tier is given. */
     public BackupNeeds check(Optional<Path> keyFile, Optional<ObjectStore> tier, Consumer<String> out)
             throws IOException {
+        if (!point.hasNeeds()) {
+            unchecked.add("any encryption keys and tier of the cluster, which the backup's release did not record");
+        }
         List<String> lacking = new ArrayList<>(keys());
         if (keyFile.isPresent()) {
             lacking.removeAll(keysIn(keyFile.get()));

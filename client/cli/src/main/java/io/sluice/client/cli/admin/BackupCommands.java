@@ -272,8 +272,7 @@ public final class BackupCommands {
                         + ". Not checked (see --key-file and --tier): a restore also needs "
                         + String.join("; ", needs.unchecked());
             }
-            return backup + " is whole: " + size(bytes)
-                    + (needs.areRecorded() ? "" : ", unless it needs keys or a tier, which its release did not record");
+            return backup + " is whole: " + size(bytes);
         }
     }
 
