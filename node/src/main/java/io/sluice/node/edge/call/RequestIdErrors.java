@@ -28,7 +28,7 @@ public final class RequestIdErrors {
             case REQUEST_ID_EXPIRED ->
                 Optional.of(new ApiError(
                         ErrorShape.REQUEST_ID_EXPIRED,
-                        "A request with this request id was already executed, and its response is no longer kept."));
+                        "A request with this request id was executed, in whole or in part, and its response is gone."));
             case REQUEST_IDS_FULL ->
                 Optional.of(new ApiError(
                         ErrorShape.REQUEST_THROTTLED,
