@@ -12,8 +12,8 @@ record Home(String account, String region) {
     static final String KEY = "exportedFrom";
 
     /** The beginning of an ARN of our services. In a policy each part may have wildcards, which may span the rest. */
-    private static final Pattern ARN = Pattern.compile("(arn:[a-z*?]+:(?:sqs|sns|kinesis|[a-z]*[*?][a-z*?]*):)"
-            + "([a-z0-9*?-]+)((?::([0-9*?]+))?:?)");
+    private static final Pattern ARN = Pattern.compile(
+            "(arn:[a-z*?]+:(?:sqs|sns|kinesis|[a-z]*[*?][a-z*?]*):)" + "([a-z0-9*?-]+)((?::([0-9*?]+))?:?)");
 
     private static final int REGION = 2;
     private static final int ACCOUNT = 4;
@@ -57,7 +57,6 @@ record Home(String account, String region) {
     }
 
     private static boolean allows(@Nullable String pattern, String value) {
-        return pattern == null
-                || value.matches(pattern.replaceAll("\\*+", ".*").replace('?', '.'));
+        return pattern == null || value.matches(pattern.replaceAll("\\*+", ".*").replace('?', '.'));
     }
 }
