@@ -118,11 +118,11 @@ type EncryptionKeyStatus struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Its fingerprint.
 	KeyId string `protobuf:"bytes,1,opt,name=key_id,json=keyId,proto3" json:"key_id,omitempty"`
-	// `active`, `former` or `unused`.
+	// `active`, `former` or `unused`. With find_uses also `retired`: nodes may lack it, although data needs it.
 	State string `protobuf:"bytes,2,opt,name=state,proto3" json:"state,omitempty"`
 	// The running nodes whose files lack it.
 	MissingOn []string `protobuf:"bytes,3,rep,name=missing_on,json=missingOn,proto3" json:"missing_on,omitempty"`
-	// With find_uses: up to 20 of the things that need a former key.
+	// With find_uses: up to 20 of the things that need it, unless it is active.
 	NeededBy      []string `protobuf:"bytes,4,rep,name=needed_by,json=neededBy,proto3" json:"needed_by,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

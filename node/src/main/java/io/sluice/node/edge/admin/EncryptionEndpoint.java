@@ -4,7 +4,6 @@ import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.sluice.api.v1.ActivateEncryptionKeyRequest;
 import io.sluice.api.v1.ActivateEncryptionKeyResponse;
-import io.sluice.api.v1.EncryptionKeyStatus;
 import io.sluice.api.v1.EncryptionServiceGrpc;
 import io.sluice.api.v1.ListEncryptionKeysResponse;
 import io.sluice.api.v1.RetireEncryptionKeyRequest;
@@ -14,6 +13,7 @@ import io.sluice.node.cluster.MemberAdministration;
 import io.sluice.node.cluster.StatusPoll;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.encryption.KeySurvey;
 import io.sluice.node.edge.encryption.KeySurveys;
@@ -83,10 +83,11 @@ public record EncryptionEndpoint(
     /** Also finds the keys that were retired although data needs them: by force, or by an earlier release. */
     private ListEncryptionKeysResponse listWithUses(ApiCall call) {
         Map<NodeId, StatusResponse> statuses = statusPoll.latest();
-        if (own(statuses).getUsedKeysCount() == 0) {
-            return list(statuses, Set.of());
+        CatalogReply.Cluster cluster = catalog.describe(call.deadlineNanos());
+        if (cluster.encryptionKeys().epoch() <= 1) {
+            return list(statuses, Set.of()); // no key but the active one has ever been used
         }
-        KeySurvey survey = surveys.complete(catalog.describe(call.deadlineNanos()));
+        KeySurvey survey = surveys.complete(cluster);
         ListEncryptionKeysResponse.Builder response = list(statuses, survey.keys()).toBuilder();
         response.getKeysBuilderList().stream()
                 .filter(key -> !key.getState().equals("active"))
