@@ -27,11 +27,12 @@ public final class CachedEntries {
      * caches their whole file, so the cached entries of a file are always its last ones.
      */
     public static void evictThrough(RaftLog raftLog, long last) {
-        SegmentedRaftLogCache files = ((SegmentedRaftLog) raftLog).getRaftLogCache();
+        SegmentedRaftLog log = (SegmentedRaftLog) raftLog;
+        SegmentedRaftLogCache files = log.getRaftLogCache();
         for (LogSegment file = files.getSegment(last);
                 file != null;
                 file = files.getSegment(file.getStartIndex() - 1)) {
-            replaceLoader(raftLog, file);
+            replaceLoader(log, file);
             for (long index = Math.min(last, file.getEndIndex()); index >= file.getStartIndex(); index--) {
                 LogSegment.LogRecord record = file.getLogRecord(index);
                 if (record == null || file.getEntryFromCache(record.getTermIndex()) == null) {
@@ -65,7 +66,7 @@ public final class CachedEntries {
         }
     }
 
-    private static void replaceLoader(RaftLog log, LogSegment file) {
+    private static void replaceLoader(SegmentedRaftLog log, LogSegment file) {
         try {
             if (!(LOADER.get(file) instanceof Loader)) {
                 synchronized (file) { // Ratis loads under this lock
@@ -96,12 +97,12 @@ public final class CachedEntries {
         /** A file can be renamed between the search and the read. */
         private static final int ATTEMPTS = 3;
 
-        private final RaftLog log;
+        private final SegmentedRaftLog log;
         private final LogSegment file;
         private final SizeInBytes entrySizeMax;
 
-        Loader(RaftLog log, LogSegment file, SizeInBytes entrySizeMax) {
-            file.super(null);
+        Loader(SegmentedRaftLog log, LogSegment file, SizeInBytes entrySizeMax) {
+            file.super(log.getRaftLogMetrics());
             this.log = log;
             this.file = file;
             this.entrySizeMax = entrySizeMax;
@@ -138,7 +139,7 @@ public final class CachedEntries {
             long last = Math.max(wanted.getIndex(), Math.min(file.getEndIndex(), log.getFlushIndex()));
             LogEntryProto found = null;
             try (SegmentedRaftLogInputStream in = new SegmentedRaftLogInputStream(
-                    from, LogSegmentStartEnd.valueOf(file.getStartIndex()), entrySizeMax, null)) {
+                    from, LogSegmentStartEnd.valueOf(file.getStartIndex()), entrySizeMax, log.getRaftLogMetrics())) {
                 for (long index = file.getStartIndex(); index <= last; index++) {
                     LogEntryProto entry = in.nextEntry();
                     if (entry == null || entry.getIndex() != index) {
