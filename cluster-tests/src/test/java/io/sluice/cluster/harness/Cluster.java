@@ -343,11 +343,16 @@ public final class Cluster implements AutoCloseable {
 
     /** Waits until all replicas have applied all that is committed and are equal (C2); returns what is otherwise. */
     public List<Violation> awaitConverged() {
+        return awaitConverged(HEALTHY_WITHIN);
+    }
+
+    /** The same with another deadline, for gigabytes of rows. */
+    public List<Violation> awaitConverged(Duration within) {
         ReplicaCheck check = new ReplicaCheck(nodes.size(), dataReplicas());
         List<Violation> last = new ArrayList<>(List.of(new Violation("C2", "no node told how the replicas are")));
         try {
             await("replicas alike")
-                    .atMost(HEALTHY_WITHIN)
+                    .atMost(within)
                     .pollInterval(POLL)
                     .ignoreExceptionsInstanceOf(NoAnswer.class)
                     .until(() -> {

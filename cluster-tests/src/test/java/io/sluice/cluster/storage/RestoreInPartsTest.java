@@ -17,6 +17,7 @@ import io.sluice.cluster.harness.Topics;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +69,7 @@ final class RestoreInPartsTest {
                         .formatted(BACKUPS, restored.node(number).dataDirectory(), number, NODES));
             }
             operator.awaitSettled();
-            assertThat(restored.awaitConverged()).isEmpty();
+            assertThat(restored.awaitConverged(Duration.ofMinutes(5))).isEmpty();
 
             restored.node(1).kill();
             IntStream.range(0, STREAMS).forEach(stream -> assertWhole(client, stream));
