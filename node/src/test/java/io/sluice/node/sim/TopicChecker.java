@@ -4,12 +4,15 @@ import io.sluice.node.command.Command;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.TabletReply;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicReply;
 import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.resource.Payloads;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.DeliveryBatch;
+import io.sluice.node.model.DeliveryTarget;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.topic.Publication;
 import io.sluice.node.state.Keys;
@@ -17,6 +20,7 @@ import io.sluice.node.state.View;
 import io.sluice.node.state.queue.QueueTables;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,6 +42,13 @@ final class TopicChecker implements SimulatedRouter.Observer {
     private final Map<String, List<String>> expected = new TreeMap<>();
     private final Map<ResourceId, String> names = new TreeMap<>();
     private final Map<ResourceId, SortedMap<Long, String>> stored = new TreeMap<>();
+    private final Set<String> takenByFlaky = new HashSet<>();
+
+    /**
+     * A deleted queue takes its cursor along, so a new leader's repeat makes dead letters of what it had. Those may
+     * come after the dead letters of a later subscription.
+     */
+    private final Set<String> repeatedDeadLetters = new HashSet<>();
 
     TopicChecker(boolean fifo) {
         this.fifo = fifo;
@@ -64,7 +75,10 @@ final class TopicChecker implements SimulatedRouter.Observer {
                 published(publish.messages().get(i), numbers.get(i));
             }
         } else if (command instanceof TabletCommand.Deliver deliver) {
-            deliver.batch().targets().forEach(target -> rows.read(view -> collect(view, target.resource())));
+            List<Long> refused = ((TabletReply.Accepted) reply).refused();
+            deliver.batch().targets().stream()
+                    .filter(target -> !refused.contains(target.resource().value()))
+                    .forEach(target -> rows.read(view -> collect(view, target, deliver.batch())));
         }
     }
 
@@ -83,17 +97,34 @@ final class TopicChecker implements SimulatedRouter.Observer {
         });
     }
 
-    private boolean collect(View view, ResourceId queue) {
+    private boolean collect(View view, DeliveryTarget target, DeliveryBatch batch) {
+        ResourceId queue = target.resource();
         SortedMap<Long, String> bodies = stored.computeIfAbsent(queue, any -> new TreeMap<>());
+        if (view.get(QueueTables.STATES, new Keys.OfResource(queue)).isEmpty()) {
+            // A later command of the same entry has deleted the queue, so its rows cannot tell what it accepted.
+            target.items().stream()
+                    .map(index -> body(batch.items().get(index).payload()))
+                    .filter(body -> !bodies.containsValue(body))
+                    .forEach(body -> add(queue, bodies.isEmpty() ? 0 : bodies.lastKey() + 1, body));
+        }
         view.scan(
                 QueueTables.MESSAGES,
                 new Keys.InResource(queue, bodies.size()),
                 new Keys.InResource(queue, -1L),
                 (key, row) -> {
-                    bodies.put(key.number(), body(row.payload()));
+                    add(queue, key.number(), body(row.payload()));
                     return true;
                 });
         return true;
+    }
+
+    private void add(ResourceId queue, long number, String body) {
+        boolean isNew = stored.computeIfAbsent(queue, any -> new TreeMap<>()).put(number, body) == null;
+        if (FLAKY.equals(names.get(queue))) {
+            takenByFlaky.add(body);
+        } else if (isNew && DEAD.equals(names.get(queue)) && takenByFlaky.contains(body)) {
+            repeatedDeadLetters.add(body);
+        }
     }
 
     /** Returns how many messages each queue got. */
@@ -109,12 +140,12 @@ final class TopicChecker implements SimulatedRouter.Observer {
             Set<String> distinct = Set.copyOf(got);
             Rule.T2_SOUNDNESS.holds(Set.copyOf(wanted).containsAll(got), name, " got what it did not subscribe to");
             Rule.T1_COMPLETENESS.holds(distinct.size() == got.size(), name, " got a message twice");
-            Rule.T4_FIFO.holds(
-                    !fifo
-                            || got.equals(
-                                    wanted.stream().filter(distinct::contains).toList()),
-                    name,
-                    " has another order");
+            List<String> ordered = got.stream()
+                    .filter(body -> !name.equals(DEAD) || !repeatedDeadLetters.contains(body))
+                    .toList();
+            List<String> inOrder =
+                    wanted.stream().filter(Set.copyOf(ordered)::contains).toList();
+            Rule.T4_FIFO.holds(!fifo || ordered.equals(inOrder), name, " has another order");
             missing.getOrDefault(subscriber, new TreeSet<>()).removeAll(distinct);
             counts.merge(name, got.size(), Integer::sum);
         });
