@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
+import io.sluice.cluster.harness.ClusterPlan;
 import io.sluice.cluster.harness.Footprint;
 import io.sluice.cluster.harness.IdlePolls;
 import io.sluice.cluster.harness.NodeProcess;
@@ -30,8 +31,11 @@ final class IdlePollsTest {
     private static final long BYTES_MAX = 200_000_000;
     private static final Duration TIME_MAX = Duration.ofMinutes(2);
 
+    /** Measuring a heap pauses its node, on a slow machine for longer than the default election timeout. */
     @RegisterExtension
-    static final ClusterExtension CLUSTER = ClusterExtension.ofThree();
+    static final ClusterExtension CLUSTER = ClusterExtension.of(() -> ClusterPlan.ofThree()
+            .with("SLUICE_RAFT_ELECTION_TIMEOUT_MIN", "3s")
+            .with("SLUICE_RAFT_ELECTION_TIMEOUT_MAX", "4s"));
 
     @Test
     void tenThousandIdleLongPollsTakeLessThanTwoHundredMegabytes() {
@@ -52,7 +56,7 @@ final class IdlePollsTest {
 
             say("as soon as they wait", first);
             say("after each was answered and made again", later);
-            assertThat(polls.troubles()).isZero();
+            assertThat(polls.troubles()).isEmpty();
             assertThat(first.neededBytes()).isLessThan(BYTES_MAX);
             assertThat(later.neededBytes()).isLessThan(BYTES_MAX);
         }
@@ -62,7 +66,7 @@ final class IdlePollsTest {
     private static void loadAndCompile(Cluster cluster, String url) {
         try (IdlePolls polls = IdlePolls.open(cluster.nodes(), url, FORERUNNERS, FORERUNNERS_SECONDS)) {
             await().atMost(TIME_MAX).until(() -> polls.answers() >= 2 * POLLS);
-            assertThat(polls.troubles()).isZero();
+            assertThat(polls.troubles()).isEmpty();
         }
     }
 

@@ -10,6 +10,8 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -33,7 +35,7 @@ public final class IdlePolls implements AutoCloseable {
     private final AtomicInteger waiting = new AtomicInteger();
     private final AtomicLong answers = new AtomicLong();
     private final AtomicLong messages = new AtomicLong();
-    private final AtomicLong troubles = new AtomicLong();
+    private final Map<String, Long> troubles = new ConcurrentHashMap<>();
     private int begun;
     private int connecting;
     private volatile boolean closed;
@@ -60,7 +62,9 @@ public final class IdlePolls implements AutoCloseable {
                 waiting.decrementAndGet();
                 answers.incrementAndGet();
                 messages.addAndGet(answer.indexOf("\"Body\"") >= 0 ? 1 : 0);
-                troubles.addAndGet(answer.indexOf("HTTP/1.1 200 ") == 0 ? 0 : 1);
+                if (answer.indexOf("HTTP/1.1 200 ") != 0) {
+                    troubles.merge(answer.substring(answer.indexOf("\r\n\r\n")).strip(), 1L, Long::sum);
+                }
                 answer.setLength(0);
                 left = ByteBuffer.wrap(request);
                 key.interestOps(SelectionKey.OP_WRITE);
@@ -123,9 +127,9 @@ public final class IdlePolls implements AutoCloseable {
         return messages.get();
     }
 
-    /** Connections that were lost, and answers that were no success. */
-    public long troubles() {
-        return troubles.get();
+    /** Connections that were lost, and answers that were no success, counted by their text. */
+    public Map<String, Long> troubles() {
+        return Map.copyOf(troubles);
     }
 
     private void run() {
@@ -168,7 +172,7 @@ public final class IdlePolls implements AutoCloseable {
                 line.read(key, into);
             }
         } catch (IOException lost) {
-            troubles.incrementAndGet();
+            troubles.merge(lost.toString(), 1L, Long::sum);
             key.cancel();
         }
     }
