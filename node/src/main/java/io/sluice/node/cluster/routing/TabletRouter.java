@@ -47,6 +47,9 @@ public final class TabletRouter implements Router {
     /** Longer than an election. If no leader is reachable for this long, the caller should try another node. */
     private static final long LEADERLESS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** An attempt at a reachable leader that lasts this long was held by it, as long polls are. */
+    private static final long HELD_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private final Members members;
     private final Tablets tablets;
     private final LocalTablets local;
@@ -222,6 +225,7 @@ public final class TabletRouter implements Router {
         private long pauseMillis = PAUSE_MILLIS_FIRST;
         private long triedNanos;
         private long troubledNanos;
+        private boolean retriedAtReachableLeader;
         private volatile String trouble = "no leader is known";
         /** Set before the start; empty for calls that are simply cancelled when their caller goes. */
         private Optional<AbandonedPoll> unheard = Optional.empty();
@@ -271,6 +275,8 @@ public final class TabletRouter implements Router {
                 return;
             }
             Optional<NodeId> leader = leaderOf(tablet);
+            retriedAtReachableLeader = hasFailed()
+                    && leader.filter(reachability.reached()::contains).isPresent();
             if (leader.isEmpty()) {
                 pause("no leader is known");
                 return;
@@ -326,10 +332,14 @@ public final class TabletRouter implements Router {
             }
         }
 
+        private boolean hasFailed() {
+            return pauseMillis > PAUSE_MILLIS_FIRST;
+        }
+
         private void pause(String why) {
             long nowNanos = System.nanoTime();
-            // A long poll that the leader held for a long time had no trouble until now.
-            if (pauseMillis == PAUSE_MILLIS_FIRST || nowNanos - triedNanos >= LEADERLESS_NANOS) {
+            // The time without a leader counts from the first failure, or from the last leader that held the call.
+            if (!hasFailed() || (retriedAtReachableLeader && nowNanos - triedNanos >= HELD_NANOS)) {
                 troubledNanos = nowNanos;
             }
             if (reachability.cutOff() || nowNanos - troubledNanos >= LEADERLESS_NANOS) {

@@ -21,7 +21,9 @@ import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.node.raft.api.Tablets;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -63,9 +65,49 @@ final class TabletRouterTest {
         }
     }
 
+    @Test
+    void timeForWhichLeadersHeldACallDoesNotCountAsTimeWithoutALeader() {
+        ChangingLeaders tablets = new ChangingLeaders();
+        Reachability reachability = new Reachability(MEMBERS, () -> 0);
+        HashedWheelTimer timer = new HashedWheelTimer();
+        try (PeerLinks links = new PeerLinks(MEMBERS, Optional.empty())) {
+            TabletRouter router =
+                    new TabletRouter(MEMBERS, tablets, tablets, links, new CatalogCache(tablets), reachability, timer);
+
+            CompletableFuture<Reply> answer = router.query(
+                    TabletId.CATALOG,
+                    new CatalogQuery.DescribeCluster(),
+                    System.nanoTime() + TimeUnit.HOURS.toNanos(1));
+
+            assertThat(answer).succeedsWithin(1, TimeUnit.MINUTES).isEqualTo(Reply.Done.DONE);
+        } finally {
+            timer.stop();
+        }
+    }
+
+    /** Three leaders in a row hold the call and lose their leadership; the fourth answers. */
+    private static final class ChangingLeaders extends Leaderless {
+        private final Queue<Long> heldMillis = new ConcurrentLinkedQueue<>(List.of(0L, 2_600L, 2_600L));
+
+        @Override
+        public boolean leads(TabletId tablet) {
+            return true;
+        }
+
+        @Override
+        public CompletableFuture<Reply> query(TabletId tablet, Query query) {
+            Long millis = heldMillis.poll();
+            return millis == null
+                    ? CompletableFuture.completedFuture(Reply.Done.DONE)
+                    : CompletableFuture.runAsync(
+                                    () -> {}, CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS))
+                            .thenCompose(held -> refused());
+        }
+    }
+
     /** Replicas of tablets that nobody is known to lead. */
-    private static final class Leaderless implements Tablets, LocalTablets {
-        private static <T> CompletableFuture<T> refused() {
+    private static class Leaderless implements Tablets, LocalTablets {
+        static <T> CompletableFuture<T> refused() {
             return CompletableFuture.failedFuture(ProposeFailure.notLeader("no leader", Optional.empty()));
         }
 
