@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Derives from a topic's log what each queue must get, and compares it with what the queues stored. */
 final class TopicChecker implements SimulatedRouter.Observer {
@@ -42,11 +43,11 @@ final class TopicChecker implements SimulatedRouter.Observer {
     private final Map<String, List<String>> expected = new TreeMap<>();
     private final Map<ResourceId, String> names = new TreeMap<>();
     private final Map<ResourceId, SortedMap<Long, String>> stored = new TreeMap<>();
-    private final Set<String> takenByFlaky = new HashSet<>();
+    private final Map<String, Long> subscriptionsOfFlakyByBody = new HashMap<>();
 
     /**
-     * A deleted queue takes its cursor along, so a new leader's repeat makes dead letters of what it had. Those may
-     * come after the dead letters of a later subscription.
+     * Deleting a queue deletes its cursor, so a new leader's repeat makes dead letters of what the queue had. They are
+     * in order within their subscription, but may come after the dead letters of a later one.
      */
     private final Set<String> repeatedDeadLetters = new HashSet<>();
 
@@ -76,9 +77,9 @@ final class TopicChecker implements SimulatedRouter.Observer {
             }
         } else if (command instanceof TabletCommand.Deliver deliver) {
             List<Long> refused = ((TabletReply.Accepted) reply).refused();
-            deliver.batch().targets().stream()
-                    .filter(target -> !refused.contains(target.resource().value()))
-                    .forEach(target -> rows.read(view -> collect(view, target, deliver.batch())));
+            deliver.batch()
+                    .targets()
+                    .forEach(target -> rows.read(view -> collect(view, target, deliver.batch(), refused)));
         }
     }
 
@@ -93,14 +94,18 @@ final class TopicChecker implements SimulatedRouter.Observer {
         subscribed.forEach((id, queue) -> {
             if (filters.getOrDefault(id, color).contains(color)) {
                 expected.computeIfAbsent(queue, any -> new ArrayList<>()).add(body);
+                if (queue.equals(FLAKY)) {
+                    subscriptionsOfFlakyByBody.put(body, id);
+                }
             }
         });
     }
 
-    private boolean collect(View view, DeliveryTarget target, DeliveryBatch batch) {
+    private boolean collect(View view, DeliveryTarget target, DeliveryBatch batch, List<Long> refused) {
         ResourceId queue = target.resource();
         SortedMap<Long, String> bodies = stored.computeIfAbsent(queue, any -> new TreeMap<>());
-        if (view.get(QueueTables.STATES, new Keys.OfResource(queue)).isEmpty()) {
+        if (!refused.contains(queue.value())
+                && view.get(QueueTables.STATES, new Keys.OfResource(queue)).isEmpty()) {
             // A later command of the same entry has deleted the queue, so its rows cannot tell what it accepted.
             target.items().stream()
                     .map(index -> body(batch.items().get(index).payload()))
@@ -120,11 +125,15 @@ final class TopicChecker implements SimulatedRouter.Observer {
 
     private void add(ResourceId queue, long number, String body) {
         boolean isNew = stored.computeIfAbsent(queue, any -> new TreeMap<>()).put(number, body) == null;
-        if (FLAKY.equals(names.get(queue))) {
-            takenByFlaky.add(body);
-        } else if (isNew && DEAD.equals(names.get(queue)) && takenByFlaky.contains(body)) {
+        if (isNew && DEAD.equals(names.get(queue)) && wasStoredByFlaky(body)) {
             repeatedDeadLetters.add(body);
         }
+    }
+
+    private boolean wasStoredByFlaky(String body) {
+        return stored.entrySet().stream()
+                .anyMatch(queue -> FLAKY.equals(names.get(queue.getKey()))
+                        && queue.getValue().containsValue(body));
     }
 
     /** Returns how many messages each queue got. */
@@ -140,17 +149,26 @@ final class TopicChecker implements SimulatedRouter.Observer {
             Set<String> distinct = Set.copyOf(got);
             Rule.T2_SOUNDNESS.holds(Set.copyOf(wanted).containsAll(got), name, " got what it did not subscribe to");
             Rule.T1_COMPLETENESS.holds(distinct.size() == got.size(), name, " got a message twice");
-            List<String> ordered = got.stream()
-                    .filter(body -> !name.equals(DEAD) || !repeatedDeadLetters.contains(body))
-                    .toList();
-            List<String> inOrder =
-                    wanted.stream().filter(Set.copyOf(ordered)::contains).toList();
-            Rule.T4_FIFO.holds(!fifo || ordered.equals(inOrder), name, " has another order");
+            for (List<String> sequence : name.equals(DEAD) ? orderedDeadLetters(got) : List.of(got)) {
+                List<String> inOrder =
+                        wanted.stream().filter(Set.copyOf(sequence)::contains).toList();
+                Rule.T4_FIFO.holds(!fifo || sequence.equals(inOrder), name, " has another order");
+            }
             missing.getOrDefault(subscriber, new TreeSet<>()).removeAll(distinct);
             counts.merge(name, got.size(), Integer::sum);
         });
         missing.forEach((queue, bodies) -> Rule.T1_COMPLETENESS.holds(bodies.isEmpty(), queue, " lacks ", bodies));
         return counts;
+    }
+
+    /** The sequences that must be in order: all dead letters of each subscription, and all that are no repeats. */
+    private List<List<String>> orderedDeadLetters(List<String> got) {
+        List<List<String>> sequences = new ArrayList<>(got.stream()
+                .collect(Collectors.groupingBy(subscriptionsOfFlakyByBody::get))
+                .values());
+        sequences.add(
+                got.stream().filter(body -> !repeatedDeadLetters.contains(body)).toList());
+        return sequences;
     }
 
     private static String body(Bytes payload) {
