@@ -294,6 +294,10 @@ final class TieringTest {
         StoreIdentity original = cluster("own").identity();
         original.requireOwn();
         StoreIdentity copy = start("own", "n1", folder, new TierReport());
+        for (int uploadsSinceTheCopy = 0; uploadsSinceTheCopy < 3; uploadsSinceTheCopy++) {
+            original.checkUpload();
+            original.recordUploads();
+        }
         copy.requireOwn();
 
         for (StoreIdentity each : List.of(original, copy, original, original)) {

@@ -118,6 +118,8 @@ public final class StoreIdentity {
             twinSeenNanos = OptionalLong.of(System.nanoTime());
         }
         if (!isOwn || !knownLocation.equals(place.location)) {
+            // A node on an older copy of the disk must not lower the number: the original would blame the store.
+            marker.ifPresent(found -> report.sequence.set(found.sequence));
             claim();
         }
     }
