@@ -51,7 +51,9 @@ public final class BackupNeeds {
     /** Reads all objects that the snapshot refers to, if the tier is given. */
     public BackupNeeds check(Optional<Path> keyFile, Optional<ObjectStore> tier, Consumer<String> out)
             throws IOException {
-        if (!point.hasNeeds()) {
+        // A backup of an earlier release can have later points that record only the needs of their own time.
+        if (!point.hasNeeds()
+                || !repository.point(id, repository.times(id).get(0)).hasNeeds()) {
             unchecked.add("any encryption keys and tier of the cluster, which the backup's release did not record");
         }
         List<String> lacking = new ArrayList<>(keys());

@@ -71,6 +71,20 @@ final class RepositoryTest {
     }
 
     @Test
+    void theNeedsOfAnEarlierReleasesBackupStayUnknownWhenItIsExtended() throws IOException {
+        Repository repository = repository();
+        String id = backup(repository, "c", 1_000, "rows");
+        RestorePoint.Builder extension = RestorePoint.newBuilder().setMillis(9_000);
+        extension.getNeedsBuilder().setTierListed(true);
+        repository.putPoint(id, extension.build());
+
+        BackupNeeds needs = new BackupNeeds(repository, id, Instant.ofEpochMilli(9_000))
+                .check(Optional.empty(), Optional.empty(), progress -> {});
+
+        assertThat(needs.unchecked()).singleElement().asString().contains("did not record");
+    }
+
+    @Test
     void aTimeBetweenBackupsIsRefused() throws IOException {
         Repository repository = repository();
         String first = backup(repository, "c", 1_000, "a");
