@@ -339,7 +339,8 @@ public final class TabletRouter implements Router {
         private void pause(String why) {
             long nowNanos = System.nanoTime();
             // The time without a leader counts from the first failure, or from the last leader that held the call.
-            if (!hasFailed() || (retriedAtReachableLeader && nowNanos - triedNanos >= HELD_NANOS)) {
+            long heldNanosMin = retriedAtReachableLeader ? HELD_NANOS : LEADERLESS_NANOS;
+            if (!hasFailed() || nowNanos - triedNanos >= heldNanosMin) {
                 troubledNanos = nowNanos;
             }
             if (reachability.cutOff() || nowNanos - troubledNanos >= LEADERLESS_NANOS) {
