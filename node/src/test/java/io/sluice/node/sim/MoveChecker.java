@@ -25,6 +25,7 @@ import io.sluice.node.state.Keys;
 import io.sluice.node.state.queue.QueueTables;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -47,6 +48,10 @@ final class MoveChecker {
     private final Map<String, MessageOrigin> identities = new HashMap<>();
     private final Map<String, String> groups = new HashMap<>();
     private final Map<Keys.InResource, Long> leases = new HashMap<>();
+
+    /** The rows are read after a whole entry, so a message that it placed may have been received in it too. */
+    private final List<Keys.InResource> receivedInEntry = new ArrayList<>();
+
     private final Set<RequestId> seen = new HashSet<>();
     private final Set<ResourceId> dropped = new HashSet<>();
     private final Map<TabletId, Long> logMillis = new HashMap<>();
@@ -96,6 +101,7 @@ final class MoveChecker {
         Optional<TabletRows> before = Optional.ofNullable(tablets.put(tablet, after));
         long nowMillis = logMillis.merge(tablet, entry.stampMillis(), Math::max);
         Set<String> mayGo = new HashSet<>();
+        receivedInEntry.clear();
         before.ifPresent(rows -> ended(rows, nowMillis, mayGo));
         for (int i = 0; i < entry.items().size(); i++) {
             Entry.Item item = entry.items().get(i);
@@ -212,6 +218,7 @@ final class MoveChecker {
     }
 
     private void delivered(ResourceId queue, QueueReply.ReceivedOne one) {
+        receivedInEntry.add(new Keys.InResource(queue, one.sequence()));
         String body = text(one.payload());
         Rule.Q4_DELETE_IS_FINAL.holds(!gone.contains(body), "what is gone is not given: ", body);
         Rule.Q2_NO_INVENTION.holds(live.contains(body), "only what was sent is given: ", body);
@@ -269,7 +276,7 @@ final class MoveChecker {
                 && placed.origin().flatMap(MessageOrigin::deadLetter).isEmpty()) {
             endMillis.remove(placed.body());
         }
-        if (redrives.newlyPlaced(key, placed)) {
+        if (redrives.newlyPlaced(key, placed, Collections.frequency(receivedInEntry, key))) {
             MessageOrigin back = placed.origin().orElseThrow();
             identities.put(placed.body(), MessageOrigin.at(back.queue(), back.sequence()));
             return;

@@ -108,7 +108,7 @@ final class RedriveChecker {
      * What came into a queue by a redrive, or back from one. True when it is a dead letter again as it was, so that its
      * identity is the one before.
      */
-    boolean newlyPlaced(Keys.InResource key, Placed message) {
+    boolean newlyPlaced(Keys.InResource key, Placed message, int receivesSince) {
         message.source().ifPresentOrElse(what -> brought(key, message, what), () -> {
             boolean byRedrive = Optional.ofNullable(sent.remove(message.body()))
                     .filter(parcel -> parcel.picked() && parcel.to().equals(key.resource()))
@@ -116,7 +116,7 @@ final class RedriveChecker {
             Rule.Q10_MOVE_CONSERVATION.holds(
                     !byRedrive || message.origin().isPresent(), "what a redrive brought can be taken back: ", message);
         });
-        return comesBack(message);
+        return comesBack(message, receivesSince);
     }
 
     private void brought(Keys.InResource key, Placed message, RedriveSource what) {
@@ -145,7 +145,7 @@ final class RedriveChecker {
         });
     }
 
-    private boolean comesBack(Placed message) {
+    private boolean comesBack(Placed message, int receivesSince) {
         Optional<Placed> was = Optional.ofNullable(placed.get(message.body()));
         Optional<MessageSnapshot> snapshot = was.flatMap(Placed::source).map(RedriveSource::snapshot);
         boolean same = snapshot.filter(one -> message.origin().equals(Optional.of(one.origin())))
@@ -158,7 +158,7 @@ final class RedriveChecker {
         Rule.Q10_MOVE_CONSERVATION.holds(
                 was.orElseThrow().leases() == 0, "only what nobody has received is taken back: ", was.orElseThrow());
         Rule.Q10_MOVE_CONSERVATION.holds(
-                message.leases() == snapshot.orElseThrow().receiveCount(),
+                message.leases() == snapshot.orElseThrow().receiveCount() + receivesSince,
                 "it is the dead letter that it was: ",
                 message,
                 snapshot.orElseThrow());
