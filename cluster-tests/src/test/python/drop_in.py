@@ -112,7 +112,7 @@ def errors_name_the_first_cause() -> None:
     to_queue = {**topic, "Protocol": "sqs", "Endpoint": arn("sqs", "jobs")}
     device = arn("sns", "endpoint/GCM/app/00000000-0000-0000-0000-000000000000")
     refused("true or false", sns.subscribe, **to_queue, Attributes={"RawMessageDelivery": ""})
-    refused("unable to parse", sns.subscribe, **to_queue, Attributes={"RedrivePolicy": "{"})
+    refused("failed to parse JSON", sns.subscribe, **to_queue, Attributes={"RedrivePolicy": "{"})
     refused("line 1, column 11", sns.subscribe, **to_queue, Attributes={"FilterPolicy": '{"a": [1],}'})
     refused("does not exist for endpoint", sns.subscribe, **topic, Protocol="application", Endpoint=device)
     refused("NotFound", sns.subscribe, TopicArn=arn("sns", "absent"), Protocol="sqs", Endpoint="wrong")
