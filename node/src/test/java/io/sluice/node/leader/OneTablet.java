@@ -151,6 +151,11 @@ public final class OneTablet implements Tablets {
         throw new UnsupportedOperationException();
     }
 
+    /** Creates the duties of one kind, as a new leader does. */
+    public static List<Duty> duties(KindDuties kind, LeaderContext context) {
+        return kind.create(context, new OutboxDispatcher(context));
+    }
+
     /** For duties that use neither the router nor the timer. */
     public LeaderContext context(TabletId id, Executor executor) {
         return new LeaderContext(

@@ -28,12 +28,34 @@ public record TopicDuties(
         implements KindDuties {
     @Override
     public List<Duty> create(LeaderContext context, OutboxDispatcher outbox) {
-        Function<Query, Reply> replica = query -> context.read(query, Reply.class)
-                .orElseThrow(() -> ProposeFailure.unknown("the replica of " + context.tablet() + " is closed"));
-        CompletableFuture<TopicDelivery.Parts> parts = fanouts.thenApply(factory -> new TopicDelivery.Parts(
-                context.tablet(), replica, context.router().get(), factory, meters, memory, executor));
         return List.of(
-                new DeliveryDuty(parts, new PublishThrottles(context::propose), executor),
-                new SendingDuty(parts, context::logMillis, connections, executor));
+                new DeliveryDuty(
+                        parts(context, query -> readAsLeader(context, query)),
+                        new PublishThrottles(context::propose),
+                        executor),
+                new SendingDuty(
+                        parts(context, query -> read(context, query)), context::logMillis, connections, executor));
+    }
+
+    private CompletableFuture<TopicDelivery.Parts> parts(LeaderContext context, Function<Query, Reply> replica) {
+        return fanouts.thenApply(factory -> new TopicDelivery.Parts(
+                context.tablet(), replica, context.router().get(), factory, meters, memory, executor));
+    }
+
+    /**
+     * A round can outlast the leadership, and the replica can meanwhile be given up and copied again. The new copy may
+     * lack messages that the round has seen; the round would take them for delivered, and trim them.
+     */
+    private static Reply readAsLeader(LeaderContext context, Query query) {
+        Reply reply = read(context, query);
+        if (!context.tablets().leads(context.tablet())) {
+            throw ProposeFailure.unknown("this node no longer leads " + context.tablet());
+        }
+        return reply;
+    }
+
+    private static Reply read(LeaderContext context, Query query) {
+        return context.read(query, Reply.class)
+                .orElseThrow(() -> ProposeFailure.unknown("the replica of " + context.tablet() + " is closed"));
     }
 }
