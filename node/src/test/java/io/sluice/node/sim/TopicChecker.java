@@ -43,7 +43,7 @@ final class TopicChecker implements SimulatedRouter.Observer {
     private final Map<String, List<String>> expected = new TreeMap<>();
     private final Map<ResourceId, String> names = new TreeMap<>();
     private final Map<ResourceId, SortedMap<Long, String>> stored = new TreeMap<>();
-    private final Map<String, Long> subscriptionsOfFlakyByBody = new HashMap<>();
+    private final Map<String, Long> subscriptionIdByBody = new HashMap<>();
 
     /**
      * Deleting a queue deletes its cursor, so a new leader's repeat makes dead letters of what the queue had. They are
@@ -95,7 +95,7 @@ final class TopicChecker implements SimulatedRouter.Observer {
             if (filters.getOrDefault(id, color).contains(color)) {
                 expected.computeIfAbsent(queue, any -> new ArrayList<>()).add(body);
                 if (queue.equals(FLAKY)) {
-                    subscriptionsOfFlakyByBody.put(body, id);
+                    subscriptionIdByBody.put(body, id);
                 }
             }
         });
@@ -164,7 +164,7 @@ final class TopicChecker implements SimulatedRouter.Observer {
     /** The sequences that must be in order: all dead letters of each subscription, and all that are no repeats. */
     private List<List<String>> orderedDeadLetters(List<String> got) {
         List<List<String>> sequences = new ArrayList<>(got.stream()
-                .collect(Collectors.groupingBy(subscriptionsOfFlakyByBody::get))
+                .collect(Collectors.groupingBy(subscriptionIdByBody::get))
                 .values());
         sequences.add(
                 got.stream().filter(body -> !repeatedDeadLetters.contains(body)).toList());

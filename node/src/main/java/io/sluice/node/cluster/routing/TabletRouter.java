@@ -48,7 +48,7 @@ public final class TabletRouter implements Router {
     private static final long LEADERLESS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** An attempt at a reachable leader that lasts this long was held by it, as long polls are. */
-    private static final long HELD_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long LONG_ATTEMPT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final Members members;
     private final Tablets tablets;
@@ -275,8 +275,8 @@ public final class TabletRouter implements Router {
                 return;
             }
             Optional<NodeId> leader = leaderOf(tablet);
-            retriedAtReachableLeader = hasFailed()
-                    && leader.filter(reachability.reached()::contains).isPresent();
+            retriedAtReachableLeader =
+                    isRetry() && leader.filter(reachability.reached()::contains).isPresent();
             if (leader.isEmpty()) {
                 pause("no leader is known");
                 return;
@@ -332,15 +332,15 @@ public final class TabletRouter implements Router {
             }
         }
 
-        private boolean hasFailed() {
+        private boolean isRetry() {
             return pauseMillis > PAUSE_MILLIS_FIRST;
         }
 
         private void pause(String why) {
             long nowNanos = System.nanoTime();
             // The time without a leader counts from the first failure, or from the last leader that held the call.
-            long heldNanosMin = retriedAtReachableLeader ? HELD_NANOS : LEADERLESS_NANOS;
-            if (!hasFailed() || nowNanos - triedNanos >= heldNanosMin) {
+            long heldNanosMin = retriedAtReachableLeader ? LONG_ATTEMPT_NANOS : LEADERLESS_NANOS;
+            if (!isRetry() || nowNanos - triedNanos >= heldNanosMin) {
                 troubledNanos = nowNanos;
             }
             if (reachability.cutOff() || nowNanos - troubledNanos >= LEADERLESS_NANOS) {
