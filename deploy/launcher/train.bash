@@ -13,7 +13,8 @@ trap 'sluice down; rm -r "$scratch"' EXIT
 
 echo "starting a temporary cluster" >&2
 sluice --version # builds, if necessary
-NEW_AOT_CACHE=$scratch/cache sluice up --port $port
+# C1 alone would collect no profiles.
+SLUICE_JVM_OPTS="-XX:TieredStopAtLevel=4 ${SLUICE_JVM_OPTS:-}" NEW_AOT_CACHE=$scratch/cache sluice up --port $port
 sluice apply "$launcher/warm-up.yaml"
 for kind in queue topic stream; do
     echo "loading a $kind" >&2

@@ -20,8 +20,8 @@ class Failure(Exception):
     """A product did not start, or a run lost or changed a message."""
 
 
-def run(*command: str | Path) -> str:
-    done = subprocess.run(command, capture_output=True, text=True)
+def run(*command: str | Path, **variables: str) -> str:
+    done = subprocess.run(command, capture_output=True, text=True, env=os.environ | variables)
     if done.returncode != 0:
         raise Failure(f"{' '.join(map(str, command))} failed:\n{done.stdout[-1000:]}\n{done.stderr[-2000:]}")
     return done.stdout
@@ -109,11 +109,12 @@ class Sluice(Server):
         super().__init__(name, port, work)
         self.root = root
 
-    def cli(self, *arguments: str) -> str:
-        return run(self.root / "deploy/sluice", "--data", self.folder, *arguments)
+    def cli(self, *arguments: str, **variables: str) -> str:
+        return run(self.root / "deploy/sluice", "--data", self.folder, *arguments, **variables)
 
     def start(self) -> None:
-        self.cli("up", "--port", str(self.port - 1))
+        as_in_production = "-XX:TieredStopAtLevel=4 " + os.environ.get("SLUICE_JVM_OPTS", "")
+        self.cli("up", "--port", str(self.port - 1), SLUICE_JVM_OPTS=as_in_production)
 
     def stop(self) -> None:
         self.cli("down")

@@ -93,7 +93,7 @@ record LocalNode(Installation installation, int number, Path folder, int grpcPor
     }
 
     /** Starts it unless it has a process. It outlives the terminal and its Ctrl-C. */
-    void start() throws IOException {
+    void start(NodeJvmOptions options) throws IOException {
         if (state() != State.DOWN) {
             return;
         }
@@ -105,7 +105,7 @@ record LocalNode(Installation installation, int number, Path folder, int grpcPor
                 installation.launcher().resolveSibling("sluice-node").toString(),
                 "--config",
                 configuration().toString());
-        node.environment().merge("SLUICE_JVM_OPTS", "-Xms640m -Xmx640m", (users, own) -> own + " " + users);
+        node.environment().put(NodeJvmOptions.VARIABLE, options.text());
         if (number == 1) {
             node.environment().put("NEW_CLASS_ARCHIVE", newArchive().toString());
         }

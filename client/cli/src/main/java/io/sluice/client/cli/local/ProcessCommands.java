@@ -145,7 +145,7 @@ public final class ProcessCommands {
             LocalCluster cluster = LocalCluster.of(options());
             int running = cluster.running() + 1;
             int all = cluster.nodes().size();
-            node.start();
+            node.start(NodeJvmOptions.onThisMachine(all));
             if (2 * running <= all) {
                 say("starts; with " + running + " of " + all + " nodes there is no majority yet");
             } else {

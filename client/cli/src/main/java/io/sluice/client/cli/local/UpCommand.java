@@ -73,8 +73,10 @@ public final class UpCommand implements Callable<Integer> {
         }
         List<LocalNode> nodes = cluster.nodes();
         requireAsAsked(cluster, nodes);
+        NodeJvmOptions jvm = NodeJvmOptions.onThisMachine(nodes.size());
+        boolean allRan = cluster.running() == nodes.size();
         for (LocalNode node : nodes) {
-            node.start();
+            node.start(jvm);
         }
         new StartWait().await(cluster, options, nodes, nodes.size());
         long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNanos);
@@ -85,6 +87,9 @@ public final class UpCommand implements Callable<Integer> {
         }
         out.println("  console  " + (cluster.hasTls() ? "https" : "http") + "://127.0.0.1:"
                 + (nodes.get(0).grpcPort() + 1) + "/");
+        if (!allRan) {
+            jvm.notice().ifPresent(notice -> out.println("  " + notice));
+        }
         if (cluster.hasTls()) {
             out.println("  everything speaks TLS; for other programs: export SLUICE_TLS_CA=" + cluster.authority());
         }
