@@ -20,6 +20,9 @@ record ApiProtocols(Cluster cluster, HttpCalls http) {
         Map<ApiProtocol, ObservedError> expected = new TreeMap<>();
         Map<ApiProtocol, ObservedError> told = new TreeMap<>();
         for (ApiProtocol face : ApiProtocol.values()) {
+            if (face == ApiProtocol.GRPC && provocation.error() == AwsError.TOO_MANY_ENTRIES_IN_BATCH_REQUEST) {
+                continue; // its limit is higher, see LargeBatchesTest
+            }
             ObservedError answer = ask(face, provocation.operation(), request);
             String words = words(text, provocation, face);
             told.put(face, answer);

@@ -71,6 +71,9 @@ public final class Format {
      */
     public static final int VALUES_AS_ON_AWS = TENTH;
 
+    /** Every node accepts batches of {@link Limits#BATCH_ENTRIES_MAX} over gRPC. */
+    public static final int LARGE_BATCHES = TENTH;
+
     /** The newest version that this release supports. */
     public static final int NEWEST = TENTH;
 

@@ -23,7 +23,7 @@ public final class Limits {
     /** How long the name of a deleted resource cannot be reused (AWS: 60 seconds). */
     public static final long NAME_BLOCKED_MILLIS = 60_000;
 
-    /** Messages or receipts in one batch of a {@code Consume} stream (AWS batches: 10). */
+    /** Messages or receipts in one batch over gRPC (AWS: 10). */
     public static final int BATCH_ENTRIES_MAX = 100;
 
     /** Payload in bytes after which a reply omits further leased messages. Ten messages, a call's most, always fit. */

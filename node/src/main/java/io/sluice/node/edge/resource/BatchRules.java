@@ -1,15 +1,19 @@
 package io.sluice.node.edge.resource;
 
 import io.sluice.api.v1.BatchResultErrorEntry;
+import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.model.Limits;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The rules for the entries of a batch that SQS and SNS share: one to ten, with distinct and valid ids. */
+/** The rules for the entries of a batch that SQS and SNS share: their number, and distinct and valid ids. */
 public final class BatchRules {
-    public static final int ENTRIES_MAX = 10;
+    public static final int AWS_ENTRIES_MAX = 10;
     public static final int ID_CHARS_MAX = 80;
 
     private BatchRules() {}
@@ -22,13 +26,18 @@ public final class BatchRules {
         REPEATED_ID
     }
 
+    /** AWS's protocols keep AWS's limit, so that a program which works here also works there. */
+    public static int entriesMax(ApiCall call) {
+        return call.isGrpc() ? Limits.BATCH_ENTRIES_MAX : AWS_ENTRIES_MAX;
+    }
+
     /**
      * The error that makes the whole batch invalid; null if there is none. {@code errors} words it, given the index of
      * the entry at fault.
      */
     public static <E> @Nullable ApiError problem(
-            List<E> entries, Function<E, String> id, BiFunction<Problem, Integer, ApiError> errors) {
-        if (entries.isEmpty() || entries.size() > ENTRIES_MAX) {
+            ApiCall call, List<E> entries, Function<E, String> id, BiFunction<Problem, Integer, ApiError> errors) {
+        if (entries.isEmpty() || entries.size() > entriesMax(call)) {
             return errors.apply(entries.isEmpty() ? Problem.EMPTY : Problem.TOO_MANY, 0);
         }
         for (int i = 0; i < entries.size(); i++) {
@@ -36,12 +45,10 @@ public final class BatchRules {
                 return errors.apply(Problem.INVALID_ID, i);
             }
         }
-        // With at most ten entries, comparing pairs is cheaper than a set.
-        for (int later = 1; later < entries.size(); later++) {
-            for (int earlier = 0; earlier < later; earlier++) {
-                if (id.apply(entries.get(earlier)).equals(id.apply(entries.get(later)))) {
-                    return errors.apply(Problem.REPEATED_ID, later);
-                }
+        Set<String> seen = new HashSet<>();
+        for (int i = 0; i < entries.size(); i++) {
+            if (!seen.add(id.apply(entries.get(i)))) {
+                return errors.apply(Problem.REPEATED_ID, i);
             }
         }
         return null;

@@ -66,7 +66,10 @@ final class PublishOperations {
     CompletableFuture<PublishBatchResponse> publishBatch(ApiCall call, PublishBatchRequest request) {
         List<PublishBatchRequestEntry> entries = request.getPublishBatchRequestEntriesList();
         ApiError malformed = BatchRules.problem(
-                entries, PublishBatchRequestEntry::getId, (problem, index) -> batchError(problem, entries, index));
+                call,
+                entries,
+                PublishBatchRequestEntry::getId,
+                (problem, index) -> batchError(problem, entries, index));
         if (malformed != null) {
             return ApiFailure.future(malformed);
         }

@@ -16,6 +16,7 @@ import io.sluice.api.v1.SendMessageBatchRequestEntry;
 import io.sluice.api.v1.SendMessageBatchResponse;
 import io.sluice.api.v1.SendMessageBatchResultEntry;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.model.Format;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -104,21 +105,30 @@ final class BatchesTest {
     }
 
     @Test
+    void tellsOfLargeBatchesOnlyWhenAllNodesAcceptThem() {
+        assertThat(send(List.of(entry("a", "x"))).getMaxEntries()).isEqualTo(100);
+
+        api.router.format = Format.EIGHTH;
+
+        assertThat(send(List.of(entry("a", "x"))).getMaxEntries()).isEqualTo(10);
+    }
+
+    @Test
     void refusesBatchesThatCannotBe() {
         refuses(
                 List.of(),
                 "EmptyBatchRequest",
                 "There should be at least one SendMessageBatchRequestEntry in the request.");
         List<SendMessageBatchRequestEntry> many = new ArrayList<>();
-        for (int i = 0; i < 10; i++) {
+        for (int i = 0; i < 100; i++) {
             many.add(entry("id_" + i, "x"));
         }
-        assertThat(send(many).getSuccessfulCount()).isEqualTo(10);
+        assertThat(send(many).getSuccessfulCount()).isEqualTo(100);
         many.add(entry("id_2", "x"));
         refuses(
                 many,
                 "TooManyEntriesInBatchRequest",
-                "Maximum number of entries per request are 10. You have sent 11.");
+                "Maximum number of entries per request are 100. You have sent 101.");
         many.remove(0);
         refuses(many, "BatchEntryIdsNotDistinct", "Id id_2 repeated.");
         for (String id : List.of("a b", "\u00e9", "i".repeat(81))) {

@@ -3,6 +3,7 @@ package io.sluice.node.edge.queue.message;
 import com.google.protobuf.Message;
 import io.sluice.api.v1.MessageAttributeValue;
 import io.sluice.api.v1.SendMessageBatchRequestEntry;
+import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.EmptyTexts;
 import io.sluice.node.edge.call.ErrorShape;
@@ -28,15 +29,17 @@ final class Batches {
      *
      * @param type AWS's name of the entry type, for the error text
      */
-    static <E extends Message> @Nullable ApiError problem(List<E> entries, Function<E, String> id, String type) {
-        return BatchRules.problem(entries, id, (problem, i) -> switch (problem) {
+    static <E extends Message> @Nullable ApiError problem(
+            ApiCall call, List<E> entries, Function<E, String> id, String type) {
+        return BatchRules.problem(call, entries, id, (problem, i) -> switch (problem) {
             case EMPTY ->
                 new ApiError(
                         ErrorShape.EMPTY_BATCH_REQUEST, "There should be at least one " + type + " in the request.");
             case TOO_MANY ->
                 new ApiError(
                         ErrorShape.TOO_MANY_ENTRIES_IN_BATCH_REQUEST,
-                        "Maximum number of entries per request are 10. You have sent " + entries.size() + ".");
+                        "Maximum number of entries per request are " + BatchRules.entriesMax(call) + ". You have sent "
+                                + entries.size() + ".");
             case INVALID_ID ->
                 id.apply(entries.get(i)).isEmpty()
                                 && !EmptyTexts.isIn(entries.get(i), SendMessageBatchRequestEntry.ID_FIELD_NUMBER)

@@ -22,6 +22,8 @@ import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.BatchRules;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.SequenceNumbers;
+import io.sluice.node.model.Format;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.Outgoing;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +72,7 @@ public final class SendOperations {
     public CompletableFuture<SendMessageBatchResponse> sendBatch(ApiCall call, SendMessageBatchRequest request) {
         return routing.locate(call, request.getQueueUrl()).thenCompose(queue -> {
             List<SendMessageBatchRequestEntry> entries = request.getEntriesList();
-            ApiError error = problem(entries, queue.isFifo());
+            ApiError error = problem(call, entries, queue.isFifo());
             if (error != null) {
                 return ApiFailure.future(error);
             }
@@ -79,8 +81,8 @@ public final class SendOperations {
         });
     }
 
-    private static @Nullable ApiError problem(List<SendMessageBatchRequestEntry> entries, boolean fifo) {
-        ApiError error = Batches.problem(entries, SendMessageBatchRequestEntry::getId, ENTRY_TYPE);
+    private static @Nullable ApiError problem(ApiCall call, List<SendMessageBatchRequestEntry> entries, boolean fifo) {
+        ApiError error = Batches.problem(call, entries, SendMessageBatchRequestEntry::getId, ENTRY_TYPE);
         if (error == null && fifo) {
             // The whole call fails and not only the entry (AWS-validated behaviour).
             error = entries.stream().anyMatch(entry -> entry.getMessageGroupId().isEmpty())
@@ -90,13 +92,21 @@ public final class SendOperations {
         return error == null ? Batches.tooLong(entries) : error;
     }
 
+    /** A retry may reach any node, so clients learn of the larger limit only when no node of an older release is left. */
+    private int entriesAllNodesAccept(LocatedResource queue) {
+        return routing.format(queue.tablet()) >= Format.LARGE_BATCHES
+                ? Limits.BATCH_ENTRIES_MAX
+                : BatchRules.AWS_ENTRIES_MAX;
+    }
+
     private static String sequenceNumber(LocatedResource queue, QueueReply.SentOne one) {
         return queue.isFifo() ? SequenceNumbers.of(one.sequence()) : "";
     }
 
     private CompletableFuture<SendMessageBatchResponse> sendBatch(
             ApiCall call, LocatedResource queue, CallId id, List<SendMessageBatchRequestEntry> entries) {
-        SendMessageBatchResponse.Builder response = SendMessageBatchResponse.newBuilder();
+        SendMessageBatchResponse.Builder response =
+                SendMessageBatchResponse.newBuilder().setMaxEntries(entriesAllNodesAccept(queue));
         List<String> names = new ArrayList<>(entries.size());
         List<ValidatedMessage> good = new ArrayList<>(entries.size());
         List<Outgoing> outgoing = new ArrayList<>(entries.size());

@@ -71,7 +71,7 @@ public final class SettleOperations {
         return begin(call, request.getQueueUrl(), request.getRequestId(), ApiOperation.DELETE_MESSAGE_BATCH)
                 .thenCompose(begun -> {
                     ApiError error = Batches.problem(
-                            request.getEntriesList(), DeleteMessageBatchRequestEntry::getId, DELETE_ENTRY);
+                            call, request.getEntriesList(), DeleteMessageBatchRequestEntry::getId, DELETE_ENTRY);
                     if (error != null) {
                         return ApiFailure.<SettleBatch>future(error);
                     }
@@ -133,6 +133,7 @@ public final class SettleOperations {
         return begin(call, request.getQueueUrl(), request.getRequestId(), ApiOperation.CHANGE_MESSAGE_VISIBILITY_BATCH)
                 .thenCompose(begun -> {
                     ApiError error = Batches.problem(
+                            call,
                             request.getEntriesList(),
                             ChangeMessageVisibilityBatchRequestEntry::getId,
                             VISIBILITY_ENTRY);
