@@ -493,12 +493,12 @@ func (x *SendMessageBatchRequestEntry) GetPriority() int32 {
 	return 0
 }
 
-// Sends up to 10 messages, 1 MiB in total.
+// Sends up to 100 messages, 1 MiB in total.
 type SendMessageBatchRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// URL or name of the queue.
 	QueueUrl string `protobuf:"bytes,1,opt,name=queue_url,json=queueUrl,proto3" json:"queue_url,omitempty"`
-	// 1 to 10 entries.
+	// 1 to 100 entries.
 	Entries []*SendMessageBatchRequestEntry `protobuf:"bytes,2,rep,name=entries,proto3" json:"entries,omitempty"`
 	// See CreateQueueRequest.request_id.
 	RequestId     string `protobuf:"bytes,3,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
@@ -657,7 +657,10 @@ type SendMessageBatchResponse struct {
 	// Entries that succeeded.
 	Successful []*SendMessageBatchResultEntry `protobuf:"bytes,1,rep,name=successful,proto3" json:"successful,omitempty"`
 	// Entries that failed.
-	Failed        []*BatchResultErrorEntry `protobuf:"bytes,2,rep,name=failed,proto3" json:"failed,omitempty"`
+	Failed []*BatchResultErrorEntry `protobuf:"bytes,2,rep,name=failed,proto3" json:"failed,omitempty"`
+	// Extension: how many entries of a batch every node accepts. 10 until an upgrade from 0.1.0 is finalized; that
+	// release leaves it 0, and accepts 10.
+	MaxEntries    int32 `protobuf:"varint,90,opt,name=max_entries,json=maxEntries,proto3" json:"max_entries,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -704,6 +707,13 @@ func (x *SendMessageBatchResponse) GetFailed() []*BatchResultErrorEntry {
 		return x.Failed
 	}
 	return nil
+}
+
+func (x *SendMessageBatchResponse) GetMaxEntries() int32 {
+	if x != nil {
+		return x.MaxEntries
+	}
+	return 0
 }
 
 // Receives messages.
@@ -1046,12 +1056,12 @@ func (x *DeleteMessageBatchRequestEntry) GetReceiptHandle() string {
 	return ""
 }
 
-// Deletes up to 10 messages.
+// Deletes up to 100 messages.
 type DeleteMessageBatchRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// URL or name of the queue.
 	QueueUrl string `protobuf:"bytes,1,opt,name=queue_url,json=queueUrl,proto3" json:"queue_url,omitempty"`
-	// 1 to 10 entries.
+	// 1 to 100 entries.
 	Entries []*DeleteMessageBatchRequestEntry `protobuf:"bytes,2,rep,name=entries,proto3" json:"entries,omitempty"`
 	// See CreateQueueRequest.request_id.
 	RequestId     string `protobuf:"bytes,3,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
@@ -1394,12 +1404,12 @@ func (x *ChangeMessageVisibilityBatchRequestEntry) GetVisibilityTimeout() int32 
 	return 0
 }
 
-// Changes the visibility timeout of up to 10 messages.
+// Changes the visibility timeout of up to 100 messages.
 type ChangeMessageVisibilityBatchRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// URL or name of the queue.
 	QueueUrl string `protobuf:"bytes,1,opt,name=queue_url,json=queueUrl,proto3" json:"queue_url,omitempty"`
-	// 1 to 10 entries.
+	// 1 to 100 entries.
 	Entries []*ChangeMessageVisibilityBatchRequestEntry `protobuf:"bytes,2,rep,name=entries,proto3" json:"entries,omitempty"`
 	// See CreateQueueRequest.request_id.
 	RequestId string `protobuf:"bytes,3,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
@@ -2645,12 +2655,14 @@ const file_sluice_api_v1_queue_proto_rawDesc = "" +
 	"\x19md5_of_message_attributes\x18\x04 \x01(\tR\x16md5OfMessageAttributes\x12F\n" +
 	" md5_of_message_system_attributes\x18\x05 \x01(\tR\x1cmd5OfMessageSystemAttributes\x12'\n" +
 	"\x0fsequence_number\x18\x06 \x01(\tR\x0esequenceNumber\x12\x1a\n" +
-	"\breplayed\x18Z \x01(\bR\breplayed\"\xa4\x01\n" +
+	"\breplayed\x18Z \x01(\bR\breplayed\"\xc5\x01\n" +
 	"\x18SendMessageBatchResponse\x12J\n" +
 	"\n" +
 	"successful\x18\x01 \x03(\v2*.sluice.api.v1.SendMessageBatchResultEntryR\n" +
 	"successful\x12<\n" +
-	"\x06failed\x18\x02 \x03(\v2$.sluice.api.v1.BatchResultErrorEntryR\x06failed\"\xc2\x04\n" +
+	"\x06failed\x18\x02 \x03(\v2$.sluice.api.v1.BatchResultErrorEntryR\x06failed\x12\x1f\n" +
+	"\vmax_entries\x18Z \x01(\x05R\n" +
+	"maxEntries\"\xc2\x04\n" +
 	"\x15ReceiveMessageRequest\x12\x1b\n" +
 	"\tqueue_url\x18\x01 \x01(\tR\bqueueUrl\x12'\n" +
 	"\x0fattribute_names\x18\x02 \x03(\tR\x0eattributeNames\x12C\n" +

@@ -96,17 +96,17 @@ type QueueServiceClient interface {
 	RemovePermission(ctx context.Context, in *RemovePermissionRequest, opts ...grpc.CallOption) (*RemovePermissionResponse, error)
 	// Sends a message.
 	SendMessage(ctx context.Context, in *SendMessageRequest, opts ...grpc.CallOption) (*SendMessageResponse, error)
-	// Sends up to 10 messages; each succeeds or fails individually.
+	// Sends up to 100 messages; each succeeds or fails individually.
 	SendMessageBatch(ctx context.Context, in *SendMessageBatchRequest, opts ...grpc.CallOption) (*SendMessageBatchResponse, error)
 	// Receives up to 10 messages and hides them from other consumers. Waits up to 20 seconds for the first.
 	ReceiveMessage(ctx context.Context, in *ReceiveMessageRequest, opts ...grpc.CallOption) (*ReceiveMessageResponse, error)
 	// Deletes a received message.
 	DeleteMessage(ctx context.Context, in *DeleteMessageRequest, opts ...grpc.CallOption) (*DeleteMessageResponse, error)
-	// Deletes up to 10 received messages.
+	// Deletes up to 100 received messages.
 	DeleteMessageBatch(ctx context.Context, in *DeleteMessageBatchRequest, opts ...grpc.CallOption) (*DeleteMessageBatchResponse, error)
 	// Sets the visibility timeout of a received message, counted from now; 0 makes it visible immediately.
 	ChangeMessageVisibility(ctx context.Context, in *ChangeMessageVisibilityRequest, opts ...grpc.CallOption) (*ChangeMessageVisibilityResponse, error)
-	// Changes the visibility timeout of up to 10 received messages.
+	// Changes the visibility timeout of up to 100 received messages.
 	ChangeMessageVisibilityBatch(ctx context.Context, in *ChangeMessageVisibilityBatchRequest, opts ...grpc.CallOption) (*ChangeMessageVisibilityBatchResponse, error)
 	// Deletes all messages of a queue, including those in flight and delayed. Allowed once every 60 seconds.
 	PurgeQueue(ctx context.Context, in *PurgeQueueRequest, opts ...grpc.CallOption) (*PurgeQueueResponse, error)
@@ -635,17 +635,17 @@ type QueueServiceServer interface {
 	RemovePermission(context.Context, *RemovePermissionRequest) (*RemovePermissionResponse, error)
 	// Sends a message.
 	SendMessage(context.Context, *SendMessageRequest) (*SendMessageResponse, error)
-	// Sends up to 10 messages; each succeeds or fails individually.
+	// Sends up to 100 messages; each succeeds or fails individually.
 	SendMessageBatch(context.Context, *SendMessageBatchRequest) (*SendMessageBatchResponse, error)
 	// Receives up to 10 messages and hides them from other consumers. Waits up to 20 seconds for the first.
 	ReceiveMessage(context.Context, *ReceiveMessageRequest) (*ReceiveMessageResponse, error)
 	// Deletes a received message.
 	DeleteMessage(context.Context, *DeleteMessageRequest) (*DeleteMessageResponse, error)
-	// Deletes up to 10 received messages.
+	// Deletes up to 100 received messages.
 	DeleteMessageBatch(context.Context, *DeleteMessageBatchRequest) (*DeleteMessageBatchResponse, error)
 	// Sets the visibility timeout of a received message, counted from now; 0 makes it visible immediately.
 	ChangeMessageVisibility(context.Context, *ChangeMessageVisibilityRequest) (*ChangeMessageVisibilityResponse, error)
-	// Changes the visibility timeout of up to 10 received messages.
+	// Changes the visibility timeout of up to 100 received messages.
 	ChangeMessageVisibilityBatch(context.Context, *ChangeMessageVisibilityBatchRequest) (*ChangeMessageVisibilityBatchResponse, error)
 	// Deletes all messages of a queue, including those in flight and delayed. Allowed once every 60 seconds.
 	PurgeQueue(context.Context, *PurgeQueueRequest) (*PurgeQueueResponse, error)

@@ -1390,7 +1390,7 @@ type PublishBatchRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// ARN of the topic. Over gRPC a request may give the name instead.
 	TopicArn string `protobuf:"bytes,1,opt,name=topic_arn,json=topicArn,proto3" json:"topic_arn,omitempty"`
-	// 1 to 10 messages, together at most the topic's MaximumMessageSize.
+	// 1 to 100 messages, together at most the topic's MaximumMessageSize.
 	PublishBatchRequestEntries []*PublishBatchRequestEntry `protobuf:"bytes,2,rep,name=publish_batch_request_entries,json=publishBatchRequestEntries,proto3" json:"publish_batch_request_entries,omitempty"`
 	// Makes a retry within two minutes take effect once; at most 64 characters.
 	RequestId string `protobuf:"bytes,3,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`

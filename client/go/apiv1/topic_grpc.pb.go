@@ -95,7 +95,7 @@ type TopicServiceClient interface {
 	SetSubscriptionAttributes(ctx context.Context, in *SetSubscriptionAttributesRequest, opts ...grpc.CallOption) (*SetSubscriptionAttributesResponse, error)
 	// Publishes a message.
 	Publish(ctx context.Context, in *PublishRequest, opts ...grpc.CallOption) (*PublishResponse, error)
-	// Publishes up to ten messages.
+	// Publishes up to 100 messages.
 	PublishBatch(ctx context.Context, in *PublishBatchRequest, opts ...grpc.CallOption) (*PublishBatchResponse, error)
 	// Adds or replaces tags.
 	TagResource(ctx context.Context, in *TagTopicRequest, opts ...grpc.CallOption) (*TagTopicResponse, error)
@@ -651,7 +651,7 @@ type TopicServiceServer interface {
 	SetSubscriptionAttributes(context.Context, *SetSubscriptionAttributesRequest) (*SetSubscriptionAttributesResponse, error)
 	// Publishes a message.
 	Publish(context.Context, *PublishRequest) (*PublishResponse, error)
-	// Publishes up to ten messages.
+	// Publishes up to 100 messages.
 	PublishBatch(context.Context, *PublishBatchRequest) (*PublishBatchResponse, error)
 	// Adds or replaces tags.
 	TagResource(context.Context, *TagTopicRequest) (*TagTopicResponse, error)
