@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.IntConsumer;
 
 /**
  * Asynchronous version of {@link QueueClient}. Futures complete on {@link ClientConfig#callbacks}, exceptionally with
@@ -95,6 +96,11 @@ public final class AsyncQueueClient {
     /** See {@link QueueClient#sendBatch}. */
     public CompletableFuture<BatchResult<SentMessage>> sendBatch(String queue, List<OutgoingMessage> messages) {
         return this.messages.sendBatch(queue, messages).future(callbacks);
+    }
+
+    CompletableFuture<BatchResult<SentMessage>> sendBatch(
+            String queue, List<OutgoingMessage> messages, IntConsumer entriesMax) {
+        return this.messages.sendBatch(queue, messages, entriesMax).future(callbacks);
     }
 
     /** See {@link QueueClient#receive}. */

@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
 /** Starts message calls without waiting; shared by {@link QueueClient} and {@link AsyncQueueClient}. */
@@ -48,13 +49,21 @@ final class MessageCalls {
     }
 
     Pending<?, BatchResult<SentMessage>> sendBatch(String queue, List<OutgoingMessage> messages) {
+        return sendBatch(queue, messages, entriesMax -> {});
+    }
+
+    /** Also reports the response's {@code max_entries}, before the call completes. */
+    Pending<?, BatchResult<SentMessage>> sendBatch(
+            String queue, List<OutgoingMessage> messages, IntConsumer entriesMax) {
         SendMessageBatchRequest.Builder request =
                 SendMessageBatchRequest.newBuilder().setQueueUrl(queue).setRequestId(calls.requestId());
         for (int i = 0; i < messages.size(); i++) {
             request.addEntries(Wire.sendEntry(i, messages.get(i)));
         }
-        return calls.call(
-                QueueServiceGrpc.getSendMessageBatchMethod(), request.build(), queue, MessageCalls::sentBatch);
+        return calls.call(QueueServiceGrpc.getSendMessageBatchMethod(), request.build(), queue, response -> {
+            entriesMax.accept(response.getMaxEntries());
+            return sentBatch(response);
+        });
     }
 
     private static BatchResult<SentMessage> sentBatch(SendMessageBatchResponse response) {

@@ -123,7 +123,7 @@ public final class QueueClient {
         return messages.send(queue, message).await();
     }
 
-    /** Sends 1 to 10 messages, 1 MiB in total. Each succeeds or fails individually. */
+    /** Sends 1 to 100 messages, 1 MiB in total. Each succeeds or fails individually. */
     public BatchResult<SentMessage> sendBatch(String queue, List<OutgoingMessage> messages) {
         return this.messages.sendBatch(queue, messages).await();
     }
@@ -146,7 +146,7 @@ public final class QueueClient {
         messages.delete(queue, receipt).await();
     }
 
-    /** Deletes 1 to 10 received messages. */
+    /** Deletes 1 to 100 received messages. */
     public BatchResult<Done> deleteBatch(String queue, List<String> receipts) {
         return messages.deleteBatch(queue, receipts).await();
     }
@@ -156,7 +156,7 @@ public final class QueueClient {
         messages.changeVisibility(queue, change).await();
     }
 
-    /** Changes the visibility timeout of 1 to 10 received messages, all with the same reason. */
+    /** Changes the visibility timeout of 1 to 100 received messages, all with the same reason. */
     public BatchResult<Done> changeVisibilityBatch(String queue, List<VisibilityChange> changes) {
         return messages.changeVisibilityBatch(queue, changes).await();
     }

@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends single messages in batches. A message is sent immediately while fewer than eight batches are in flight. Beyond
- * that, messages accumulate and are sent together, at most 10 messages and 1 MiB, as soon as a batch is answered or ten
- * wait. Batches thus grow with the load, without a linger time; {@link Limits#batchesMax} bounds their number.
- * Thread-safe.
+ * that, messages accumulate and are sent together, as soon as a batch is answered or a full one waits. Batches thus grow
+ * with the load, without a linger time; {@link Limits#batchesMax} bounds their number. A batch has at most 1 MiB and
+ * 100 messages, or 10 while the cluster has nodes of release 0.1.0. Thread-safe.
  *
  * <p>Batches in flight at the same time may arrive in any order. Use {@link Limits#inOrder()} to keep the order of a
  * message group.
  */
 public final class QueueSender implements AutoCloseable {
-    /** Maximum number of messages in a batch, as in AWS. */
+    /** Number of messages in a batch that AWS and every release of Sluice accept. */
     public static final int BATCH_MESSAGES_MAX = 10;
 
     /** Maximum size of a batch in bytes, bodies and attributes together, as in AWS. */
@@ -37,6 +37,9 @@ public final class QueueSender implements AutoCloseable {
     private int batchesOpen;
     private int messagesOpen;
     private boolean closed;
+
+    /** Messages in a full batch, as the last response told; 0 before the first. */
+    private volatile int fullBatch;
 
     private QueueSender(QueueClient client, String queue, Limits limits) {
         this.queues = client.async();
@@ -118,7 +121,9 @@ public final class QueueSender implements AutoCloseable {
         for (@Nullable List<Waiting> batch = nextBatch(); batch != null; batch = nextBatch()) {
             List<Waiting> sending = batch;
             CompletableFuture<?> unused = queues.sendBatch(
-                            queue, sending.stream().map(Waiting::message).toList())
+                            queue,
+                            sending.stream().map(Waiting::message).toList(),
+                            entriesMax -> fullBatch = Math.max(BATCH_MESSAGES_MAX, entriesMax))
                     .whenComplete((result, failure) -> answered(sending, result, failure));
         }
     }
@@ -126,13 +131,13 @@ public final class QueueSender implements AutoCloseable {
     private @Nullable List<Waiting> nextBatch() {
         lock.lock();
         try {
-            int messagesMin = batchesOpen < SMALL_BATCHES_MAX ? 1 : BATCH_MESSAGES_MAX;
-            if (waiting.size() < messagesMin || batchesOpen >= limits.batchesMax()) {
+            if (!maySend()) {
                 return null;
             }
-            List<Waiting> batch = new ArrayList<>(BATCH_MESSAGES_MAX);
+            int messagesMax = Math.max(BATCH_MESSAGES_MAX, fullBatch);
+            List<Waiting> batch = new ArrayList<>();
             long bytes = 0;
-            while (!waiting.isEmpty() && batch.size() < BATCH_MESSAGES_MAX) {
+            while (!waiting.isEmpty() && batch.size() < messagesMax) {
                 Waiting next = waiting.getFirst();
                 // Send a message that exceeds the batch size alone, so that the cluster rejects only that one.
                 if (!batch.isEmpty() && bytes + next.sizeBytes() > BATCH_BYTES_MAX) {
@@ -146,6 +151,14 @@ public final class QueueSender implements AutoCloseable {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Until a response has told the size of a full batch, none counts as full: a slow cluster would get many small ones. */
+    private boolean maySend() {
+        if (waiting.isEmpty() || batchesOpen >= limits.batchesMax()) {
+            return false;
+        }
+        return batchesOpen < SMALL_BATCHES_MAX || (fullBatch > 0 && waiting.size() >= fullBatch);
     }
 
     private void answered(List<Waiting> batch, @Nullable BatchResult<SentMessage> result, @Nullable Throwable failure) {

@@ -215,7 +215,7 @@ public final class TopicClient {
         return one(topic, message).future(callbacks);
     }
 
-    /** Publishes 1 to 10 messages in order. */
+    /** Publishes 1 to 100 messages in order. */
     public BatchResult<PublishedMessage> publishBatch(String topic, List<TopicMessage> messages) {
         return batch(topic, messages).await();
     }

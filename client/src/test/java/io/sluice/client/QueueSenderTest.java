@@ -14,6 +14,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 final class QueueSenderTest {
@@ -50,21 +52,38 @@ final class QueueSenderTest {
         assertThat(cluster.batchSizes()).allMatch(size -> size <= 10).anyMatch(size -> size == 10);
     }
 
-    @Test
-    void fullBatchesDoNotWaitForSlowAnswers() {
-        cluster.node(1).mood(Mood.PAUSED);
-        long callsBefore = calls();
+    @ParameterizedTest
+    @CsvSource({"0, 10", "10, 10", "100, 100"})
+    void fullBatchesDoNotWaitForSlowAnswers(int entriesMax, int full) {
+        cluster.batchEntriesMax(entriesMax);
         try (QueueSender sender = QueueSender.open(client.queues(), "q", QueueSender.Limits.defaults())) {
-            for (int i = 0; i < 8 + 25; i++) {
-                CompletableFuture<SentMessage> unused = sender.send(OutgoingMessage.of("m" + i));
-            }
-            while (calls() - callsBefore < 8 + 2) {
-                assertThat(sender.flush(Duration.ofMillis(10))).isFalse();
-            }
-            cluster.node(1).mood(Mood.WELL);
+            sender.send(OutgoingMessage.of("first")).join();
+            sendWhilePaused(sender, 8 + 2 * full + 5, 8 + 2);
         }
 
-        assertThat(cluster.batchSizes()).containsExactlyInAnyOrder(1, 1, 1, 1, 1, 1, 1, 1, 10, 10, 5);
+        assertThat(cluster.batchSizes()).containsExactlyInAnyOrder(1, 1, 1, 1, 1, 1, 1, 1, 1, full, full, 5);
+    }
+
+    @Test
+    void whatGathersBeforeTheFirstAnswerIsSentInLargeBatches() {
+        cluster.batchEntriesMax(100);
+        try (QueueSender sender = QueueSender.open(client.queues(), "q", QueueSender.Limits.defaults())) {
+            sendWhilePaused(sender, 8 + 205, 8);
+        }
+
+        assertThat(cluster.batchSizes()).containsExactlyInAnyOrder(1, 1, 1, 1, 1, 1, 1, 1, 100, 100, 5);
+    }
+
+    private void sendWhilePaused(QueueSender sender, int messages, int callsAwaited) {
+        cluster.node(1).mood(Mood.PAUSED);
+        long callsBefore = calls();
+        for (int i = 0; i < messages; i++) {
+            CompletableFuture<SentMessage> unused = sender.send(OutgoingMessage.of("m" + i));
+        }
+        while (calls() - callsBefore < callsAwaited) {
+            assertThat(sender.flush(Duration.ofMillis(10))).isFalse();
+        }
+        cluster.node(1).mood(Mood.WELL);
     }
 
     @Test

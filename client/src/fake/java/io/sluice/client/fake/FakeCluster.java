@@ -53,6 +53,7 @@ public final class FakeCluster implements AutoCloseable {
     private volatile @Nullable FakeNode leader;
     private volatile @Nullable FakeNode withoutReplicas;
     private volatile int maxCreditOpen;
+    private volatile int batchEntriesMax;
     private volatile ReplicaVerdict verdict = ReplicaVerdict.REPLICA_VERDICT_EQUAL;
 
     private FakeCluster(Flaw flaw) {
@@ -268,6 +269,15 @@ public final class FakeCluster implements AutoCloseable {
 
     void batch(int size) {
         batchSizes.add(size);
+    }
+
+    /** What responses to batches of sends tell as {@code max_entries}; by default 0, as release 0.1.0 does. */
+    public void batchEntriesMax(int entries) {
+        batchEntriesMax = entries;
+    }
+
+    int batchEntriesMax() {
+        return batchEntriesMax;
     }
 
     public List<Integer> batchSizes() {

@@ -49,7 +49,8 @@ final class FakeMessages {
 
     SendMessageBatchResponse sendBatch(FakeQueue queue, SendMessageBatchRequest request) {
         cluster.batch(request.getEntriesCount());
-        SendMessageBatchResponse.Builder response = SendMessageBatchResponse.newBuilder();
+        SendMessageBatchResponse.Builder response =
+                SendMessageBatchResponse.newBuilder().setMaxEntries(cluster.batchEntriesMax());
         request.getEntriesList().forEach(entry -> {
             if (entry.getMessageBody().equals(POISON)) {
                 response.addFailed(failure(entry.getId(), "InvalidMessageContents"));
