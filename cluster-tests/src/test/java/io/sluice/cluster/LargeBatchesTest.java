@@ -3,6 +3,8 @@ package io.sluice.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.api.v1.PublishBatchRequest;
+import io.sluice.api.v1.TopicServiceGrpc;
 import io.sluice.client.OutgoingMessage;
 import io.sluice.client.QueueClient;
 import io.sluice.client.ReceiveOptions;
@@ -83,6 +85,25 @@ final class LargeBatchesTest {
                                 .toList())
                 .requireSuccess();
         assertThat(Topics.bodies(client, topic, queue)).isEqualTo(BODIES);
+    }
+
+    @Test
+    void theLargestBatchOfPublishesMayHaveTheLongestTraceHeader() {
+        String topic = client.topics().createTopic("traced-hundred", Map.of("MaximumMessageSize", "1048576"), Map.of());
+        queues.createQueue("traced-hundred");
+        client.topics().subscribe(topic, "traced-hundred", Map.of("RawMessageDelivery", "true"));
+        PublishBatchRequest.Builder request =
+                PublishBatchRequest.newBuilder().setTopicArn(topic).setTraceHeader("t".repeat(1024));
+        String body = "x".repeat((1 << 20) / 100);
+        BODIES.forEach(
+                id -> request.addPublishBatchRequestEntriesBuilder().setId(id).setMessage(body));
+
+        var response = TopicServiceGrpc.newBlockingStub(
+                        CLUSTER.get().endpoints().get(0).channel())
+                .publishBatch(request.build());
+
+        assertThat(response.getSuccessfulCount()).isEqualTo(100);
+        assertThat(Topics.bodies(client, topic, "traced-hundred")).hasSize(100).containsOnly(body);
     }
 
     @Test

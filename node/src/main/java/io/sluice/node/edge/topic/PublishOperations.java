@@ -23,6 +23,7 @@ import io.sluice.node.edge.topic.settings.TopicErrors;
 import io.sluice.node.edge.topic.settings.TopicRouting;
 import io.sluice.node.model.topic.Publication;
 import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -31,6 +32,9 @@ import java.util.function.Supplier;
 final class PublishOperations {
     /** Leaves room in a command for what a delivery adds. Only thousands of tiny attributes reach it. */
     private static final int ENCODED_BYTES_MAX = TopicAttributes.SIZE_BYTES_MAX + 64 * 1024;
+
+    /** Fits a command, and leaves each of 100 messages room for its trace header, subject and ids. */
+    private static final int BATCH_ENCODED_BYTES_MAX = TopicAttributes.SIZE_BYTES_MAX + 192 * 1024;
 
     private final TopicRouting routing;
     private final DirectMessages direct;
@@ -83,6 +87,7 @@ final class PublishOperations {
                 ErrorShape.BATCH_REQUEST_TOO_LONG,
                 "The length of all the messages put together is more than the limit.");
         requireSize(entries, tooLong);
+        BatchRules.requireAllNodesAccept(entries.size(), routing);
         PublishBatchResponse.Builder response = PublishBatchResponse.newBuilder();
         List<Publication> messages = new ArrayList<>(entries.size());
         for (int i = 0; i < entries.size(); i++) {
@@ -111,7 +116,9 @@ final class PublishOperations {
 
     private CompletableFuture<List<Long>> append(
             ApiCall call, LocatedResource topic, CallId id, List<Publication> messages, Supplier<ApiFailure> tooLong) {
-        if (messages.stream().mapToLong(message -> message.payload().size()).sum() > ENCODED_BYTES_MAX) {
+        IntSummaryStatistics bytes =
+                messages.stream().mapToInt(message -> message.payload().size()).summaryStatistics();
+        if (bytes.getMax() > ENCODED_BYTES_MAX || bytes.getSum() > BATCH_ENCODED_BYTES_MAX) {
             throw tooLong.get();
         }
         return routing.execute(call, topic, id.only(), new TopicCommand.Publish(topic.id(), messages))

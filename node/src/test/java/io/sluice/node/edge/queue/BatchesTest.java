@@ -2,6 +2,7 @@ package io.sluice.node.edge.queue;
 
 import static io.sluice.node.edge.queue.QueueApi.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Status;
 import io.sluice.api.v1.BatchResultErrorEntry;
@@ -20,6 +21,7 @@ import io.sluice.node.model.Format;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -111,6 +113,16 @@ final class BatchesTest {
         api.router.format = Format.EIGHTH;
 
         assertThat(send(List.of(entry("a", "x"))).getMaxEntries()).isEqualTo(10);
+    }
+
+    @Test
+    void storesNoBatchThatAnOlderNodeWouldRefuse() {
+        api.router.format = Format.EIGHTH;
+        List<SendMessageBatchRequestEntry> eleven =
+                IntStream.range(0, 11).mapToObj(i -> entry("id_" + i, "x")).toList();
+
+        assertThatThrownBy(() -> send(eleven)).hasMessageContaining("not yet understood by every node");
+        assertThat(api.router.executed(QueueCommand.Send.class)).isEmpty();
     }
 
     @Test

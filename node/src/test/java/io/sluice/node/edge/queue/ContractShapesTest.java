@@ -59,8 +59,15 @@ final class ContractShapesTest {
             "priority");
 
     /** The same, in what any operation gives. */
-    private static final Set<String> OWN_ANSWERS =
-            Set.of("withheld", "replayed", "dead_letter", "redrive_handle", "scanned", "target_queues", "left_behind");
+    private static final Set<String> OWN_ANSWERS = Set.of(
+            "withheld",
+            "replayed",
+            "dead_letter",
+            "redrive_handle",
+            "scanned",
+            "target_queues",
+            "left_behind",
+            "max_entries");
 
     /**
      * Errors of the model that this API never tells. Keys of KMS are not managed here: their names are stored and

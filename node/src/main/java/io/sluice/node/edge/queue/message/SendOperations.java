@@ -22,8 +22,6 @@ import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.BatchRules;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.SequenceNumbers;
-import io.sluice.node.model.Format;
-import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.Outgoing;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,6 +74,7 @@ public final class SendOperations {
             if (error != null) {
                 return ApiFailure.future(error);
             }
+            BatchRules.requireAllNodesAccept(entries.size(), routing);
             return ids.of(call, request.getRequestId(), ApiOperation.SEND_MESSAGE_BATCH, queue.name())
                     .compose(id -> sendBatch(call, queue, id, entries));
         });
@@ -92,13 +91,6 @@ public final class SendOperations {
         return error == null ? Batches.tooLong(entries) : error;
     }
 
-    /** A retry may reach any node, so clients learn of the larger limit only when no node of an older release is left. */
-    private int entriesAllNodesAccept(LocatedResource queue) {
-        return routing.format(queue.tablet()) >= Format.LARGE_BATCHES
-                ? Limits.BATCH_ENTRIES_MAX
-                : BatchRules.AWS_ENTRIES_MAX;
-    }
-
     private static String sequenceNumber(LocatedResource queue, QueueReply.SentOne one) {
         return queue.isFifo() ? SequenceNumbers.of(one.sequence()) : "";
     }
@@ -106,7 +98,7 @@ public final class SendOperations {
     private CompletableFuture<SendMessageBatchResponse> sendBatch(
             ApiCall call, LocatedResource queue, CallId id, List<SendMessageBatchRequestEntry> entries) {
         SendMessageBatchResponse.Builder response =
-                SendMessageBatchResponse.newBuilder().setMaxEntries(entriesAllNodesAccept(queue));
+                SendMessageBatchResponse.newBuilder().setMaxEntries(BatchRules.entriesAllNodesAccept(routing));
         List<String> names = new ArrayList<>(entries.size());
         List<ValidatedMessage> good = new ArrayList<>(entries.size());
         List<Outgoing> outgoing = new ArrayList<>(entries.size());
