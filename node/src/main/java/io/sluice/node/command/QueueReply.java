@@ -42,6 +42,11 @@ public sealed interface QueueReply extends Reply {
         public Sent {
             messages = List.copyOf(messages);
         }
+
+        @Override
+        public int carriedBytes() {
+            return Reply.bytesBeyondTen(messages);
+        }
     }
 
     /** Dead letters counted by reason and source queue, largest count first. */

@@ -1,5 +1,6 @@
 package io.sluice.node.command;
 
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -26,9 +27,14 @@ public sealed interface Reply
         return false;
     }
 
-    /** The heap that rows take which a kept reply carries. */
+    /** The heap that a kept reply takes beyond that of a batch of ten, such as for the rows that it carries. */
     default int carriedBytes() {
         return 0;
+    }
+
+    /** {@link #carriedBytes} of a reply with one small result for each entry of a batch. */
+    static int bytesBeyondTen(List<?> results) {
+        return 28 * Math.max(0, results.size() - 10);
     }
 
     /** The command succeeded and has no result. */

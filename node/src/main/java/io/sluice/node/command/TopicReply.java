@@ -57,6 +57,11 @@ public sealed interface TopicReply extends Reply {
         public Published {
             numbers = List.copyOf(numbers);
         }
+
+        @Override
+        public int carriedBytes() {
+            return Reply.bytesBeyondTen(numbers);
+        }
     }
 
     /**
