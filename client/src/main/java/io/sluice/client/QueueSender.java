@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Sends single messages in batches. A message is sent immediately while fewer than eight batches are in flight. Beyond
  * that, messages accumulate and are sent together, as soon as a batch is answered or a full one waits. Batches thus grow
  * with the load, without a linger time; {@link Limits#batchesMax} bounds their number. A batch has at most 1 MiB and
- * 100 messages, or 10 while the cluster has nodes of release 0.1.0. Thread-safe.
+ * 100 messages, or 10 until an upgrade from release 0.1.0 is finalized. Thread-safe.
  *
  * <p>Batches in flight at the same time may arrive in any order. Use {@link Limits#inOrder()} to keep the order of a
  * message group.
@@ -85,7 +85,7 @@ public final class QueueSender implements AutoCloseable {
      * @throws SluiceException.Closed when the sender is closed or the thread is interrupted
      */
     public CompletableFuture<SentMessage> send(OutgoingMessage message) {
-        Waiting entry = new Waiting(message, message.sizeBytes(), new CompletableFuture<>());
+        Waiting entry = new Waiting(message, batchBytes(message), new CompletableFuture<>());
         lock.lock();
         try {
             awaitRoom();
@@ -96,6 +96,15 @@ public final class QueueSender implements AutoCloseable {
         }
         dispatch();
         return entry.future();
+    }
+
+    /** A trace header counts for no limit of AWS's, but a batch must fit one log entry with all of them. */
+    private static int batchBytes(OutgoingMessage message) {
+        int bytes = message.sizeBytes();
+        for (MessageAttribute attribute : message.systemAttributes().values()) {
+            bytes += attribute.sizeBytes();
+        }
+        return bytes;
     }
 
     private void awaitRoom() {

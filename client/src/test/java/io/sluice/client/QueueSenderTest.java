@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -98,6 +99,22 @@ final class QueueSenderTest {
 
         assertThat(cluster.size("q")).isEqualTo(9);
         assertThat(cluster.batchSizes()).allMatch(size -> size <= 2).contains(2);
+    }
+
+    @Test
+    void traceHeadersCountTowardsThatMebibyte() {
+        Map<String, MessageAttribute> trace = Map.of("AWSTraceHeader", MessageAttribute.text("x".repeat(400 << 10)));
+
+        try (QueueSender sender = sender(1, 100)) {
+            cluster.node(1).mood(Mood.PAUSED);
+            for (int i = 0; i < 5; i++) {
+                CompletableFuture<SentMessage> unused =
+                        sender.send(new OutgoingMessage("m", null, Map.of(), trace, "", ""));
+            }
+            cluster.node(1).mood(Mood.WELL);
+        }
+
+        assertThat(cluster.batchSizes()).containsExactly(1, 2, 2);
     }
 
     @Test
