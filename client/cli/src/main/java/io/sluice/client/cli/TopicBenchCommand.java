@@ -25,7 +25,7 @@ final class TopicBenchCommand implements Callable<Integer> {
     @Option(names = "--senders", defaultValue = "48", description = "Publish calls in flight (default: 48).")
     private int senders;
 
-    @Option(names = "--batch", defaultValue = "10", description = "Messages per call, 1 to 10 (default: 10).")
+    @Option(names = "--batch", defaultValue = "10", description = "Messages per call, 1 to 100 (default: 10).")
     private int batch;
 
     @Option(names = "--queues", defaultValue = "1", description = "Subscribed queues, 1 to 1000 (default: 1).")
