@@ -24,6 +24,8 @@ final class UnaryRun<Q, R> implements Connections.Retry {
     // Written by one attempt at a time; each attempt happens-before the next.
     private int failedAttempts;
     private @Nullable Endpoint avoided;
+    private @Nullable Status lastFailure;
+    private boolean lateAttempt;
     private volatile @Nullable CompletableFuture<ClientCall<Q, R>> open;
 
     UnaryRun(Connections connections, MethodDescriptor<Q, R> method, Q request, CallSpec spec) {
@@ -55,6 +57,7 @@ final class UnaryRun<Q, R> implements Connections.Retry {
             return;
         }
         long remainingNanos = Math.max(1, deadlineNanos - System.nanoTime());
+        lateAttempt = remainingNanos < spec.timeout().toNanos() / 4;
         Endpoint endpoint = connections.pick(spec.leaderKey(), avoided);
         ClientCall<Q, R> call = endpoint.channel()
                 .newCall(
@@ -112,9 +115,12 @@ final class UnaryRun<Q, R> implements Connections.Retry {
         failedAttempts++;
         long pauseNanos = connections.pauseNanos(failedAttempts);
         if (System.nanoTime() + pauseNanos - deadlineNanos >= 0) {
-            result.completeExceptionally(exhausted(status));
+            // That a late retry ran out of time says less than why the attempt before it failed.
+            boolean cutShort = lateAttempt && status.getCode() == Status.Code.DEADLINE_EXCEEDED;
+            result.completeExceptionally(exhausted(cutShort && lastFailure != null ? lastFailure : status));
             return;
         }
+        lastFailure = status;
         connections.later(this, pauseNanos);
     }
 
