@@ -151,8 +151,7 @@ type SendMessageRequest struct {
 	// Extension: 0 to 9, highest first; absent for 4. Requires a standard queue with MessagePriorities=true.
 	Priority *int32 `protobuf:"varint,70,opt,name=priority,proto3,oneof" json:"priority,omitempty"`
 	// Extension: 1 to 128 letters, digits and punctuation. While the queue remembers the key, repeating the send returns
-	// the first result and stores no further message; a send with the same key but other content is rejected with
-	// IdempotentParameterMismatch.
+	// the first result and stores no further message; with other content it fails with IdempotentParameterMismatch.
 	IdempotencyKey string `protobuf:"bytes,90,opt,name=idempotency_key,json=idempotencyKey,proto3" json:"idempotency_key,omitempty"`
 	// Extension: how long the key is remembered, 1 to 604800; absent for the queue's IdempotencyWindow, 86400 by default.
 	IdempotencyWindowSeconds *int32 `protobuf:"varint,91,opt,name=idempotency_window_seconds,json=idempotencyWindowSeconds,proto3,oneof" json:"idempotency_window_seconds,omitempty"`
@@ -658,8 +657,7 @@ type SendMessageBatchResponse struct {
 	Successful []*SendMessageBatchResultEntry `protobuf:"bytes,1,rep,name=successful,proto3" json:"successful,omitempty"`
 	// Entries that failed.
 	Failed []*BatchResultErrorEntry `protobuf:"bytes,2,rep,name=failed,proto3" json:"failed,omitempty"`
-	// Extension: how many entries of a batch every node accepts. 10 until an upgrade from 0.1.0 is finalized; that
-	// release leaves it 0, and accepts 10.
+	// Extension: how many entries of a batch every node accepts. Release 0.1.0 leaves it 0, and accepts 10.
 	MaxEntries    int32 `protobuf:"varint,90,opt,name=max_entries,json=maxEntries,proto3" json:"max_entries,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2449,8 +2447,7 @@ type ConsumeMessages struct {
 	// One or more messages.
 	Messages []*Message `protobuf:"bytes,1,rep,name=messages,proto3" json:"messages,omitempty"`
 	// In a session, one number per message, in the same order. It increases with each receive of the message. A store
-	// that rejects writes with a smaller number than it has seen for the message is safe from consumers that have lost
-	// their lease.
+	// that rejects writes with a smaller number than it has seen for the message is safe from former lease holders.
 	FencingNumbers []int64 `protobuf:"varint,80,rep,packed,name=fencing_numbers,json=fencingNumbers,proto3" json:"fencing_numbers,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache

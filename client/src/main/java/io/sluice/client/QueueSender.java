@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends single messages in batches. A message is sent immediately while fewer than eight batches are in flight. Beyond
- * that, messages accumulate and are sent together, as soon as a batch is answered or a full one waits. Batches thus grow
- * with the load, without a linger time; {@link Limits#batchesMax} bounds their number. A batch has at most 1 MiB and
- * 100 messages, or 10 until an upgrade from release 0.1.0 is finalized. Thread-safe.
+ * that, messages accumulate and are sent together, as soon as a batch is answered or a full one waits. Batches thus
+ * grow with the load, without a linger time; {@link Limits#batchesMax} bounds their number. A batch has at most 1 MiB
+ * and 100 messages, or 10 until an upgrade from release 0.1.0 is finalized. Thread-safe.
  *
  * <p>Batches in flight at the same time may arrive in any order. Use {@link Limits#inOrder()} to keep the order of a
  * message group.
@@ -162,7 +162,7 @@ public final class QueueSender implements AutoCloseable {
         }
     }
 
-    /** Until a response has told the size of a full batch, none counts as full: a slow cluster would get many small ones. */
+    /** No batch counts as full before a response has told its size, or a slow cluster would get many small ones. */
     private boolean maySend() {
         if (waiting.isEmpty() || batchesOpen >= limits.batchesMax()) {
             return false;
