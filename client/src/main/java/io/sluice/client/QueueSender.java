@@ -39,7 +39,7 @@ public final class QueueSender implements AutoCloseable {
     private boolean closed;
 
     /** Messages in a full batch, as the last response told; 0 before the first. */
-    private volatile int fullBatch;
+    private volatile int batchMessagesMax;
 
     private QueueSender(QueueClient client, String queue, Limits limits) {
         this.queues = client.async();
@@ -132,7 +132,7 @@ public final class QueueSender implements AutoCloseable {
             CompletableFuture<?> unused = queues.sendBatch(
                             queue,
                             sending.stream().map(Waiting::message).toList(),
-                            entriesMax -> fullBatch = Math.max(BATCH_MESSAGES_MAX, entriesMax))
+                            entriesMax -> batchMessagesMax = Math.max(BATCH_MESSAGES_MAX, entriesMax))
                     .whenComplete((result, failure) -> answered(sending, result, failure));
         }
     }
@@ -143,7 +143,7 @@ public final class QueueSender implements AutoCloseable {
             if (!maySend()) {
                 return null;
             }
-            int messagesMax = Math.max(BATCH_MESSAGES_MAX, fullBatch);
+            int messagesMax = batchMessagesMax == 0 ? BATCH_MESSAGES_MAX : batchMessagesMax;
             List<Waiting> batch = new ArrayList<>();
             long bytes = 0;
             while (!waiting.isEmpty() && batch.size() < messagesMax) {
@@ -167,7 +167,7 @@ public final class QueueSender implements AutoCloseable {
         if (waiting.isEmpty() || batchesOpen >= limits.batchesMax()) {
             return false;
         }
-        return batchesOpen < SMALL_BATCHES_MAX || (fullBatch > 0 && waiting.size() >= fullBatch);
+        return batchesOpen < SMALL_BATCHES_MAX || (batchMessagesMax > 0 && waiting.size() >= batchMessagesMax);
     }
 
     private void answered(List<Waiting> batch, @Nullable BatchResult<SentMessage> result, @Nullable Throwable failure) {

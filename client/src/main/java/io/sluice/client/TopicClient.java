@@ -215,7 +215,7 @@ public final class TopicClient {
         return one(topic, message).future(callbacks);
     }
 
-    /** Publishes 1 to 100 messages in order. */
+    /** Publishes 1 to 100 messages in order; at most 10 until an upgrade from release 0.1.0 is finalized. */
     public BatchResult<PublishedMessage> publishBatch(String topic, List<TopicMessage> messages) {
         return batch(topic, messages).await();
     }

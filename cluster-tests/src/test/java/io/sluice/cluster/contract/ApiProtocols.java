@@ -3,6 +3,8 @@ package io.sluice.cluster.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.cluster.harness.Cluster;
 import java.io.IOException;
 import java.util.Map;
@@ -20,11 +22,12 @@ record ApiProtocols(Cluster cluster, HttpCalls http) {
         Map<ApiProtocol, ObservedError> expected = new TreeMap<>();
         Map<ApiProtocol, ObservedError> told = new TreeMap<>();
         for (ApiProtocol face : ApiProtocol.values()) {
-            if (face == ApiProtocol.GRPC && provocation.error() == AwsError.TOO_MANY_ENTRIES_IN_BATCH_REQUEST) {
-                continue; // its limit is higher, see LargeBatchesTest
-            }
-            ObservedError answer = ask(face, provocation.operation(), request);
-            String words = words(text, provocation, face);
+            boolean largerBatch =
+                    face == ApiProtocol.GRPC && provocation.error() == AwsError.TOO_MANY_ENTRIES_IN_BATCH_REQUEST;
+            ObservedError answer = ask(face, provocation.operation(), largerBatch ? with101Entries(request) : request);
+            String words = largerBatch
+                    ? "Maximum number of entries per request are 100. You have sent 101."
+                    : words(text, provocation, face);
             told.put(face, answer);
             expected.put(
                     face,
@@ -33,6 +36,17 @@ record ApiProtocols(Cluster cluster, HttpCalls http) {
         }
 
         assertThat(told).isEqualTo(expected);
+    }
+
+    /** One more than gRPC takes. */
+    private static JsonNode with101Entries(JsonNode request) {
+        ObjectNode larger = request.deepCopy();
+        ArrayNode entries = larger.withArrayProperty("Entries");
+        while (entries.size() < 101) {
+            ObjectNode entry = entries.get(0).deepCopy();
+            entries.add(entry.put("Id", "more_" + entries.size()));
+        }
+        return larger;
     }
 
     /** The query protocol had other words for a queue that is not there, and has kept them. */

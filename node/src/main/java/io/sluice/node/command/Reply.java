@@ -34,7 +34,8 @@ public sealed interface Reply
 
     /** {@link #carriedBytes} of a reply with one small result for each entry of a batch. */
     static int bytesBeyondTen(List<?> results) {
-        return 28 * Math.max(0, results.size() - 10);
+        int heapBytesPerResult = 28;
+        return heapBytesPerResult * Math.max(0, results.size() - 10);
     }
 
     /** The command succeeded and has no result. */

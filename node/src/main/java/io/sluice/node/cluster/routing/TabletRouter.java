@@ -339,8 +339,8 @@ public final class TabletRouter implements Router {
         private void pause(String why) {
             long nowNanos = System.nanoTime();
             // The time without a leader counts from the first failure, or from the last leader that held the call.
-            long heldNanosMin = retriedAtReachableLeader ? LONG_ATTEMPT_NANOS : LEADERLESS_NANOS;
-            if (!isRetry() || nowNanos - triedNanos >= heldNanosMin) {
+            long longAttemptNanos = retriedAtReachableLeader ? LONG_ATTEMPT_NANOS : LEADERLESS_NANOS;
+            if (!isRetry() || nowNanos - triedNanos >= longAttemptNanos) {
                 troubledNanos = nowNanos;
             }
             if (reachability.cutOff() || nowNanos - troubledNanos >= LEADERLESS_NANOS) {

@@ -68,7 +68,7 @@ final class TopicDutiesTest {
     }
 
     @Test
-    void aFormerLeaderDoesNotReadItsReplica() {
+    void aFormerLeaderDoesNotDeliver() {
         tablet.depose(true);
 
         tasks.remove().run();
