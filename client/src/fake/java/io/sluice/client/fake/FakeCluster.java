@@ -49,6 +49,7 @@ public final class FakeCluster implements AutoCloseable {
     private final AtomicInteger heartbeats = new AtomicInteger();
     private volatile boolean losesLeases;
     private volatile String withheld = "";
+    private volatile boolean dropsOutcomes;
     private final Flaw flaw;
     private volatile @Nullable FakeNode leader;
     private volatile @Nullable FakeNode withoutReplicas;
@@ -90,6 +91,15 @@ public final class FakeCluster implements AutoCloseable {
     /** From now on streams say that this keeps messages back. */
     public void withhold(String reason) {
         withheld = reason;
+    }
+
+    /** From now on consumers' requests take effect, but are not confirmed. */
+    public void dropOutcomes() {
+        dropsOutcomes = true;
+    }
+
+    boolean dropsOutcomes() {
+        return dropsOutcomes;
     }
 
     String withheld() {

@@ -151,6 +151,9 @@ final class FakeConsume implements StreamObserver<ConsumeRequest> {
                         .setSenderFault(true));
             }
         }
+        if (cluster.dropsOutcomes()) {
+            return;
+        }
         out.onNext(ConsumeResponse.newBuilder()
                 .setOutcome(outcome.setSucceeded(succeeded))
                 .build());

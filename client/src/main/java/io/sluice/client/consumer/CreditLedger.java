@@ -19,7 +19,12 @@ final class CreditLedger {
 
     /** Whether the credit is worth a request: at least a quarter of the target, or any when the node has none left. */
     boolean worthGranting(int grantable) {
-        return grantable > 0 && (grantable >= Math.max(1, target / 4) || open == 0);
+        return grantable > 0 && (grantable >= step() || open == 0);
+    }
+
+    /** A quarter of the target. */
+    int step() {
+        return Math.max(1, target / 4);
     }
 
     void granted(int messages) {

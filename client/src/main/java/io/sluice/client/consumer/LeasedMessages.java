@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The messages held by the consumer, by receipt; bounded by the prefetch. Not thread-safe. */
+/** The messages held by the consumer, by receipt; bounded by twice the prefetch. Not thread-safe. */
 final class LeasedMessages {
     private final Map<String, LeasedMessage> items = new LinkedHashMap<>();
     private final Map<String, Integer> attempts = new HashMap<>();

@@ -29,16 +29,19 @@ final class Outbound {
     void settle(ConsumeStream stream) {
         sendAll(stream, Kind.RETURN);
         release(stream);
-        // Send full batches immediately; smaller ones accumulate while another acknowledgement is in flight.
-        while (steps.waiting(Kind.ACKNOWLEDGE) >= Step.RECEIPTS_MAX
-                || (steps.waiting(Kind.ACKNOWLEDGE) > 0 && !steps.acknowledging())) {
+        // Small batches accumulate while another acknowledgement is in flight, unless they hold back much credit.
+        int batch = Math.min(Step.RECEIPTS_MAX, ledger.step());
+        while (steps.waiting(Kind.ACKNOWLEDGE) >= (steps.acknowledging() == 0 ? 1 : batch)) {
             send(stream, Kind.ACKNOWLEDGE, steps.take(Kind.ACKNOWLEDGE, Step.RECEIPTS_MAX));
         }
     }
 
-    /** Grants credit when there is enough for a request. */
+    /**
+     * Grants credit when there is enough for a request. A message frees its credit when its acknowledgement is sent, so
+     * that the delete and the next receive can share a commit.
+     */
     void grant(ConsumeStream stream) {
-        int grantable = ledger.grantable(hand.size());
+        int grantable = ledger.grantable(hand.size() - Math.min(settings.prefetch(), steps.acknowledging()));
         if (ledger.worthGranting(grantable)) {
             ledger.granted(grantable);
             stream.credit(grantable);

@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pending receipts, and sent requests that wait for their outcome. Bounded by the prefetch, because a receipt is here
- * only while the consumer holds its message. Not thread-safe.
+ * Pending receipts, and sent requests that wait for their outcome. Bounded by twice the prefetch, because a receipt is
+ * here only while the consumer holds its message. Not thread-safe.
  */
 final class StepQueue {
     private final Map<Kind, ArrayDeque<String>> waiting = new EnumMap<>(Kind.class);
@@ -58,14 +58,15 @@ final class StepQueue {
         return sent.remove(tag);
     }
 
-    /** Whether an acknowledgement is in flight; the next one accumulates meanwhile. */
-    boolean acknowledging() {
+    /** Number of messages whose acknowledgement is in flight. */
+    int acknowledging() {
+        int messages = 0;
         for (Step step : sent.values()) {
             if (step.kind() == Kind.ACKNOWLEDGE) {
-                return true;
+                messages += step.receipts().size();
             }
         }
-        return false;
+        return messages;
     }
 
     /** Returns when the oldest unanswered request was sent; {@code nowNanos} when there is none. */

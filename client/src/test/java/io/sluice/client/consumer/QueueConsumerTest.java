@@ -58,6 +58,18 @@ final class QueueConsumerTest {
     }
 
     @Test
+    void receivesOnePrefetchMoreWhileItsAcknowledgementsAreUnconfirmed() {
+        send(100);
+        cluster.dropOutcomes();
+
+        try (QueueConsumer consumer = QueueConsumer.start(
+                client.queues(), "q", ConsumerSettings.of(1).withPrefetch(8).withDrain(Duration.ZERO), message -> {})) {
+            await().during(Duration.ofMillis(300)).until(() -> consumer.stats().received() > 8);
+            assertThat(consumer.stats().received()).isBetween(9L, 16L);
+        }
+    }
+
+    @Test
     void tellsWhatKeepsMessagesBack() {
         try (QueueConsumer consumer =
                 QueueConsumer.start(client.queues(), "q", ConsumerSettings.of(1), message -> {})) {
