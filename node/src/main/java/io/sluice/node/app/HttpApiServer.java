@@ -69,6 +69,7 @@ final class HttpApiServer implements AutoCloseable {
     private volatile AllowedOrigins origins = new AllowedOrigins(true);
     private final ConsoleFiles console = new ConsoleFiles();
     private final MetricsAccess metricsAccess = new MetricsAccess();
+    private final EventLoopGroup workers = eventLoop(Runtime.getRuntime().availableProcessors());
     private final Server server;
     private final String bindAddress;
 
@@ -93,7 +94,7 @@ final class HttpApiServer implements AutoCloseable {
                 .meterRegistry(registry)
                 // On a busy thread, new connections would wait for seconds to be accepted.
                 .bossGroupFactory(name -> eventLoop(1))
-                .workerGroup(eventLoop(Runtime.getRuntime().availableProcessors()), true)
+                .workerGroup(workers, true)
                 .blockingTaskExecutor(BLOCKING_THREADS)
                 // The AWS protocols reject oversized requests with their own errors; no other endpoint takes a body.
                 .maxRequestLength(0)
@@ -197,9 +198,13 @@ final class HttpApiServer implements AutoCloseable {
         return server.activeLocalPort();
     }
 
+    /** Returns when the port and its connections are closed; the library then idles for two more seconds. */
     @Override
     public void close() {
-        server.close();
+        CompletableFuture<Boolean> closed = new CompletableFuture<>();
+        var unusedWorkers = workers.terminationFuture().addListener(ended -> closed.complete(true));
+        var unusedServer = server.closeAsync().whenComplete((ended, thrown) -> closed.complete(true));
+        closed.join();
     }
 
     /** Unlike the library's default group, it shuts down without a quiet period. */

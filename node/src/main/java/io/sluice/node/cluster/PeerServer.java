@@ -52,6 +52,9 @@ public final class PeerServer implements AutoCloseable {
      */
     private static final int PING_SECONDS_MIN = 1;
 
+    /** Time for the last responses to leave. The streams of forwarded calls never end by themselves. */
+    private static final long CLOSE_MILLIS = 200;
+
     private final Members members;
     private final Formation formation;
     private final String version;
@@ -219,7 +222,7 @@ public final class PeerServer implements AutoCloseable {
         throttledTransfers.close();
         server.shutdown();
         try {
-            if (!server.awaitTermination(1, TimeUnit.SECONDS)) {
+            if (!server.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS)) {
                 server.shutdownNow();
             }
         } catch (InterruptedException e) {
