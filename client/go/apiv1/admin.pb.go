@@ -229,7 +229,9 @@ type NodeStatus struct {
 	// The newest restore point that was read from this node; 0 for none.
 	LastBackupMillis int64 `protobuf:"varint,18,opt,name=last_backup_millis,json=lastBackupMillis,proto3" json:"last_backup_millis,omitempty"`
 	// Whether it refuses new data for lack of space.
-	DiskLow       bool `protobuf:"varint,19,opt,name=disk_low,json=diskLow,proto3" json:"disk_low,omitempty"`
+	DiskLow bool `protobuf:"varint,19,opt,name=disk_low,json=diskLow,proto3" json:"disk_low,omitempty"`
+	// Whether it still warms up after its start. It answers calls, but slowly, and is given no leadership.
+	WarmingUp     bool `protobuf:"varint,20,opt,name=warming_up,json=warmingUp,proto3" json:"warming_up,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -393,6 +395,13 @@ func (x *NodeStatus) GetLastBackupMillis() int64 {
 func (x *NodeStatus) GetDiskLow() bool {
 	if x != nil {
 		return x.DiskLow
+	}
+	return false
+}
+
+func (x *NodeStatus) GetWarmingUp() bool {
+	if x != nil {
+		return x.WarmingUp
 	}
 	return false
 }
@@ -1169,7 +1178,7 @@ const file_sluice_api_v1_admin_proto_rawDesc = "" +
 	"\x05nodes\x18\x02 \x03(\v2\x19.sluice.api.v1.NodeStatusR\x05nodes\x12\x1d\n" +
 	"\n" +
 	"aws_access\x18\x03 \x01(\tR\tawsAccess\x12\x14\n" +
-	"\x05epoch\x18\x04 \x01(\x03R\x05epoch\"\x98\x05\n" +
+	"\x05epoch\x18\x04 \x01(\x03R\x05epoch\"\xb7\x05\n" +
 	"\n" +
 	"NodeStatus\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\tR\x06nodeId\x12!\n" +
@@ -1193,7 +1202,9 @@ const file_sluice_api_v1_admin_proto_rawDesc = "" +
 	"\n" +
 	"disk_bytes\x18\x11 \x01(\x03R\tdiskBytes\x12,\n" +
 	"\x12last_backup_millis\x18\x12 \x01(\x03R\x10lastBackupMillis\x12\x19\n" +
-	"\bdisk_low\x18\x13 \x01(\bR\adiskLow\"\x14\n" +
+	"\bdisk_low\x18\x13 \x01(\bR\adiskLow\x12\x1d\n" +
+	"\n" +
+	"warming_up\x18\x14 \x01(\bR\twarmingUp\"\x14\n" +
 	"\x12ListTabletsRequest\"L\n" +
 	"\x13ListTabletsResponse\x125\n" +
 	"\atablets\x18\x01 \x03(\v2\x1b.sluice.api.v1.TabletStatusR\atablets\"\xd5\x01\n" +
