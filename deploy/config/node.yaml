@@ -26,6 +26,11 @@ dataDir: data
 # acknowledged writes are in the log, and the next start replays it.
 stopTimeout: 15s
 
+# Maximum time that a node warms up after its start, 0s to 10m. Meanwhile it is not ready and is given no leadership,
+# but it replicates, votes and answers calls. The warm-up ends at once if the cluster needs the node for a majority, so
+# clusters of one or two nodes have none.
+warmUpMax: 12s
+
 cluster:
   # The nodes that found the cluster, 1 to 9; the same list on each. A tablet has three replicas by default, so
   # three nodes or more tolerate one loss at a time. Two at once need five nodes and 'sluice cluster replicas 5'.

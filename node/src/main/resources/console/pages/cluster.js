@@ -142,7 +142,9 @@ const nodeTable = (nodes, zones) =>
         ? badge('bad', 'down')
         : node.draining
           ? badge('warn', 'drained')
-          : badge('good', node.memberState.toLowerCase()),
+          : node.warmingUp
+            ? badge('warn', 'warming up')
+            : badge('good', node.memberState.toLowerCase()),
     gRPC: (node) => node.grpcAddress,
     Version: (node) => node.version,
     Disk: (node) =>

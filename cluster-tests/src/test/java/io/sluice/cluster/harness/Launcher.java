@@ -78,6 +78,7 @@ public final class Launcher {
         builder.environment().put("SLUICE_DATA", data.toString());
         // InstallTest runs the launcher without it.
         builder.environment().put("SLUICE_JVM_OPTS", String.join(" ", NodeProcess.C1_ONLY));
+        builder.environment().put(NodeProcess.WARM_UP_MAX, "0s");
         builder.environment().putAll(environment);
         return builder;
     }

@@ -61,6 +61,11 @@ public final class Metrics {
         return names;
     }
 
+    /** The labels of each series, as they are written. */
+    public List<String> labels() {
+        return series.stream().map(Series::labels).toList();
+    }
+
     /** Sum over all series of a name and with all these labels, such as {@code state="visible"}. */
     public double sum(String name, String... labels) {
         return series.stream()

@@ -28,6 +28,9 @@ public final class NodeProcess {
      */
     static final List<String> C1_ONLY = List.of("-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m");
 
+    /** Zero unless a test sets it, because few tests need a warm node. */
+    public static final String WARM_UP_MAX = "SLUICE_WARM_UP_MAX";
+
     /** As the launcher starts a node, but without the time that it takes to touch the heap. */
     private static final List<String> JVM =
             List.of("@" + Path.of("../deploy/launcher/node.options").toAbsolutePath(), "-XX:-AlwaysPreTouch");
@@ -57,6 +60,7 @@ public final class NodeProcess {
         this.dataDirectory = dataDirectory;
         this.log = directory.resolve(member.id() + ".log");
         Map<String, String> all = new TreeMap<>(plan.settings());
+        all.putIfAbsent(WARM_UP_MAX, "0s");
         if (plan.tls()) {
             all.putAll(Certificates.in(directory).settings(member.id()));
         }

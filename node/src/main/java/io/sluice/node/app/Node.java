@@ -13,10 +13,14 @@ import io.sluice.node.app.recovery.Recovery;
 import io.sluice.node.app.recovery.RestoreNetwork;
 import io.sluice.node.app.tls.NodeTls;
 import io.sluice.node.app.tls.TlsException;
+import io.sluice.node.app.warmup.ScratchLoad;
+import io.sluice.node.app.warmup.ScratchNodes;
+import io.sluice.node.app.warmup.WarmUp;
 import io.sluice.node.cluster.Formation;
 import io.sluice.node.cluster.peer.FormerMembers;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.peer.RestoreFiles;
+import io.sluice.node.cluster.placement.ServingState;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.EdgeServer;
 import io.sluice.node.edge.EdgeTls;
@@ -26,6 +30,8 @@ import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.storage.file.StoreFailure;
 import io.sluice.node.storage.file.StoreFiles;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -36,6 +42,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +63,14 @@ final class Node {
     private final Readiness readiness = new Readiness();
     private final ShutdownSequence shutdown = new ShutdownSequence();
     private final CountDownLatch stopped = new CountDownLatch(1);
+    private final WarmUp warmUp;
+
+    /** What a node is started for. */
+    private enum Use {
+        MEMBER,
+        ALONE,
+        SCRATCH
+    }
 
     /**
      * @param fatal ends the process; passed to the components that can detect a broken invariant
@@ -66,11 +81,12 @@ final class Node {
         this.formerMembers = new FormerMembers(configFile, members);
         this.version = version;
         this.fatal = fatal;
+        this.warmUp = new WarmUp(config.warmUpMax());
     }
 
     /** Starts all components and returns when the node runs; it may not be ready yet. */
     void start() throws StartException {
-        start(bindAddress(), false);
+        start(bindAddress(), Use.MEMBER);
     }
 
     /**
@@ -80,18 +96,19 @@ final class Node {
      */
     void startAlone(InetAddress apis, Supplier<Optional<String>> preparation) throws StartException {
         readiness.require(preparation);
-        start(apis, true);
+        start(apis, Use.ALONE);
     }
 
     List<String> reasonsNotReady() {
         return readiness.reasons();
     }
 
-    private void start(InetAddress bind, boolean alone) throws StartException {
+    private void start(InetAddress bind, Use use) throws StartException {
         long began = System.nanoTime();
         NodeTls tls = certificates(bindAddress());
         DataDir dataDir = DataDir.open(config.dataDir(), config.nodeId());
         shutdown.add("data-dir", dataDir::close);
+        ScratchLoad.deleteLeftovers(config);
         NodeKeys keys = loadKeys(dataDir);
         registry.config().commonTags("node", config.nodeId().value()).meterFilter(new Histograms());
         Gauge.builder("sluice.node.ready", readiness, answer -> answer.reasons().isEmpty() ? 1 : 0)
@@ -105,13 +122,23 @@ final class Node {
         // The HTTP port starts first and stops last, so that /readyz can report a long recovery or shutdown.
         HttpApiServer http = startHttp(bind, tls.edge());
         recover(dataDir, new RestoreNetwork(config.bindAddress(), tls.peers()));
-        if (alone) {
+        if (use == Use.ALONE) {
             Formation.foundAlone(dataDir.path(), config.nodeId());
         }
         ReplicationServices replication = new ReplicationServices(
-                config, members, formerMembers, tls.peers(), dataDir.path(), keys, version, registry, fatal, shutdown);
+                config,
+                members,
+                formerMembers,
+                tls.peers(),
+                dataDir.path(),
+                keys,
+                warmUp,
+                version,
+                registry,
+                fatal,
+                shutdown);
         readiness.startWaitsFor(replication::waitsFor);
-        ReplicationServices.Running running = replication.start();
+        ReplicationServices.Running running = replication.start(use == Use.SCRATCH);
         watchKeys(keys, running);
         deleteOnceAllRun(new RestoreFiles(dataDir.path()).directory(), running);
         readiness.require(running.serving()::obstacle);
@@ -123,15 +150,33 @@ final class Node {
         readiness.note(running.serving()::notice);
         readiness.note(running.serving()::damageNotice);
         EdgeServer edge = ApiServers.start(config, tls.edge(), dataDir.path(), running, registry, shutdown, http);
-        edge.serve();
+        warmUp(running.serving(), edge);
+        shutdown.add("hand-over", () -> handOver(running, edge));
         readiness.started();
         sayStarted(dataDir, began);
+    }
+
+    private void warmUp(ServingState serving, EdgeServer edge) {
+        ScratchLoad load = new ScratchLoad(config, ScratchNode::new);
+        shutdown.add("warm-up", load::close);
+        readiness.require(warmUp::obstacle);
+        var standing = new WarmUp.Standing(
+                () -> serving.obstacle().isEmpty(), serving::isNeededForMajority, serving::hasCaughtUp);
+        warmUp.start(load, standing, edge::serve);
+    }
+
+    /** Comes first in a stop: while the APIs still answer, their responses lead clients to the new leaders. */
+    private void handOver(ReplicationServices.Running running, EdgeServer edge) {
+        edge.drain();
+        running.tablets().noteLastChoices(running.serving().preferNotToLead());
+        var unused = running.tablets().handOver(); // tried again when Raft stops
     }
 
     /** Stops all components within {@code stopTimeout}. Can be called repeatedly. */
     void stop() {
         LOG.info("stopping");
         readiness.stopping();
+        warmUp.stop();
         fatal.expectStop();
         boolean orderly = shutdown.stop(config.stopTimeout());
         LOG.atInfo().addKeyValue("orderly", orderly).log("stopped");
@@ -283,5 +328,38 @@ final class Node {
                             }
                         },
                         keys::needsConfirmation);
+    }
+
+    /** A node of the warm-up. It reports a failure, where a real node ends the process. */
+    private static final class ScratchNode implements ScratchNodes.Member {
+        private final Node node;
+        private final Consumer<String> failed;
+
+        ScratchNode(NodeConfig config, Consumer<String> failed) {
+            this.failed = failed;
+            Fatal fatal = new Fatal(
+                    new PrintStream(OutputStream.nullOutputStream()),
+                    code -> failed.accept("a scratch node has failed; logging.level debug shows why"));
+            this.node = new Node(config, Optional.empty(), "scratch", fatal);
+        }
+
+        @Override
+        public void start() {
+            try {
+                node.start(node.bindAddress(), Use.SCRATCH);
+            } catch (StartException | RuntimeException e) {
+                failed.accept(e.toString());
+            }
+        }
+
+        @Override
+        public boolean isReady() {
+            return node.reasonsNotReady().isEmpty();
+        }
+
+        @Override
+        public void stop() {
+            node.stop();
+        }
     }
 }

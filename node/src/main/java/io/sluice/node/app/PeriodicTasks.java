@@ -1,5 +1,6 @@
 package io.sluice.node.app;
 
+import io.sluice.node.raft.api.ContextThreads;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -17,11 +18,7 @@ final class PeriodicTasks implements AutoCloseable {
 
     PeriodicTasks(Logger log) {
         this.log = log;
-        this.executor = new ScheduledThreadPoolExecutor(THREADS, task -> {
-            Thread thread = new Thread(task, "rounds");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.executor = new ScheduledThreadPoolExecutor(THREADS, new ContextThreads("rounds"));
     }
 
     void every(long millis, String name, Runnable round) {

@@ -9,6 +9,7 @@ import io.sluice.node.app.meters.GroupLagMeters;
 import io.sluice.node.app.meters.JournalMeters;
 import io.sluice.node.app.meters.QueueMeters;
 import io.sluice.node.app.meters.StoreMeters;
+import io.sluice.node.app.warmup.WarmUp;
 import io.sluice.node.cluster.Administration;
 import io.sluice.node.cluster.BackupSnapshots;
 import io.sluice.node.cluster.ClusterAdministration;
@@ -54,15 +55,10 @@ import io.sluice.node.leader.FormatDuty;
 import io.sluice.node.leader.KindDuties;
 import io.sluice.node.leader.Leadership;
 import io.sluice.node.leader.MemberDuty;
-import io.sluice.node.leader.item.ExpiryDuty;
-import io.sluice.node.leader.queue.QueueDuties;
 import io.sluice.node.leader.stream.ShardWatch;
-import io.sluice.node.leader.stream.StreamDuties;
 import io.sluice.node.leader.stream.tier.TierReader;
 import io.sluice.node.leader.stream.tier.TierReport;
-import io.sluice.node.leader.topic.DeliveryMeters;
 import io.sluice.node.leader.topic.Fanout;
-import io.sluice.node.leader.topic.TopicDuties;
 import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
@@ -141,6 +137,7 @@ final class ReplicationServices {
     private final MemoryBudget memory;
     private final TierReport tierReport = new TierReport();
     private final long beganNanos = System.nanoTime();
+    private volatile boolean hurried;
     private volatile Optional<Formation> formation = Optional.empty();
     private final CompletableFuture<Tablets> tabletsLater = new CompletableFuture<>();
     private final CompletableFuture<CatalogCache> catalogLater = new CompletableFuture<>();
@@ -154,6 +151,7 @@ final class ReplicationServices {
             Optional<PeerTls> tls,
             Path dataDir,
             NodeKeys keys,
+            WarmUp warmUp,
             String version,
             MeterRegistry meters,
             Fatal fatal,
@@ -164,7 +162,8 @@ final class ReplicationServices {
         this.formerMembers = formerMembers;
         this.tls = tls;
         this.dataDir = dataDir;
-        List<Consumer<StatusResponse.Builder>> reports = List.of(keys::addTo, tierReport::addTo);
+        List<Consumer<StatusResponse.Builder>> reports =
+                List.of(keys::addTo, tierReport::addTo, status -> status.setWarmingUp(warmUp.isRunning()));
         this.disk = new DiskStatus(dataDir, config.cluster().zone(), reports, new LastBackup(dataDir, meters));
         this.copies = new CopyPolicy(
                 members,
@@ -205,8 +204,13 @@ final class ReplicationServices {
         return formation.flatMap(Formation::obstacle);
     }
 
-    /** Starts all components; blocks until this node belongs to a cluster. */
-    Running start() throws StartException {
+    /**
+     * Starts all components; blocks until this node belongs to a cluster.
+     *
+     * @param hurried founds the cluster without pauses, as a single node does; for nodes that share a process
+     */
+    Running start(boolean hurried) throws StartException {
+        this.hurried = hurried;
         try {
             return run();
         } catch (IOException e) {
@@ -329,7 +333,7 @@ final class ReplicationServices {
                 "replica-keeper",
                 new ReplicaKeeper(members, on.formation, on.host, on.catalog, new PlacementCatalog(on.router), disk)
                         ::round,
-                () -> isFoundingAlone(on));
+                () -> isFoundingInHaste(on));
     }
 
     private Running startDuties(
@@ -345,12 +349,12 @@ final class ReplicationServices {
                 "catalog-duties",
                 new CatalogDuties(members, on.host, on.router, status, transfers, () -> form(clusterId, members))
                         ::round,
-                () -> isFoundingAlone(on));
+                () -> isFoundingInHaste(on));
         on.tasks.every(
                 FORMAT_MILLIS,
                 "formats",
                 new FormatDuty(members, on.host, on.catalog, on.router, status, on.formation.foundingFormat())::round,
-                () -> isFoundingAlone(on));
+                () -> isFoundingInHaste(on));
 
         on.tasks.every(METERS_MILLIS, "disk-status", disk::measure);
         on.tasks.every(METERS_MILLIS, "backup-snapshots", snapshots::expire);
@@ -395,23 +399,7 @@ final class ReplicationServices {
     private Leadership leadership(Timer timer) {
         ExecutorService leading = Executors.newSingleThreadExecutor(new DefaultThreadFactory("leader", true));
         shutdown.add("leader-work", leading::shutdownNow);
-        ExecutorService delivering = Executors.newFixedThreadPool(
-                Runtime.getRuntime().availableProcessors(), new DefaultThreadFactory("topic-delivery", true));
-        shutdown.add("topic-delivery", delivering::shutdownNow);
-        QueueDuties queues = new QueueDuties();
-        Gauge.builder("sluice.polls.waiting", queues, QueueDuties::waitingPolls)
-                .description("long polls that wait for messages on the tablets that this node leads")
-                .register(meters);
-        List<KindDuties> kinds = List.of(
-                queues,
-                new TopicDuties(
-                        fanoutsLater,
-                        delivering,
-                        DeliveryMeters.of(meters),
-                        memory,
-                        ConnectionBudget.ofProcess().outbound()),
-                new StreamDuties(shardWatch),
-                ExpiryDuty.ofItemTablet());
+        List<KindDuties> kinds = DutySetup.ofEachKind(fanoutsLater, shardWatch, memory, meters, shutdown);
         return new Leadership(tabletsLater::join, catalogLater::join, routerLater::join, timer, leading, kinds);
     }
 
@@ -456,8 +444,8 @@ final class ReplicationServices {
                                 .map(state -> new ReplicaDigest(position, state)));
     }
 
-    private boolean isFoundingAlone(Started on) {
-        return members.others().isEmpty()
+    private boolean isFoundingInHaste(Started on) {
+        return (members.others().isEmpty() || hurried)
                 && (on.catalog
                                 .cluster()
                                 .filter(cluster -> cluster.tablets().stream().anyMatch(KnownTablet::servesData))

@@ -1,5 +1,6 @@
 package io.sluice.node.app;
 
+import io.sluice.node.raft.api.ContextThreads;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -69,11 +70,12 @@ final class ShutdownSequence {
 
     private static boolean run(Step step, Duration limit) {
         FutureTask<Boolean> task = new FutureTask<>(() -> {
+            long beganNanos = System.nanoTime();
             step.action.run();
+            LOG.debug("stopped {} in {} ms", step.name, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos));
             return true;
         });
-        Thread thread = new Thread(task, "stop-" + step.name);
-        thread.setDaemon(true);
+        Thread thread = new ContextThreads("stop-" + step.name).newThread(task);
         thread.start();
         try {
             return task.get(limit.toNanos(), TimeUnit.NANOSECONDS);

@@ -65,7 +65,8 @@ public interface Administration {
             String raftAddress,
             MemberState state,
             int tabletsVoting,
-            Disk disk) {}
+            Disk disk,
+            boolean warmingUp) {}
 
     /** The file system of a node's data directory, and the newest restore point that was read from it. */
     record Disk(long freeBytes, long bytes, boolean low, long lastBackupMillis) {}

@@ -225,7 +225,8 @@ public final class ClusterAdministration implements Administration {
                             known.getDiskFreeBytes(),
                             known.getDiskBytes(),
                             known.getDiskLow(),
-                            known.getLastBackupMillis())));
+                            known.getLastBackupMillis()),
+                    known.getWarmingUp()));
         }
         return new ClusterStatus(cluster.clusterId(), membership.epoch(), nodes);
     }

@@ -191,7 +191,7 @@ public final class CatalogDuties {
 
     /**
      * Nodes that must not lead: drained ones, and those whose disk is nearly full, because they refuse commands that
-     * add data.
+     * add data. Also those that warm up, unless the others are no majority, as when all have just started.
      */
     static Set<NodeId> unfit(List<CatalogReply.Member> members, Map<NodeId, StatusResponse> statuses) {
         Set<NodeId> unfit = new TreeSet<>();
@@ -199,8 +199,11 @@ public final class CatalogDuties {
                 .filter(CatalogReply.Member::draining)
                 .map(CatalogReply.Member::node)
                 .forEach(unfit::add);
+        long warm = statuses.values().stream()
+                .filter(status -> !status.getWarmingUp())
+                .count();
         statuses.forEach((node, status) -> {
-            if (status.getDiskLow()) {
+            if (status.getDiskLow() || (status.getWarmingUp() && 2 * warm > statuses.size())) {
                 unfit.add(node);
             }
         });

@@ -1,5 +1,6 @@
 package io.sluice.node.raft;
 
+import io.sluice.node.raft.api.ContextThreads;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -18,11 +19,7 @@ final class CallbackThread implements Executor {
 
     CallbackThread(String name, Consumer<Throwable> fatal) {
         this.fatal = fatal;
-        this.thread = new ScheduledThreadPoolExecutor(1, task -> {
-            Thread made = new Thread(task, name);
-            made.setDaemon(true);
-            return made;
-        });
+        this.thread = new ScheduledThreadPoolExecutor(1, new ContextThreads(name));
     }
 
     @Override

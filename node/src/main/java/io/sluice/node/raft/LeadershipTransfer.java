@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -61,13 +62,18 @@ final class LeadershipTransfer {
 
     /**
      * Transfers leadership to the follower that this leader heard from most recently, excluding {@code unfit} nodes.
+     *
+     * @param lastChoices taken only if no other follower has answered lately
      */
-    static CompletableFuture<Void> toNearest(HostedTablet led, RaftServer server, LogSubmit submit, Set<NodeId> unfit) {
+    static CompletableFuture<Void> toNearest(
+            HostedTablet led, RaftServer server, LogSubmit submit, Set<NodeId> unfit, Set<NodeId> lastChoices) {
+        ToLongFunction<Follower> distance =
+                follower -> follower.silentMillis() + (lastChoices.contains(follower.node()) ? CONFIRM_MILLIS : 0);
         return of(led, server, submit)
                 .flatMap(transfer -> transfer.followers().stream()
                         .filter(follower -> !unfit.contains(follower.node())
                                 && transfer.voter(follower.node()).isPresent())
-                        .min(Comparator.comparingLong(Follower::silentMillis))
+                        .min(Comparator.comparingLong(distance))
                         .map(nearest -> transfer.passTo(nearest.node())))
                 .orElseGet(() -> CompletableFuture.failedFuture(notLed(led)));
     }

@@ -10,6 +10,7 @@ import io.sluice.node.model.PeerId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.Placement;
+import io.sluice.node.raft.api.ContextThreads;
 import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.node.raft.api.RaftConfig;
 import io.sluice.node.raft.api.RaftParts;
@@ -55,6 +56,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.thirdparty.io.grpc.NameResolverRegistry;
+import org.apache.ratis.util.ExitUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -82,7 +84,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
      * Flushes rows. A {@link SnapshotScheduler} starts no flush before its previous one has ended, so at most one task
      * per tablet is queued.
      */
-    private final ExecutorService flushing = Executors.newSingleThreadExecutor(task -> daemon("raft-flush", task));
+    private final ExecutorService flushing = Executors.newSingleThreadExecutor(new ContextThreads("raft-flush"));
 
     private final ConcurrentSkipListMap<TabletId, HostedTablet> hosted = new ConcurrentSkipListMap<>();
 
@@ -98,6 +100,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
     private final ReplicaWatchdog watchdog;
     private final ReplicaLifecycle lifecycle;
     private final PlacedVoters placedVoters;
+    private volatile Set<NodeId> lastChoices = Set.of();
 
     private RaftHost(
             RaftConfig config,
@@ -148,6 +151,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
         RatisReplacements.requireLoadedBy(RaftServer.class.getClassLoader());
         Files.createDirectories(config.directory());
         checkPort(config);
+        ExitUtils.disableSystemExit(); // or Ratis ends the process if another takes the port after that check
         PlacedVoters placedVoters = new PlacedVoters(config.directory());
         ReplicaFolders.repairAll(config, placedVoters);
         return start(config, parts, placedVoters, new TreeMap<>());
@@ -161,7 +165,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
             Map<TabletId, ReplicaFailures.Damage> damaged)
             throws IOException {
         RaftHost host = new RaftHost(config, parts, placedVoters, damaged);
-        RatisMeters.inUse().attach(parts.meters());
+        RatisMeters.inUse().attach(config.node(), parts.meters());
         try {
             NameResolverRegistry.getDefaultRegistry().register(host.resolver);
             host.peersChanged();
@@ -198,6 +202,11 @@ public final class RaftHost implements Tablets, AutoCloseable {
      */
     public void noteLowDisks(Set<NodeId> nodes) {
         space.heard(nodes);
+    }
+
+    /** Records which nodes should take over a leadership from this one only if no other can. */
+    public void noteLastChoices(Set<NodeId> nodes) {
+        lastChoices = Set.copyOf(nodes);
     }
 
     /** The nodes whose disks are nearly full, if they are so many that commands which add data are refused. */
@@ -366,7 +375,12 @@ public final class RaftHost implements Tablets, AutoCloseable {
         }
         lifecycle.stop();
         watchdog.stop();
-        handOver();
+        handOver()
+                .ifPresentOrElse(
+                        reason -> LOG.info(
+                                "stopping while still leading tablets, because no other node took over reason={}",
+                                reason),
+                        RaftHost::awaitFirstEntries);
         scans.close();
         try {
             server.close();
@@ -379,7 +393,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
         callbackses.forEach(CallbackThread::close);
         fetching.close();
         flushing.shutdownNow();
-        RatisMeters.inUse().detach(parts.meters());
+        RatisMeters.inUse().detach(config.node(), parts.meters());
     }
 
     /** This node's replica of a tablet, if it holds one. */
@@ -387,23 +401,32 @@ public final class RaftHost implements Tablets, AutoCloseable {
         return Optional.ofNullable(hosted.get(tablet));
     }
 
-    private void handOver() {
+    /** Transfers all leaderships as far as other nodes accept them in time; returns why not all. Blocks. */
+    public Optional<String> handOver() {
         CompletableFuture<?>[] offers = hosted.values().stream()
                 .filter(HostedTablet::leads)
                 .map(this::offer)
                 .toArray(CompletableFuture<?>[]::new);
         try {
             CompletableFuture.allOf(offers).get(config.limits().closeMax().toMillis(), TimeUnit.MILLISECONDS);
-            // A new leader's first entry starts a new segment, which makes Ratis evict cached ones. If the log is
-            // closed meanwhile, the two deadlock (SegmentedRaftLog.close joins the thread that waits for its lock). So
-            // wait until these entries have arrived.
+            return Optional.empty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.of("interrupted");
+        } catch (ExecutionException | TimeoutException e) {
+            return Optional.of(Failures.text(e));
+        }
+    }
+
+    /**
+     * A new leader's first entry starts a new segment, which makes Ratis evict cached ones. If the log is closed
+     * meanwhile, the two deadlock (SegmentedRaftLog.close joins the thread that waits for its lock).
+     */
+    private static void awaitFirstEntries() {
+        try {
             Thread.sleep(NEW_LEADER_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException e) {
-            LOG.info(
-                    "stopping while still leading tablets, because no other node took over reason={}",
-                    Failures.text(e));
         }
     }
 
@@ -416,7 +439,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
     }
 
     private CompletableFuture<Void> offer(HostedTablet led) {
-        return LeadershipTransfer.toNearest(led, server, submit, space.lowPeers());
+        return LeadershipTransfer.toNearest(led, server, submit, space.lowPeers(), lastChoices);
     }
 
     private Optional<TabletStateMachine> stateMachineOf(RaftGroupId group) {
@@ -449,7 +472,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
                 ProposeFailure.notLeader("this node does not lead " + tablet, leaderOf(tablet)));
     }
 
-    /** Checks the port first, because Ratis calls System.exit if it is in use. */
+    /** Checks the port first, so that no replica is opened in vain. */
     private static void checkPort(RaftConfig config) throws IOException {
         try (ServerSocket probe = new ServerSocket()) {
             probe.setReuseAddress(true);
@@ -465,11 +488,5 @@ public final class RaftHost implements Tablets, AutoCloseable {
             inner = inner.getCause();
         }
         return inner;
-    }
-
-    private static Thread daemon(String name, Runnable task) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        return thread;
     }
 }

@@ -1,6 +1,7 @@
 package io.sluice.node.raft;
 
 import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.api.ContextThreads;
 import io.sluice.node.raft.log.LogEviction;
 import io.sluice.node.raft.ratis.Elections;
 import java.io.IOException;
@@ -40,11 +41,8 @@ final class ReplicaWatchdog {
     private final Duration standstillMax;
     private final Consumer<HostedTablet> giveAway;
     private final Consumer<Throwable> fatal;
-    private final ScheduledExecutorService clock = Executors.newScheduledThreadPool(2, task -> {
-        Thread made = new Thread(task, "raft-watch");
-        made.setDaemon(true);
-        return made;
-    });
+    private final ScheduledExecutorService clock =
+            Executors.newScheduledThreadPool(2, new ContextThreads("raft-watch"));
 
     ReplicaWatchdog(
             RaftServer server,

@@ -83,6 +83,17 @@ final class LeaderBalancerTest {
     }
 
     @Test
+    void aNodeThatWarmsUpIsUnfitUnlessTheWarmOnesAreNoMajority() {
+        StatusResponse warming = StatusResponse.newBuilder().setWarmingUp(true).build();
+        StatusResponse warm = StatusResponse.getDefaultInstance();
+
+        assertThat(CatalogDuties.unfit(List.of(), Map.of(N1, warming, N2, warm, N3, warm)))
+                .containsExactly(N1);
+        assertThat(CatalogDuties.unfit(List.of(), Map.of(N1, warming, N2, warming, N3, warm)))
+                .isEmpty();
+    }
+
+    @Test
     void aReplicaThatDidNotTakeALeadIsLeftAloneForSomeRoundsAndAnotherTakesIt() {
         FailedTransfers failed = new FailedTransfers();
         failed.note(new Move(new TabletId(0), N1, N2));

@@ -38,7 +38,9 @@ class SmallPartsTest {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         String member = "n1@" + new GroupIds("c1").of(new TabletId(12));
         MetricRegistryInfo info = new MetricRegistryInfo(member, "ratis", "log_worker", "a test");
-        RatisMeters.inUse().attach(registry);
+        SimpleMeterRegistry ofAnotherNode = new SimpleMeterRegistry();
+        RatisMeters.inUse().attach(new NodeId("n1"), registry);
+        RatisMeters.inUse().attach(new NodeId("n1-b"), ofAnotherNode);
 
         RatisMetricRegistry ratis = MetricRegistries.global().create(info);
         ratis.counter("flushCount").inc(3);
@@ -55,9 +57,11 @@ class SmallPartsTest {
                 .isEqualTo(1);
         assertThat(registry.get("ratis.log_worker.size").tags(tags).gauge().value())
                 .isEqualTo(7);
+        assertThat(ofAnotherNode.getMeters()).isEmpty();
         MetricRegistries.global().remove(info);
         assertThat(registry.find("ratis.log_worker.size").tags(tags).gauge()).isNull();
-        RatisMeters.inUse().detach(registry);
+        RatisMeters.inUse().detach(new NodeId("n1"), registry);
+        RatisMeters.inUse().detach(new NodeId("n1-b"), ofAnotherNode);
     }
 
     @Test

@@ -11,12 +11,14 @@ import java.time.Duration;
  * @param bindAddress local address of all ports
  * @param dataDir directory of all persistent data; never shared by two processes
  * @param stopTimeout how long an orderly shutdown may take before the process is ended
+ * @param warmUpMax how long a node that has started may warm up before it is ready; zero for no warm-up
  */
 public record NodeConfig(
         NodeId nodeId,
         String bindAddress,
         Path dataDir,
         Duration stopTimeout,
+        Duration warmUpMax,
         ClusterSettings cluster,
         StorageSettings storage,
         RaftSettings raft,
@@ -33,6 +35,7 @@ public record NodeConfig(
         RangeCheck.text("bindAddress", bindAddress, "[A-Za-z0-9._:-]{1,253}", "a local address or host name");
         RangeCheck.holds(!dataDir.toString().isBlank(), "dataDir", "must not be empty");
         RangeCheck.range("stopTimeout", stopTimeout, "1s", "10m");
+        RangeCheck.range("warmUpMax", warmUpMax, "0s", "10m");
         RangeCheck.holds(
                 cluster.member(nodeId).isPresent(),
                 "nodeId",
@@ -47,6 +50,7 @@ public record NodeConfig(
                 "127.0.0.1",
                 Path.of("data"),
                 Duration.ofSeconds(15),
+                Duration.ofSeconds(12),
                 ClusterSettings.defaults(),
                 StorageSettings.defaults(),
                 RaftSettings.defaults(),

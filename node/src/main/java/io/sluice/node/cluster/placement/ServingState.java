@@ -1,10 +1,12 @@
 package io.sluice.node.cluster.placement;
 
+import io.sluice.node.cluster.Statuses;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.peer.Reachability;
 import io.sluice.node.cluster.routing.CatalogCache;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogReply;
+import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.DedicatedTablet;
 import io.sluice.node.model.catalog.KnownTablet;
@@ -85,6 +87,37 @@ public record ServingState(
                         && router.leaderOf(tablet).isEmpty())
                 .filter(tablet -> all || led.contains(tablet))
                 .toList();
+    }
+
+    /** Whether the nodes that this one reaches are a majority only together with it. */
+    public boolean isNeededForMajority() {
+        List<NodeId> voters = members.voters();
+        long reached = reachability.reached().stream().filter(voters::contains).count();
+        return voters.contains(members.self()) && reached == voters.size() / 2 + 1;
+    }
+
+    /** Whether each replica here has applied what its leader had committed when it last reported. */
+    public boolean hasCaughtUp() {
+        return Statuses.leaders(reachability.statuses()).entrySet().stream()
+                .allMatch(leader -> tablets.replica(leader.getKey())
+                        .map(replica ->
+                                replica.appliedIndex() >= leader.getValue().getCommitIndex())
+                        .orElse(true));
+    }
+
+    /** The other nodes that are drained or warm up. */
+    public Set<NodeId> preferNotToLead() {
+        Set<NodeId> nodes = new TreeSet<>();
+        catalog.cluster().stream()
+                .flatMap(cluster -> cluster.members().stream())
+                .filter(CatalogReply.Member::draining)
+                .forEach(member -> nodes.add(member.node()));
+        reachability.statuses().forEach((node, status) -> {
+            if (status.getWarmingUp()) {
+                nodes.add(node);
+            }
+        });
+        return nodes;
     }
 
     /** Names the tablets that serve nothing. */

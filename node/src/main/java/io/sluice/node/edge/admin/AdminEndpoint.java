@@ -92,6 +92,7 @@ public final class AdminEndpoint implements BindableService {
                         .setPeerAddress(node.peerAddress())
                         .setReachable(node.reachable())
                         .setDraining(node.draining())
+                        .setWarmingUp(node.warmingUp())
                         .setTabletsLed(node.tabletsLed())
                         .setTabletsHeld(node.tabletsHeld())
                         .setUptimeMillis(node.uptimeMillis())

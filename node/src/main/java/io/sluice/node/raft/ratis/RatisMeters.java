@@ -1,7 +1,9 @@
 package io.sluice.node.raft.ratis;
 
+import com.google.common.base.Splitter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import io.sluice.node.model.NodeId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +18,14 @@ import org.apache.ratis.util.TimeDuration;
 
 /**
  * Publishes Ratis's metrics through Micrometer. Ratis finds this class by its service file, creates one instance per
- * process, and does not start without it. Each node attaches its registry to that instance.
+ * process, and does not start without it. Each node of the process attaches its registry to that instance,
+ * and gets only its own meters.
  */
 public final class RatisMeters extends MetricRegistries {
-    private final CompositeMeterRegistry meters = new CompositeMeterRegistry();
+    /** The name of a group of meters begins with a node's id. */
+    private static final Splitter AFTER_NODE = Splitter.onPattern("[^A-Za-z0-9-]");
+
+    private final Map<String, CompositeMeterRegistry> metersByNode = new ConcurrentHashMap<>();
     private final Map<MetricRegistryInfo, RatisMeterGroup> registries = new ConcurrentHashMap<>();
 
     /** For the service loader. */
@@ -34,12 +40,16 @@ public final class RatisMeters extends MetricRegistries {
                 + MetricRegistries.global().getClass().getName());
     }
 
-    public void attach(MeterRegistry registry) {
-        meters.add(registry);
+    public void attach(NodeId node, MeterRegistry registry) {
+        metersOf(node.value()).add(registry);
     }
 
-    public void detach(MeterRegistry registry) {
-        meters.remove(registry);
+    public void detach(NodeId node, MeterRegistry registry) {
+        metersOf(node.value()).remove(registry);
+    }
+
+    private CompositeMeterRegistry metersOf(String name) {
+        return metersByNode.computeIfAbsent(AFTER_NODE.splitToList(name).get(0), node -> new CompositeMeterRegistry());
     }
 
     @Override
@@ -49,7 +59,7 @@ public final class RatisMeters extends MetricRegistries {
 
     @Override
     public RatisMetricRegistry create(MetricRegistryInfo info) {
-        return registries.computeIfAbsent(info, key -> new RatisMeterGroup(key, meters));
+        return registries.computeIfAbsent(info, key -> new RatisMeterGroup(key, metersOf(key.getPrefix())));
     }
 
     @Override
