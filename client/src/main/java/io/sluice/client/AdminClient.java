@@ -45,6 +45,18 @@ public final class AdminClient {
                 AdminClient::cluster);
     }
 
+    /** Returns the ids of the nodes that still warm up after their start, and so answer slowly. */
+    public List<String> warmingUp() {
+        return call(
+                AdminServiceGrpc.getListNodesMethod(),
+                ListNodesRequest.getDefaultInstance(),
+                Duration.ZERO,
+                response -> response.getNodesList().stream()
+                        .filter(NodeStatus::getWarmingUp)
+                        .map(NodeStatus::getNodeId)
+                        .toList());
+    }
+
     /** Returns the tablets with their leaders and the progress of each replica. */
     public List<TabletInfo> tablets() {
         return call(

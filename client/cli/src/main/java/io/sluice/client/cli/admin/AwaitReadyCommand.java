@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
         name = "await-ready",
         mixinStandardHelpOptions = true,
         description = "Waits until every node is reachable and has all its replicas, and every tablet has a leader;"
-                + " prints the endpoints.")
+                + " prints the endpoints. Within the timeout it also waits for nodes that warm up.")
 public final class AwaitReadyCommand implements Callable<Integer> {
     private static final Duration LOOK = Duration.ofMillis(200);
     private static final Duration CALL = Duration.ofSeconds(2);
@@ -57,24 +57,28 @@ public final class AwaitReadyCommand implements Callable<Integer> {
         String shown = "";
         while (true) {
             @Nullable ClusterInfo found = null;
+            boolean serves;
             String seen;
             try {
                 found = client.admin().cluster();
                 Readiness readiness = Readiness.of(found, client.admin().tablets());
                 boolean ready = reachableMin == null ? readiness.ready() : readiness.ready(reachableMin);
-                if (ready && readiness.nodes() >= nodesMin) {
+                serves = ready && readiness.nodes() >= nodesMin;
+                List<String> warming = serves ? client.admin().warmingUp() : List.of();
+                if (serves && (warming.isEmpty() || System.nanoTime() - untilNanos >= 0)) {
                     print(found, out);
                     return ExitCode.OK;
                 }
-                seen = readiness.toString();
+                seen = serves ? "warming up: " + String.join(", ", warming) : readiness.toString();
             } catch (SluiceException e) {
+                serves = false;
                 seen = found == null ? "no node answers yet" : "the state of the tablets is not available yet";
             }
             if (!seen.equals(shown)) {
                 cluster.err().println(seen);
                 shown = seen;
             }
-            if (System.nanoTime() - untilNanos >= 0) {
+            if (!serves && System.nanoTime() - untilNanos >= 0) {
                 cluster.err()
                         .println("sluice: not ready after " + timeoutSeconds + " s: " + seen
                                 + "\n  see the nodes' logs: deploy/sluice logs N");

@@ -46,6 +46,7 @@ public final class StatusCommand implements Callable<Integer> {
             ClusterInfo nodes = client.admin().cluster();
             List<TabletInfo> tablets = client.admin().tablets();
             Readiness readiness = Readiness.of(nodes, tablets);
+            List<String> warming = client.admin().warmingUp();
             PlacementView placement = PlacementView.read(client, nodes);
             List<EncryptionClient.Key> keys =
                     PlacementView.isUnderstood(nodes) ? client.encryption().keys() : List.of();
@@ -55,7 +56,8 @@ public final class StatusCommand implements Callable<Integer> {
                             : new TierClient.Info("", "", "", List.of(), List.of());
             out.print(
                     () -> object(nodes, tablets, placement, keys, tier),
-                    () -> "cluster " + nodes.clusterId() + aws(nodes) + "\n\n" + nodes(nodes, readiness) + "\n\n"
+                    () -> "cluster " + nodes.clusterId() + aws(nodes) + "\n\n" + nodes(nodes, readiness, warming)
+                            + "\n\n"
                             + tablets(tablets) + "\n\n" + placement.text() + advice(readiness)
                             + upgradeAdvice(nodes, tablets) + "\n\n"
                             + (TierCommands.summary(tier) + "\n").stripLeading() + EncryptionCommands.summary(keys)
@@ -88,13 +90,13 @@ public final class StatusCommand implements Callable<Integer> {
                 : "";
     }
 
-    private static String nodes(ClusterInfo cluster, Readiness readiness) {
+    private static String nodes(ClusterInfo cluster, Readiness readiness, List<String> warming) {
         return Output.table(
                 List.of("NODE", "STATE", "GRPC", "HTTP", "LEADERS", "REPLICAS", "UPTIME", "CLOCK", "VERSION", "FORMAT"),
                 cluster.nodes().stream()
                         .map(node -> List.of(
                                 node.nodeId(),
-                                state(node, readiness),
+                                state(node, readiness, warming),
                                 node.grpcAddress(),
                                 node.httpAddress(),
                                 Integer.toString(node.tabletsLed()),
@@ -106,14 +108,17 @@ public final class StatusCommand implements Callable<Integer> {
                         .toList());
     }
 
-    private static String state(ClusterInfo.Node node, Readiness readiness) {
+    private static String state(ClusterInfo.Node node, Readiness readiness, List<String> warming) {
         if (!node.reachable()) {
             return "unreachable";
         }
         if (readiness.incomplete().contains(node.nodeId())) {
             return "incomplete";
         }
-        return node.draining() ? "draining" : "up";
+        if (node.draining()) {
+            return "draining";
+        }
+        return warming.contains(node.nodeId()) ? "warming" : "up";
     }
 
     /** Small differences are normal and shown as {@code ok}. */

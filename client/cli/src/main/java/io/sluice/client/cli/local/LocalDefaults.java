@@ -65,7 +65,7 @@ public final class LocalDefaults implements IExecutionStrategy {
                         || options.variable("SLUICE_ENDPOINTS").isEmpty());
         Optional<String> dev = local && !processes && !kills ? new DevAddress(cluster.data()).find() : Optional.empty();
         if (demo) {
-            new UpCommand().start(options, command.getOut());
+            new UpCommand().start(options, command.getOut(), command.getErr());
         } else if (dev.isPresent() && cluster.running() == 0) {
             options.useEnvironment(Map.of("SLUICE_ENDPOINTS", dev.get()));
         } else if (name.equals("sluice status")

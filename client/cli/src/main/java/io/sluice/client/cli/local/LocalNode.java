@@ -24,6 +24,7 @@ record LocalNode(Installation installation, int number, Path folder, int grpcPor
     private static final Duration STOP = Duration.ofSeconds(30);
 
     private static final Duration KILL = Duration.ofSeconds(10);
+    private static final String SHARED_WARM_UP_MAX = "20s";
     private static final int POLL_MILLIS = 100;
 
     enum State {
@@ -92,8 +93,12 @@ record LocalNode(Installation installation, int number, Path folder, int grpcPor
         }
     }
 
-    /** Starts it unless it has a process. It outlives the terminal and its Ctrl-C. */
-    void start(NodeJvmOptions options) throws IOException {
+    /**
+     * Starts it unless it has a process. It outlives the terminal and its Ctrl-C.
+     *
+     * @param withOthers nodes that warm up at the same time share the cores, and get longer for it
+     */
+    void start(NodeJvmOptions options, boolean withOthers) throws IOException {
         if (state() != State.DOWN) {
             return;
         }
@@ -106,6 +111,11 @@ record LocalNode(Installation installation, int number, Path folder, int grpcPor
                 "--config",
                 configuration().toString());
         node.environment().put(NodeJvmOptions.VARIABLE, options.text());
+        if (withOthers
+                && !Files.readString(configuration(), StandardCharsets.ISO_8859_1)
+                        .contains("warmUpMax")) {
+            node.environment().putIfAbsent("SLUICE_WARM_UP_MAX", SHARED_WARM_UP_MAX);
+        }
         if (number == 1) {
             node.environment().put("NEW_CLASS_ARCHIVE", newArchive().toString());
         }

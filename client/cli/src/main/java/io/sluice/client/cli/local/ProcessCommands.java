@@ -4,6 +4,7 @@ import io.sluice.client.cli.support.CommandFailure;
 import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.cli.support.GlobalOptions;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -80,6 +81,10 @@ public final class ProcessCommands {
             return GlobalOptions.of(spec);
         }
 
+        final PrintWriter err() {
+            return spec.commandLine().getErr();
+        }
+
         final void say(String state) {
             spec.commandLine().getOut().println("node " + number + " " + state);
         }
@@ -145,11 +150,11 @@ public final class ProcessCommands {
             LocalCluster cluster = LocalCluster.of(options());
             int running = cluster.running() + 1;
             int all = cluster.nodes().size();
-            node.start(NodeJvmOptions.onThisMachine(all));
+            node.start(NodeJvmOptions.onThisMachine(all), false);
             if (2 * running <= all) {
                 say("starts; with " + running + " of " + all + " nodes there is no majority yet");
             } else {
-                new StartWait().await(cluster, options(), List.of(node), running);
+                new StartWait().await(cluster, options(), List.of(node), running, err());
                 say("is ready");
             }
         }

@@ -7,6 +7,7 @@ import io.sluice.client.cli.support.CommandFailure;
 import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.cli.support.GlobalOptions;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,21 +19,28 @@ import java.util.concurrent.TimeUnit;
 final class StartWait {
     private static final long QUIET_SECONDS_MAX = 60;
     private static final long POLL_MILLIS = 200;
+
+    /** A poll starts processes and calls every node, which takes CPU from a warm-up. */
+    private static final long WARM_UP_POLL_MILLIS = 500;
+
     private static final Duration CALL = Duration.ofSeconds(5);
 
     private String lastSigns = "";
     private long lastSeconds;
+    private int warmUpPolls;
 
-    /** Returns when the started nodes serve, so many nodes are reachable, and every tablet has a leader. */
-    void await(LocalCluster cluster, GlobalOptions options, List<LocalNode> started, int reachable)
+    /** Returns when the started nodes serve, so many are reachable and warm, and every tablet has a leader. */
+    void await(
+            LocalCluster cluster, GlobalOptions options, List<LocalNode> started, int reachable, PrintWriter progress)
             throws IOException, InterruptedException {
         options.useEnvironment(cluster.environment(Map.of()));
         String logs = cluster.installation().name() + " logs ";
         try (SluiceClient client = options.open(CALL)) {
             while (true) {
-                TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+                TimeUnit.MILLISECONDS.sleep(warmUpPolls == 0 ? POLL_MILLIS : WARM_UP_POLL_MILLIS);
                 String signs = starting(started, logs);
                 signs = signs.isEmpty() ? missing(client, reachable) : signs;
+                signs = signs.isEmpty() ? warmingUp(client, progress) : signs;
                 if (signs.isEmpty()) {
                     return;
                 }
@@ -71,6 +79,19 @@ final class StartWait {
             }
         }
         return String.join(", ", signs);
+    }
+
+    /** A node ends its warm-up by itself, so each poll counts as progress. */
+    private String warmingUp(SluiceClient client, PrintWriter progress) {
+        try {
+            List<String> warming = client.admin().warmingUp();
+            if (!warming.isEmpty() && warmUpPolls++ == 0) {
+                progress.println("warming up " + String.join(", ", warming));
+            }
+            return warming.isEmpty() ? "" : "warming up, poll " + warmUpPolls;
+        } catch (SluiceException e) {
+            return "no node tells the state of the nodes";
+        }
     }
 
     private static String missing(SluiceClient client, int reachable) {

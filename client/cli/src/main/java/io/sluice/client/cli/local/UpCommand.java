@@ -20,7 +20,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Starts a cluster on this machine.",
-            "Creates it if there is none, starts the nodes that do not run, and waits until every tablet has a leader."
+            "Creates it if there is none, starts the nodes that do not run, and waits until they have warmed up and"
+                    + " every tablet has a leader."
         })
 public final class UpCommand implements Callable<Integer> {
     private static final int USUAL_NODES = 3;
@@ -53,11 +54,14 @@ public final class UpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        start(GlobalOptions.of(spec), spec.commandLine().getOut());
+        start(
+                GlobalOptions.of(spec),
+                spec.commandLine().getOut(),
+                spec.commandLine().getErr());
         return ExitCode.OK;
     }
 
-    void start(GlobalOptions options, PrintWriter out) throws IOException, InterruptedException {
+    void start(GlobalOptions options, PrintWriter out, PrintWriter err) throws IOException, InterruptedException {
         long beganNanos = System.nanoTime();
         require(
                 count == null || (count >= 1 && count <= LocalCluster.NODES_MAX),
@@ -74,11 +78,11 @@ public final class UpCommand implements Callable<Integer> {
         List<LocalNode> nodes = cluster.nodes();
         requireAsAsked(cluster, nodes);
         NodeJvmOptions jvm = NodeJvmOptions.onThisMachine(nodes.size());
-        boolean allRan = cluster.running() == nodes.size();
+        int starting = nodes.size() - cluster.running();
         for (LocalNode node : nodes) {
-            node.start(jvm);
+            node.start(jvm, starting > 1);
         }
-        new StartWait().await(cluster, options, nodes, nodes.size());
+        new StartWait().await(cluster, options, nodes, nodes.size(), err);
         long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNanos);
         out.println(nodes.size() + " nodes are up after " + seconds + " s; data in " + cluster.data());
         for (LocalNode node : nodes) {
@@ -87,7 +91,7 @@ public final class UpCommand implements Callable<Integer> {
         }
         out.println("  console  " + (cluster.hasTls() ? "https" : "http") + "://127.0.0.1:"
                 + (nodes.get(0).grpcPort() + 1) + "/");
-        if (!allRan) {
+        if (starting > 0) {
             jvm.notice().ifPresent(notice -> out.println("  " + notice));
         }
         if (cluster.hasTls()) {
