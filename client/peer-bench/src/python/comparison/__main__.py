@@ -5,6 +5,7 @@ RabbitMQ and NATS take part if rabbitmq-server and nats-server are on the PATH. 
 
 import argparse
 import sys
+import time
 from collections.abc import Sequence
 from contextlib import ExitStack
 from dataclasses import replace
@@ -12,16 +13,24 @@ from pathlib import Path
 from shutil import which
 from tempfile import TemporaryDirectory
 
-from . import single_calls
-from .loads import BROKER_JAR, ROOT, Bench, Load, command_cpu_seconds, idle_percent
-from .report import Report
+from . import restarts, single_calls
+from .loads import BROKER_JAR, ROOT, Bench, Load, Result, command_cpu_seconds, idle_percent
+from .report import Phase, Report
 from .servers import ElasticMq, Failure, Kafka, Nats, RabbitMq, Server, Sluice, run
 
-FIRST_SECONDS = 25
-PARTS = ["queues", "topics", "streams", "calls"]
-QUEUE = Bench("queue --senders 2 --receivers 2 --inflight 512", "--senders 8 --batch 64")
+FIRST_SECONDS = 10
+# A rate is level when so many turns in a row have not beaten the best before them by this factor.
+LEVEL_TURNS = 2
+LEVEL_FACTOR = 1.05
+PARTS = ["queues", "topics", "streams", "restarts", "calls"]
+# Each product has 512 sends in flight, and two consumers that may hold 1,024 messages each.
+QUEUE = Bench("queue --senders 2 --receivers 2 --inflight 512 --consume", "--senders 8 --batch 64")
 PACED = Bench(f"{QUEUE.sluice} --single --rate 1000", "--senders 32 --batch 1 --rate 1000", latency=True, warmup=10)
 STREAM = Bench("stream --readers 2 --senders 56 --poll-ms 500", "--senders 110 --batch 500")
+
+
+def is_level(rates: Sequence[float]) -> bool:
+    return len(rates) > LEVEL_TURNS and max(rates[-LEVEL_TURNS:]) <= LEVEL_FACTOR * max(rates[:-LEVEL_TURNS])
 
 
 class Comparison:
@@ -36,22 +45,37 @@ class Comparison:
 
     def run(self) -> None:
         with ExitStack() as running:
-            parts = [part for part in (self.queues, self.topics, self.streams) if part.__name__ in self.options.only]
+            on_one_cluster = (self.queues, self.topics, self.streams, self.restarts)
+            parts = [part for part in on_one_cluster if part.__name__ in self.options.only]
             for build in self.builds if parts else []:
-                running.enter_context(build)
-                self.first("queue, batches", replace(QUEUE, warmup=0), build)
+                self.start_for_queues(running, build)
             for part in parts:
                 part()
         if "calls" in self.options.only:
             self.calls()
 
+    def start_for_queues(self, running: ExitStack, server: Server) -> Server:
+        began = time.monotonic()
+        running.enter_context(server)
+        self.report.add("seconds from the start until then", server.name, Result(time.monotonic() - began), Phase.COLD)
+        self.first("queue, batches", replace(QUEUE, warmup=0), server)
+        self.warm(QUEUE, [server])
+        return server
+
     def first(self, name: str, load: Load, server: Server) -> None:
-        self.report.add(f"{name}, first {FIRST_SECONDS} s: messages/s", server.name, load(server, FIRST_SECONDS))
+        row = f"{name}, first {FIRST_SECONDS} s: messages/s"
+        self.report.add(row, server.name, load(server, FIRST_SECONDS), Phase.COLD)
 
     def warm(self, load: Load, servers: Sequence[Server]) -> None:
+        """Loads each product until its rate is level."""
         for server in servers:
-            print(f"warming up {server.name}", file=sys.stderr, flush=True)
-            load(server, self.options.warmup)
+            rates: list[float] = []
+            deadline = time.monotonic() + self.options.warmup
+            while not is_level(rates) and time.monotonic() < deadline:
+                rates.append(load(server, self.options.secs).value)
+                print(f"warming up {server.name}: {rates[-1]:,.0f}/s", file=sys.stderr, flush=True)
+            if not is_level(rates):
+                print(f"the rate of {server.name} is not level yet; raise --warmup", file=sys.stderr, flush=True)
 
     def turns(self, servers: Sequence[Server], row: str, load: Load) -> None:
         for _ in range(self.options.turns):
@@ -64,10 +88,11 @@ class Comparison:
             "nats-server": Nats("NATS", 21300, self.work),
         }
         with ExitStack() as running:
-            servers = self.builds + [running.enter_context(peer) for program, peer in peers.items() if which(program)]
-            self.warm(QUEUE, self.builds)
+            installed = [peer for program, peer in peers.items() if which(program)]
+            servers = self.builds + [self.start_for_queues(running, peer) for peer in installed]
             self.turns(servers, "queue, batches: messages/s", QUEUE)
-            self.warm(PACED, self.builds)
+            for server in servers:
+                PACED(server, self.options.secs)  # its rate is fixed, so one turn warms it up
             self.turns(servers, "1,000 single messages/s: ms to the receiver, 99th percentile", PACED)
             self.turns(self.builds, "`sluice send`: CPU-seconds", command_cpu_seconds)
             for server, result in zip(servers, idle_percent(servers, self.options.secs), strict=True):
@@ -86,6 +111,16 @@ class Comparison:
                 servers.append(running.enter_context(Kafka("Kafka", 21400, self.work, self.options.kafka)))
             self.warm(STREAM, servers)
             self.turns(servers, "stream, batches, two readers: records/s", STREAM)
+
+    def restarts(self) -> None:
+        """Comes last, because it leaves the nodes cold."""
+        latency = "ms to the receiver, 99th percentile"
+        for build in self.builds:
+            steady = restarts.steady(build, self.options.secs)
+            self.report.add(f"no restart: {latency}", build.name, steady, Phase.RESTART)
+            pause = restarts.leader_killed(build, self.options.secs)
+            self.report.add("the leader is killed: ms without service", build.name, pause, Phase.RESTART)
+            self.report.add(f"each node in turn: {latency}", build.name, restarts.rolling(build), Phase.RESTART)
 
     def calls(self) -> None:
         jars = self.options.elasticmq
@@ -112,7 +147,7 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--only", nargs="+", choices=PARTS, default=PARTS)
     parser.add_argument("--turns", type=int, default=3, help="of each product under each load (default: 3)")
     parser.add_argument("--secs", type=int, default=15, help="measured in each turn (default: 15)")
-    parser.add_argument("--warmup", type=int, default=60, help="seconds of load for a JVM beforehand (default: 60)")
+    parser.add_argument("--warmup", type=int, default=300, help="seconds at most until a rate is level (default: 300)")
     parser.add_argument("--kafka", type=Path, metavar="DIR", help="the jars of Kafka 4")
     parser.add_argument("--elasticmq", type=Path, metavar="DIR", help="the jars of ElasticMQ")
     parser.add_argument("--baseline", type=Path, metavar="DIR", help="another source tree of Sluice")
@@ -138,7 +173,7 @@ def main() -> None:
         comparison = Comparison(options, Path(work).resolve())
         comparison.run()
     (options.output / "performance.svg").write_text(comparison.report.chart())
-    print(comparison.report.table(), end="")
+    print(comparison.report.tables(), end="")
 
 
 try:

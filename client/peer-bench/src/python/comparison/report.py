@@ -1,6 +1,7 @@
 """Collects results, and writes their medians as a table and a chart."""
 
 import sys
+from enum import Enum
 from html import escape
 from statistics import median
 
@@ -10,6 +11,14 @@ BAR_PIXELS = 480
 LINE_PIXELS = 18
 
 
+class Phase(Enum):
+    """Each has its own table."""
+
+    COLD = "cold: from the moment it is ready"
+    RESTART = "restarts, under 1,000 messages/s"
+    WARM = "warm"
+
+
 def figure(value: float) -> str:
     return f"{float(f'{value:.3g}'):,g}" if value >= 10 else f"{value:.2g}"
 
@@ -17,8 +26,10 @@ def figure(value: float) -> str:
 class Report:
     def __init__(self) -> None:
         self.rows: dict[str, dict[str, list[Result]]] = {}
+        self.phases: dict[str, Phase] = {}
 
-    def add(self, row: str, product: str, result: Result) -> None:
+    def add(self, row: str, product: str, result: Result, phase: Phase = Phase.WARM) -> None:
+        self.phases[row] = phase
         self.rows.setdefault(row, {}).setdefault(product, []).append(result)
         print(f"{row}: {product} {self.cell([result])}", file=sys.stderr, flush=True)
 
@@ -27,9 +38,14 @@ class Report:
         cpu = [turn.cpu_micros for turn in turns if turn.cpu_micros is not None]
         return figure(median(turn.value for turn in turns)) + (f" ({figure(median(cpu))} µs)" if cpu else "")
 
-    def table(self) -> str:
-        lines = ["| load | Sluice | others |", "|---|---|---|"]
+    def tables(self) -> str:
+        return "\n".join(self.table(phase) for phase in Phase if phase in self.phases.values())
+
+    def table(self, phase: Phase) -> str:
+        lines = [f"| {phase.value} | Sluice | others |", "|---|---|---|"]
         for row, products in self.rows.items():
+            if self.phases[row] != phase:
+                continue
             others = [f"{name} {self.cell(turns)}" for name, turns in products.items() if name != "Sluice"]
             lines.append(f"| {row} | {self.cell(products['Sluice'])} | {'; '.join(others)} |")
         return "\n".join(lines) + "\n"

@@ -109,12 +109,12 @@ class Sluice(Server):
         super().__init__(name, port, work)
         self.root = root
 
-    def cli(self, *arguments: str, **variables: str) -> str:
-        return run(self.root / "deploy/sluice", "--data", self.folder, *arguments, **variables)
+    def cli(self, *arguments: str) -> str:
+        as_in_production = "-XX:TieredStopAtLevel=4 " + os.environ.get("SLUICE_JVM_OPTS", "")
+        return run(self.root / "deploy/sluice", "--data", self.folder, *arguments, SLUICE_JVM_OPTS=as_in_production)
 
     def start(self) -> None:
-        as_in_production = "-XX:TieredStopAtLevel=4 " + os.environ.get("SLUICE_JVM_OPTS", "")
-        self.cli("up", "--port", str(self.port - 1), SLUICE_JVM_OPTS=as_in_production)
+        self.cli("up", "--port", str(self.port - 1))
 
     def stop(self) -> None:
         self.cli("down")

@@ -8,6 +8,10 @@ import java.util.concurrent.Callable;
 interface Broker {
     String NAME = "comparison";
     int REPLICAS = 3;
+
+    /** Messages that a queue's consumer may hold, as in Sluice's benchmark with 512 sends in flight. */
+    int PREFETCH = 1024;
+
     Duration CALL = Duration.ofSeconds(30);
     Duration POLL = Duration.ofMillis(500);
 

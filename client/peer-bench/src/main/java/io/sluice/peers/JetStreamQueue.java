@@ -1,6 +1,7 @@
 package io.sluice.peers;
 
 import io.nats.client.Connection;
+import io.nats.client.ConsumeOptions;
 import io.nats.client.IterableConsumer;
 import io.nats.client.JetStream;
 import io.nats.client.Message;
@@ -49,8 +50,9 @@ final class JetStreamQueue implements Broker {
 
     @Override
     public Callable<List<byte[]>> consumer(int number) throws Exception {
-        IterableConsumer messages =
-                Nats.connect(url).getConsumerContext(NAME, NAME).iterate();
+        IterableConsumer messages = Nats.connect(url)
+                .getConsumerContext(NAME, NAME)
+                .iterate(ConsumeOptions.builder().batchSize(PREFETCH).build());
         return () -> {
             Message message = messages.nextMessage(POLL);
             if (message == null) {

@@ -18,8 +18,6 @@ import java.util.concurrent.TimeoutException;
 
 /** RabbitMQ, with publisher confirms. Connects to the queue's leader, as Sluice's client does. */
 final class QuorumQueue implements Broker {
-    private static final int PREFETCH = 500;
-
     private final Connection consuming;
     private final List<Channel> publishers = new ArrayList<>();
 
