@@ -9,7 +9,8 @@ import java.util.function.Consumer;
  *
  * @param concurrency number of handler threads, 1 to 1000
  * @param prefetch maximum number of messages that the consumer has received and not yet acknowledged; from
- *     {@code concurrency} to 10,000. As many again may wait for the node to confirm their acknowledgement
+ *     {@code concurrency} to 10,000. From 100 on, as many again may wait for the node to confirm their
+ *     acknowledgement
  * @param visibility visibility timeout, 1 s to 12 h in whole seconds; the consumer extends it after a third of the time
  *     until the message is acknowledged or returned
  * @param extendMax how long the consumer keeps extending the visibility timeout of a message

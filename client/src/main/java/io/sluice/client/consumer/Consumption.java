@@ -58,6 +58,7 @@ final class Consumption {
             QueueClient queues,
             String queue,
             ConsumerSettings settings,
+            long messagesMax,
             HandlerThreads handlers,
             EventLoop loop,
             Tally tally) {
@@ -66,7 +67,7 @@ final class Consumption {
         this.settings = settings;
         this.loop = loop;
         this.tally = tally;
-        this.ledger = new CreditLedger(settings.prefetch());
+        this.ledger = new CreditLedger(settings.prefetch(), messagesMax);
         this.outbound = new Outbound(settings, steps, hand, ledger);
         this.handling = new Handling(handlers, loop, steps, hand, tally, () -> phase == Phase.RUNNING, this::flush);
     }

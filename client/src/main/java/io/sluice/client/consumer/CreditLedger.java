@@ -8,13 +8,21 @@ final class CreditLedger {
     private final int target;
     private int open;
 
+    /** How many more messages the consumer wants over its whole life. */
+    private long wanted;
+
     CreditLedger(int target) {
+        this(target, Long.MAX_VALUE);
+    }
+
+    CreditLedger(int target, long wanted) {
         this.target = target;
+        this.wanted = wanted;
     }
 
     /** Returns how much credit can be granted on the open stream. */
     int grantable(int inHand) {
-        return Math.max(0, target - inHand - open);
+        return (int) Math.max(0, Math.min(target - inHand, wanted) - open);
     }
 
     /** Whether the credit is worth a request: at least a quarter of the target, or any when the node has none left. */
@@ -34,6 +42,7 @@ final class CreditLedger {
     void received(int messages) {
         // Stay at zero if a node sends more messages than it has credit for.
         open = Math.max(0, open - messages);
+        wanted -= messages;
     }
 
     void streamEnded() {

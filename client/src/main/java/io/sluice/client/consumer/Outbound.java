@@ -13,6 +13,9 @@ import java.util.Map;
  * loop.
  */
 final class Outbound {
+    /** The smallest default. Whoever chooses less wants to hold few messages more than to be fast. */
+    private static final int LARGE_PREFETCH = 100;
+
     private final ConsumerSettings settings;
     private final StepQueue steps;
     private final LeasedMessages hand;
@@ -37,11 +40,12 @@ final class Outbound {
     }
 
     /**
-     * Grants credit when there is enough for a request. A message frees its credit when its acknowledgement is sent, so
-     * that the delete and the next receive can share a commit.
+     * Grants credit when there is enough for a request. With a large prefetch a message frees its credit when its
+     * acknowledgement is sent, so that the delete and the next receive can share a commit.
      */
     void grant(ConsumeStream stream) {
-        int grantable = ledger.grantable(hand.size() - Math.min(settings.prefetch(), steps.acknowledging()));
+        int freed = settings.prefetch() < LARGE_PREFETCH ? 0 : Math.min(settings.prefetch(), steps.acknowledging());
+        int grantable = ledger.grantable(hand.size() - freed);
         if (ledger.worthGranting(grantable)) {
             ledger.granted(grantable);
             stream.credit(grantable);

@@ -42,11 +42,23 @@ public final class QueueConsumer implements AutoCloseable {
     /** Starts a consumer. */
     public static QueueConsumer start(
             QueueClient client, String queue, ConsumerSettings settings, MessageHandler handler) {
+        return start(client, queue, settings, Long.MAX_VALUE, handler);
+    }
+
+    /**
+     * Starts a consumer that receives at most {@code messagesMax} messages in all, repeated ones included, so that it
+     * takes none that it would return unhandled. It must still be closed.
+     */
+    public static QueueConsumer start(
+            QueueClient client, String queue, ConsumerSettings settings, long messagesMax, MessageHandler handler) {
+        if (messagesMax < 1) {
+            throw new IllegalArgumentException("messagesMax is at least 1, not " + messagesMax);
+        }
         String name = queue.substring(queue.lastIndexOf('/') + 1);
         EventLoop loop = new EventLoop("sluice-consumer-" + name);
         HandlerThreads handlers = new HandlerThreads(handler, name, settings.concurrency());
         Tally tally = new Tally();
-        Consumption consumption = new Consumption(client, queue, settings, handlers, loop, tally);
+        Consumption consumption = new Consumption(client, queue, settings, messagesMax, handlers, loop, tally);
         loop.post(consumption::connect);
         loop.every(TICK_MAX, consumption::tick);
         return new QueueConsumer(consumption, loop, handlers, tally, settings.drain());

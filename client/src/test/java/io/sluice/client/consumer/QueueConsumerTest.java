@@ -59,13 +59,24 @@ final class QueueConsumerTest {
 
     @Test
     void receivesOnePrefetchMoreWhileItsAcknowledgementsAreUnconfirmed() {
-        send(100);
+        send(300);
         cluster.dropOutcomes();
 
         try (QueueConsumer consumer = QueueConsumer.start(
-                client.queues(), "q", ConsumerSettings.of(1).withPrefetch(8).withDrain(Duration.ZERO), message -> {})) {
-            await().during(Duration.ofMillis(300)).until(() -> consumer.stats().received() > 8);
-            assertThat(consumer.stats().received()).isBetween(9L, 16L);
+                client.queues(), "q", ConsumerSettings.of(1).withDrain(Duration.ZERO), message -> {})) {
+            await().during(Duration.ofMillis(300)).until(() -> consumer.stats().received() > 100);
+            assertThat(consumer.stats().received()).isBetween(101L, 200L);
+        }
+    }
+
+    @Test
+    void receivesNoMoreMessagesThanItWantsInAll() {
+        send(300);
+
+        try (QueueConsumer consumer =
+                QueueConsumer.start(client.queues(), "q", ConsumerSettings.of(1), 130, message -> {})) {
+            await().during(Duration.ofMillis(300)).until(() -> consumer.stats().acknowledged() == 130);
+            assertThat(consumer.stats().received()).isEqualTo(130);
         }
     }
 

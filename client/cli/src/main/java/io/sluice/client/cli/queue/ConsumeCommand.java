@@ -80,8 +80,12 @@ public final class ConsumeCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         ConsumerSettings settings = settings();
         return cluster.run((client, out) -> {
-            QueueConsumer consumer =
-                    QueueConsumer.start(client.queues(), queue.nameOrUrl(), settings, message -> show(message, out));
+            QueueConsumer consumer = QueueConsumer.start(
+                    client.queues(),
+                    queue.nameOrUrl(),
+                    settings,
+                    count > 0 ? count : Long.MAX_VALUE,
+                    message -> show(message, out));
             Thread stop = new Thread(consumer::close, "sluice-consume-stop");
             Runtime.getRuntime().addShutdownHook(stop);
             lastNanos.set(System.nanoTime());
@@ -97,11 +101,10 @@ public final class ConsumeCommand implements Callable<Integer> {
     }
 
     private ConsumerSettings settings() {
-        ConsumerSettings settings = ConsumerSettings.of(1)
+        return ConsumerSettings.of(1)
                 .withVisibility(Duration.ofSeconds(visibilitySeconds))
                 .withHeartbeat(Duration.ofSeconds(heartbeatSeconds))
                 .withName(name);
-        return count > 0 ? settings.withPrefetch((int) Math.min(settings.prefetch(), count)) : settings;
     }
 
     private void show(ReceivedMessage message, Output out) {
