@@ -47,7 +47,7 @@ public final class DevNode {
             LogSetup.start(config.logging());
             LogSetup.quietAudit();
             Fatal fatal = new Fatal(System.err, Runtime.getRuntime()::halt);
-            Thread.setDefaultUncaughtExceptionHandler(fatal::uncaught);
+            fatal.install();
             Node node = new Node(config, Optional.empty(), Main.version(), fatal);
             stop.set(node::stop);
             node.startAlone(apis, () -> prepared.get() ? Optional.empty() : Optional.of(PREPARING));

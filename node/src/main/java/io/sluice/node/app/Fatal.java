@@ -1,5 +1,6 @@
 package io.sluice.node.app;
 
+import io.sluice.node.raft.RaftHost;
 import java.io.PrintStream;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntConsumer;
@@ -49,6 +50,12 @@ final class Fatal {
         } finally {
             halt.accept(code);
         }
+    }
+
+    /** Lets only this object end the process, also for uncaught exceptions. */
+    void install() {
+        RaftHost.preventExits();
+        Thread.setDefaultUncaughtExceptionHandler(this::uncaught);
     }
 
     /** Marks the start of an orderly shutdown; from then on failures are only logged. */

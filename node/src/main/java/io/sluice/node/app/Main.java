@@ -92,7 +92,7 @@ public final class Main {
     private static Optional<Integer> start(NodeConfig config, Optional<Path> configFile, PrintStream err) {
         LogSetup.start(config.logging());
         Fatal fatal = new Fatal(err, Runtime.getRuntime()::halt);
-        Thread.setDefaultUncaughtExceptionHandler(fatal::uncaught);
+        fatal.install();
         Node node = new Node(config, configFile, version(), fatal);
         // Registered before the start, so that a signal during the start is handled too.
         Runtime.getRuntime()

@@ -151,10 +151,17 @@ public final class RaftHost implements Tablets, AutoCloseable {
         RatisReplacements.requireLoadedBy(RaftServer.class.getClassLoader());
         Files.createDirectories(config.directory());
         checkPort(config);
-        ExitUtils.disableSystemExit(); // or Ratis ends the process if another takes the port after that check
         PlacedVoters placedVoters = new PlacedVoters(config.directory());
         ReplicaFolders.repairAll(config, placedVoters);
         return start(config, parts, placedVoters, new TreeMap<>());
+    }
+
+    /**
+     * Makes Ratis throw where it would end the process, as when another takes its port during the start. This also
+     * replaces the handler of uncaught exceptions, so set that afterwards.
+     */
+    public static void preventExits() {
+        ExitUtils.disableSystemExit();
     }
 
     /** Ratis starts all replicas or none, so after a failure this starts again without the damaged ones. */
