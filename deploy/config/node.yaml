@@ -27,8 +27,8 @@ dataDir: data
 stopTimeout: 15s
 
 # Maximum time that a node warms up after its start, 0s to 10m. Meanwhile it is not ready and is given no leadership,
-# but it replicates, votes and answers calls. The warm-up ends at once if the cluster needs the node for a majority, so
-# clusters of one or two nodes have none.
+# but it replicates, votes and answers calls. A node that the cluster needs for a majority is ready at once, so
+# clusters of one or two nodes have no warm-up.
 warmUpMax: 12s
 
 cluster:

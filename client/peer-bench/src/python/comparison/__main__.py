@@ -75,7 +75,7 @@ class Comparison:
                 rates.append(load(server, self.options.secs).value)
                 print(f"warming up {server.name}: {rates[-1]:,.0f}/s", file=sys.stderr, flush=True)
             if not is_level(rates):
-                print(f"the rate of {server.name} is not level yet; raise --warmup", file=sys.stderr, flush=True)
+                self.report.notes.append(f"A rate of {server.name} was not level yet; raise --warmup.\n")
 
     def turns(self, servers: Sequence[Server], row: str, load: Load) -> None:
         for _ in range(self.options.turns):

@@ -27,6 +27,7 @@ class Report:
     def __init__(self) -> None:
         self.rows: dict[str, dict[str, list[Result]]] = {}
         self.phases: dict[str, Phase] = {}
+        self.notes: list[str] = []
 
     def add(self, row: str, product: str, result: Result, phase: Phase = Phase.WARM) -> None:
         self.phases[row] = phase
@@ -39,7 +40,7 @@ class Report:
         return figure(median(turn.value for turn in turns)) + (f" ({figure(median(cpu))} µs)" if cpu else "")
 
     def tables(self) -> str:
-        return "\n".join(self.table(phase) for phase in Phase if phase in self.phases.values())
+        return "\n".join([self.table(phase) for phase in Phase if phase in self.phases.values()] + self.notes)
 
     def table(self, phase: Phase) -> str:
         lines = [f"| {phase.value} | Sluice | others |", "|---|---|---|"]

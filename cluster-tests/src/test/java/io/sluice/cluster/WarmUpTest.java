@@ -63,14 +63,7 @@ final class WarmUpTest {
     void meanwhileItIsNotReadyAndLeadsNothingUntilTheClusterNeedsIt() throws Exception {
         try (Cluster cluster = start(ClusterPlan.ofThree(), "warm-up-needed")) {
             String url = cluster.createQueue("during-warm-up", Map.of());
-            NodeProcess node = cluster.node(3);
-            node.stop();
-            node.set(NodeProcess.WARM_UP_MAX, "10m");
-            // The optimizing compiler keeps the warm-up going for a minute or more.
-            node.set("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=4");
-            node.start();
-            eventually(() -> Files.exists(scratch(node).resolve("node-1/raft")));
-            cluster.awaitLed();
+            NodeProcess node = restartForALongWarmUp(cluster);
 
             // Longer than the balancer takes to give a warm node its share.
             await().during(Duration.ofSeconds(8))
@@ -91,6 +84,36 @@ final class WarmUpTest {
             assertThat(Requests.send(cluster.endpoint(node), url, "answered by two nodes"))
                     .isNotEmpty();
         }
+    }
+
+    @Test
+    void aNodeThatStopsHandsItsTabletsToAWarmNode() throws IOException {
+        try (Cluster cluster = start(ClusterPlan.ofThree(), "warm-up-hand-over")) {
+            NodeProcess warming = restartForALongWarmUp(cluster);
+            NodeProcess stopping = cluster.node(1);
+            eventually(() -> status(cluster, stopping).getTabletsLed() > 0);
+            int linesBefore = Files.readAllLines(warming.log()).size();
+
+            assertThat(stopping.stop()).isTrue();
+
+            assertThat(stopping.log()).content().doesNotContain("stopping while still leading");
+            assertThat(Files.readAllLines(warming.log()).stream()
+                            .skip(linesBefore)
+                            .takeWhile(line -> !line.contains("warm-up ended")))
+                    .noneMatch(line -> line.contains("became leader"));
+        }
+    }
+
+    private static NodeProcess restartForALongWarmUp(Cluster cluster) {
+        NodeProcess node = cluster.node(3);
+        node.stop();
+        node.set(NodeProcess.WARM_UP_MAX, "10m");
+        // The optimizing compiler keeps the warm-up going for a minute or more.
+        node.set("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=4");
+        node.start();
+        eventually(() -> Files.exists(scratch(node).resolve("node-1/raft")));
+        cluster.awaitLed();
+        return node;
     }
 
     private static Cluster start(ClusterPlan plan, String name) throws IOException {

@@ -13,6 +13,7 @@ import io.sluice.node.app.recovery.Recovery;
 import io.sluice.node.app.recovery.RestoreNetwork;
 import io.sluice.node.app.tls.NodeTls;
 import io.sluice.node.app.tls.TlsException;
+import io.sluice.node.app.warmup.ClusterStanding;
 import io.sluice.node.app.warmup.ScratchLoad;
 import io.sluice.node.app.warmup.ScratchNodes;
 import io.sluice.node.app.warmup.WarmUp;
@@ -20,7 +21,6 @@ import io.sluice.node.cluster.Formation;
 import io.sluice.node.cluster.peer.FormerMembers;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.peer.RestoreFiles;
-import io.sluice.node.cluster.placement.ServingState;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.EdgeServer;
 import io.sluice.node.edge.EdgeTls;
@@ -81,7 +81,7 @@ final class Node {
         this.formerMembers = new FormerMembers(configFile, members);
         this.version = version;
         this.fatal = fatal;
-        this.warmUp = new WarmUp(config.warmUpMax());
+        this.warmUp = new WarmUp(config.warmUpMax(), System::nanoTime);
     }
 
     /** Starts all components and returns when the node runs; it may not be ready yet. */
@@ -122,6 +122,7 @@ final class Node {
         // The HTTP port starts first and stops last, so that /readyz can report a long recovery or shutdown.
         HttpApiServer http = startHttp(bind, tls.edge());
         recover(dataDir, new RestoreNetwork(config.bindAddress(), tls.peers()));
+        boolean restarted = Files.exists(dataDir.path().resolve("raft"));
         if (use == Use.ALONE) {
             Formation.foundAlone(dataDir.path(), config.nodeId());
         }
@@ -150,19 +151,23 @@ final class Node {
         readiness.note(running.serving()::notice);
         readiness.note(running.serving()::damageNotice);
         EdgeServer edge = ApiServers.start(config, tls.edge(), dataDir.path(), running, registry, shutdown, http);
-        warmUp(running.serving(), edge);
+        warmUp(new ClusterStanding(running.serving(), restarted), edge);
         shutdown.add("hand-over", () -> handOver(running, edge));
         readiness.started();
         sayStarted(dataDir, began);
     }
 
-    private void warmUp(ServingState serving, EdgeServer edge) {
+    private void warmUp(ClusterStanding standing, EdgeServer edge) {
         ScratchLoad load = new ScratchLoad(config, ScratchNode::new);
         shutdown.add("warm-up", load::close);
         readiness.require(warmUp::obstacle);
-        var standing = new WarmUp.Standing(
-                () -> serving.obstacle().isEmpty(), serving::isNeededForMajority, serving::hasCaughtUp);
-        warmUp.start(load, standing, edge::serve);
+        warmUp.start(load, standing, ready -> {
+            if (ready) {
+                edge.serve();
+            } else {
+                edge.drain();
+            }
+        });
     }
 
     /** Comes first in a stop: while the APIs still answer, their responses lead clients to the new leaders. */

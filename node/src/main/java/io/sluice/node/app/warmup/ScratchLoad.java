@@ -23,6 +23,9 @@ public final class ScratchLoad implements WarmUp.Load, AutoCloseable {
     /** After so many calls a node's JVM compiles a method; see {@code node.options}. */
     private static final int ROUNDS_MIN = 24;
 
+    /** The most that the scratch cluster stores. It must not take the space that the real node has in reserve. */
+    private static final long DISK_BYTES = 128L << 20;
+
     private static final long RETRY_MILLIS = 50;
     private static final long TRANSFER_PAUSE_MILLIS = 2_000;
 
@@ -98,6 +101,10 @@ public final class ScratchLoad implements WarmUp.Load, AutoCloseable {
 
     private void run() {
         try {
+            if (real.dataDir().toFile().getUsableSpace()
+                    < real.raft().freeBytesMin().bytes() + DISK_BYTES) {
+                throw new IOException("the disk is nearly full");
+            }
             ScratchSettings settings = ScratchSettings.create(real);
             ScratchLogFilter filter = new ScratchLogFilter(settings.name());
             filter.install(real.logging());

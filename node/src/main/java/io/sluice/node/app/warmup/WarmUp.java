@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,9 +17,18 @@ public final class WarmUp {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
     private static final long CHECK_MILLIS = 100;
 
+    /** A founding or an election should not share the CPU with the load, which waits for so many times its limit. */
+    private static final int WAIT_FACTOR = 5;
+
+    /** A node that is needed is ready at once, but gives up its load only after this: a peer may just be slow. */
+    private static final long NEEDED_NANOS = TimeUnit.SECONDS.toNanos(3);
+
     private final Duration max;
+    private final LongSupplier clockNanos;
     private final CountDownLatch stopping = new CountDownLatch(1);
     private volatile boolean running;
+    private volatile boolean ready;
+    private volatile Consumer<Boolean> whenReady = now -> {};
 
     /** The work that warms the node. */
     public interface Load {
@@ -35,18 +45,28 @@ public final class WarmUp {
         void stop();
     }
 
-    /**
-     * This node's place in its cluster.
-     *
-     * @param serving whether it would be ready but for the warm-up
-     * @param needed whether the cluster has a majority only with this node
-     * @param caughtUp whether its replicas have applied what their leaders had committed a moment ago
-     */
-    public record Standing(BooleanSupplier serving, BooleanSupplier needed, BooleanSupplier caughtUp) {}
+    /** This node's place in its cluster. */
+    public interface Standing {
+        /** Whether it would be ready but for the warm-up. */
+        boolean isServing();
 
-    /** @param max zero for no warm-up */
-    public WarmUp(Duration max) {
+        /** Whether the cluster has a majority only with this node. */
+        boolean isNeeded();
+
+        /** Whether callers may be waiting for a cluster that has no warm node, as after a power loss. */
+        boolean isAwaited();
+
+        /** Whether its replicas have applied what their leaders had committed a moment ago. */
+        boolean hasCaughtUp();
+    }
+
+    /**
+     * @param max zero for no warm-up
+     * @param clockNanos a monotonic clock
+     */
+    public WarmUp(Duration max, LongSupplier clockNanos) {
         this.max = max;
+        this.clockNanos = clockNanos;
         this.running = !max.isZero();
     }
 
@@ -55,51 +75,58 @@ public final class WarmUp {
         return running;
     }
 
-    /** Why the node is not ready; empty once the warm-up has ended. */
+    /** Why the node is not ready; empty once it is warm, and while slow service is better than none. */
     public Optional<String> obstacle() {
-        return running ? Optional.of("warming up, for at most " + max.toSeconds() + " s") : Optional.empty();
+        return ready ? Optional.empty() : Optional.of("warming up");
     }
 
-    /** Returns at once. {@code whenWarm} does not run if the node stops first. */
-    public void start(Load load, Standing standing, Runnable whenWarm) {
-        if (!running || standing.needed().getAsBoolean()) {
+    /** Returns at once. {@code whenReady} learns each change of {@link #obstacle}, until the node stops. */
+    public void start(Load load, Standing standing, Consumer<Boolean> whenReady) {
+        this.whenReady = whenReady;
+        if (!running || standing.isNeeded()) {
             running = false;
-            whenWarm.run();
+            setReady(true);
             return;
         }
-        Thread thread = new Thread(() -> supervise(load, standing, whenWarm), "warm-up");
+        Thread thread = new Thread(() -> supervise(load, standing), "warm-up");
         thread.setDaemon(true);
         thread.start();
     }
 
     /** Ends the warm-up because the node stops. */
-    public void stop() {
+    public synchronized void stop() {
         stopping.countDown();
     }
 
-    private void supervise(Load load, Standing standing, Runnable whenWarm) {
+    private synchronized void setReady(boolean now) {
+        if (now != ready && stopping.getCount() > 0) {
+            ready = now;
+            whenReady.accept(now);
+        }
+    }
+
+    private void supervise(Load load, Standing standing) {
         try {
-            // A founding, an election or a copy must not share the CPU with the load.
-            while (!standing.serving().getAsBoolean()) {
+            long waitEndsNanos = clockNanos.getAsLong() + WAIT_FACTOR * max.toNanos();
+            while (!standing.isServing() && clockNanos.getAsLong() - waitEndsNanos < 0) {
                 if (stopping.await(CHECK_MILLIS, TimeUnit.MILLISECONDS)) {
                     return;
                 }
             }
-            long beganNanos = System.nanoTime();
+            long beganNanos = clockNanos.getAsLong();
             awaitEnd(load, standing, beganNanos)
                     .ifPresent(reason -> LOG.atInfo()
                             .addKeyValue("reason", reason)
                             .addKeyValue("load", load.summary())
-                            .addKeyValue("tookMillis", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos))
+                            .addKeyValue(
+                                    "tookMillis", TimeUnit.NANOSECONDS.toMillis(clockNanos.getAsLong() - beganNanos))
                             .log("warm-up ended"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
             load.stop();
-            if (stopping.getCount() > 0) {
-                running = false;
-                whenWarm.run();
-            }
+            setReady(true);
+            running = stopping.getCount() == 0;
         }
     }
 
@@ -107,16 +134,20 @@ public final class WarmUp {
     private Optional<String> awaitEnd(Load load, Standing standing, long beganNanos) throws InterruptedException {
         boolean started = false;
         boolean loaded = false;
+        long dispensableNanos = 0;
         do {
-            long elapsedNanos = System.nanoTime() - beganNanos;
-            if (standing.needed().getAsBoolean()) {
+            long elapsedNanos = clockNanos.getAsLong() - beganNanos;
+            boolean needed = standing.isNeeded();
+            setReady(needed || standing.isAwaited());
+            dispensableNanos = needed ? dispensableNanos : elapsedNanos;
+            if (elapsedNanos - dispensableNanos >= NEEDED_NANOS) {
                 return Optional.of("the cluster needs this node for a majority");
             }
             if (elapsedNanos >= max.toNanos()) {
                 return Optional.of("warmUpMax has passed");
             }
-            boolean caughtUp = standing.caughtUp().getAsBoolean();
-            if (!started && (caughtUp || elapsedNanos >= max.toNanos() / 2)) {
+            boolean caughtUp = standing.hasCaughtUp();
+            if (!started && !needed && (caughtUp || elapsedNanos >= max.toNanos() / 2)) {
                 started = true;
                 load.start();
             }

@@ -45,7 +45,14 @@ public final class RatisMeters extends MetricRegistries {
     }
 
     public void detach(NodeId node, MeterRegistry registry) {
-        metersOf(node.value()).remove(registry);
+        CompositeMeterRegistry meters = metersOf(node.value());
+        meters.remove(registry);
+        if (meters.getRegistries().isEmpty()) {
+            // Ratis leaves some gauges behind, which would keep the closed server in the heap.
+            Set.copyOf(registries.keySet()).stream()
+                    .filter(info -> metersOf(info.getPrefix()).equals(meters))
+                    .forEach(this::remove);
+        }
     }
 
     private CompositeMeterRegistry metersOf(String name) {

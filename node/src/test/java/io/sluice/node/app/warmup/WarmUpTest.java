@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -15,6 +17,8 @@ final class WarmUpTest {
 
     private final FakeLoad load = new FakeLoad();
     private final AtomicInteger servingChecks = new AtomicInteger();
+    private final AtomicLong nowNanos = new AtomicLong();
+    private final AtomicBoolean awaited = new AtomicBoolean();
     private final AtomicBoolean needed = new AtomicBoolean();
     private final AtomicBoolean caughtUp = new AtomicBoolean(true);
     private final AtomicInteger catchUpChecks = new AtomicInteger();
@@ -29,7 +33,7 @@ final class WarmUpTest {
         await().until(() -> catchUpChecks.get() > checksBefore);
         load.done = true;
         await().until(() -> load.stopped);
-        assertThat(warmUp.obstacle()).contains("warming up, for at most 600 s");
+        assertThat(warmUp.obstacle()).contains("warming up");
 
         caughtUp.set(true);
 
@@ -45,7 +49,34 @@ final class WarmUpTest {
         needed.set(true);
 
         await().untilTrue(warm);
+        passTimeUntil(() -> !warmUp.isRunning());
         assertThat(load.stopped).isTrue();
+    }
+
+    @Test
+    void itGoesOnIfTheNodeWasNeededOnlyForAMoment() {
+        WarmUp warmUp = start(LONG);
+        await().until(() -> load.started);
+        needed.set(true);
+        await().untilTrue(warm);
+
+        needed.set(false);
+
+        await().untilFalse(warm);
+        assertThat(load.stopped).isFalse();
+        warmUp.stop();
+    }
+
+    @Test
+    void aNodeThatCallersWaitForIsReadyWhileItWarmsUp() {
+        awaited.set(true);
+        WarmUp warmUp = start(LONG);
+
+        await().until(() -> load.started);
+
+        assertThat(warmUp.obstacle()).isEmpty();
+        assertThat(warmUp.isRunning()).isTrue();
+        warmUp.stop();
     }
 
     @Test
@@ -66,8 +97,16 @@ final class WarmUpTest {
     void itEndsAtItsLimit() {
         start(Duration.ofMillis(1));
 
-        await().untilTrue(warm);
+        passTimeUntil(warm::get);
         assertThat(load.stopped).isTrue();
+    }
+
+    @Test
+    void itEndsEvenIfTheNodeNeverServes() {
+        servingChecks.set(Integer.MIN_VALUE);
+        start(Duration.ofMillis(1));
+
+        passTimeUntil(warm::get);
     }
 
     @Test
@@ -81,7 +120,7 @@ final class WarmUpTest {
 
     @Test
     void aLimitOfZeroTurnsItOff() {
-        assertThat(new WarmUp(Duration.ZERO).isRunning()).isFalse();
+        assertThat(new WarmUp(Duration.ZERO, nowNanos::get).isRunning()).isFalse();
         start(Duration.ZERO);
 
         assertThat(warm).isTrue();
@@ -116,17 +155,40 @@ final class WarmUpTest {
     }
 
     private WarmUp start(Duration max) {
-        WarmUp warmUp = new WarmUp(max);
-        warmUp.start(
-                load,
-                new WarmUp.Standing(() -> servingChecks.incrementAndGet() > 2, needed::get, this::hasCaughtUp),
-                () -> warm.set(true));
+        WarmUp warmUp = new WarmUp(max, nowNanos::get);
+        warmUp.start(load, new FakeStanding(), warm::set);
         return warmUp;
     }
 
-    private boolean hasCaughtUp() {
-        catchUpChecks.incrementAndGet();
-        return caughtUp.get();
+    /** Lets a second pass for each look. */
+    private void passTimeUntil(Callable<Boolean> condition) {
+        await().until(() -> {
+            nowNanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
+            return condition.call();
+        });
+    }
+
+    private final class FakeStanding implements WarmUp.Standing {
+        @Override
+        public boolean isServing() {
+            return servingChecks.incrementAndGet() > 2;
+        }
+
+        @Override
+        public boolean isNeeded() {
+            return needed.get();
+        }
+
+        @Override
+        public boolean isAwaited() {
+            return awaited.get();
+        }
+
+        @Override
+        public boolean hasCaughtUp() {
+            catchUpChecks.incrementAndGet();
+            return caughtUp.get();
+        }
     }
 
     private static final class FakeLoad implements WarmUp.Load {

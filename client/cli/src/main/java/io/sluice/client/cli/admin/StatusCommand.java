@@ -55,7 +55,7 @@ public final class StatusCommand implements Callable<Integer> {
                             ? client.tier().describe()
                             : new TierClient.Info("", "", "", List.of(), List.of());
             out.print(
-                    () -> object(nodes, tablets, placement, keys, tier),
+                    () -> object(nodes, warming, tablets, placement, keys, tier),
                     () -> "cluster " + nodes.clusterId() + aws(nodes) + "\n\n" + nodes(nodes, readiness, warming)
                             + "\n\n"
                             + tablets(tablets) + "\n\n" + placement.text() + advice(readiness)
@@ -165,6 +165,7 @@ public final class StatusCommand implements Callable<Integer> {
 
     private static Map<String, Object> object(
             ClusterInfo cluster,
+            List<String> warming,
             List<TabletInfo> tablets,
             PlacementView placement,
             List<EncryptionClient.Key> keys,
@@ -174,6 +175,7 @@ public final class StatusCommand implements Callable<Integer> {
         object.put("aws_access", cluster.awsAccess());
         object.put("ready", Readiness.of(cluster, tablets).ready());
         object.put("nodes", cluster.nodes().stream().map(StatusCommand::object).toList());
+        object.put("warming_up", warming);
         object.put("tablets", tablets.stream().map(StatusCommand::object).toList());
         object.put("placement", placement.object());
         object.put("encryption_keys", EncryptionCommands.objects(keys));

@@ -24,7 +24,7 @@ record LocalNode(Installation installation, int number, Path folder, int grpcPor
     private static final Duration STOP = Duration.ofSeconds(30);
 
     private static final Duration KILL = Duration.ofSeconds(10);
-    private static final String SHARED_WARM_UP_MAX = "20s";
+    private static final String SHARED_WARM_UP_MAX = "18s";
     private static final int POLL_MILLIS = 100;
 
     enum State {

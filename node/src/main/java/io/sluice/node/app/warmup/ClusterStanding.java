@@ -1,0 +1,32 @@
+package io.sluice.node.app.warmup;
+
+import io.sluice.node.cluster.placement.ServingState;
+import io.sluice.peer.v1.StatusResponse;
+
+/**
+ * A node's place in its cluster, by what the other nodes report.
+ *
+ * @param restarted whether the node belonged to the cluster before this start; a new cluster has no callers yet
+ */
+public record ClusterStanding(ServingState serving, boolean restarted) implements WarmUp.Standing {
+    @Override
+    public boolean isServing() {
+        return serving.obstacle().isEmpty();
+    }
+
+    @Override
+    public boolean isNeeded() {
+        return serving.isNeededForMajority();
+    }
+
+    @Override
+    public boolean isAwaited() {
+        var others = serving.reachability().statuses().values();
+        return restarted && !others.isEmpty() && others.stream().allMatch(StatusResponse::getWarmingUp);
+    }
+
+    @Override
+    public boolean hasCaughtUp() {
+        return serving.hasCaughtUp();
+    }
+}
