@@ -1,5 +1,6 @@
 package io.sluice.node.app.warmup;
 
+import com.google.common.net.InetAddresses;
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
 import io.grpc.ChannelCredentials;
@@ -75,8 +76,9 @@ final class GrpcCalls implements AutoCloseable {
                         .build())
                 .orElseGet(InsecureChannelCredentials::create);
         this.channels = settings.nodes().stream()
-                .map(node ->
-                        new InetSocketAddress(ScratchSettings.HOST, node.self().grpcPort()))
+                .map(node -> new InetSocketAddress(
+                        InetAddresses.forString(ScratchSettings.HOST),
+                        node.self().grpcPort()))
                 .map(address -> NettyChannelBuilder.forAddress(address, credentials)
                         .directExecutor()
                         .disableRetry()

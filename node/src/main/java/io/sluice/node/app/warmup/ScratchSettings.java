@@ -1,5 +1,6 @@
 package io.sluice.node.app.warmup;
 
+import com.google.common.net.InetAddresses;
 import io.sluice.node.app.config.AccessSettings;
 import io.sluice.node.app.config.ConfigLoader;
 import io.sluice.node.app.config.MemberSettings;
@@ -133,7 +134,7 @@ record ScratchSettings(String name, String secret, List<NodeConfig> nodes, Optio
         List<ServerSocket> sockets = new ArrayList<>();
         try {
             while (sockets.size() < count) {
-                sockets.add(new ServerSocket(0, 1, InetAddress.getByName(HOST)));
+                sockets.add(new ServerSocket(0, 1, InetAddresses.forString(HOST)));
             }
             return sockets.stream().map(ServerSocket::getLocalPort).toList();
         } finally {
