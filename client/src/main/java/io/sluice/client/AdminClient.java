@@ -45,18 +45,6 @@ public final class AdminClient {
                 AdminClient::cluster);
     }
 
-    /** Returns the ids of the nodes that still warm up after their start, and so answer slowly. */
-    public List<String> warmingUp() {
-        return call(
-                AdminServiceGrpc.getListNodesMethod(),
-                ListNodesRequest.getDefaultInstance(),
-                Duration.ZERO,
-                response -> response.getNodesList().stream()
-                        .filter(NodeStatus::getWarmingUp)
-                        .map(NodeStatus::getNodeId)
-                        .toList());
-    }
-
     /** Returns the tablets with their leaders and the progress of each replica. */
     public List<TabletInfo> tablets() {
         return call(
@@ -175,7 +163,8 @@ public final class AdminClient {
                 Duration.ofMillis(node.getUptimeMillis()),
                 node.getVersion(),
                 node.getFormat(),
-                Duration.ofMillis(node.getClockDifferenceMillis()));
+                Duration.ofMillis(node.getClockDifferenceMillis()),
+                node.getWarmingUp());
     }
 
     private static TabletInfo tablet(TabletStatus tablet) {

@@ -17,6 +17,11 @@ public record ClusterInfo(String clusterId, List<Node> nodes, String awsAccess) 
         nodes = List.copyOf(nodes);
     }
 
+    /** Returns the ids of the nodes that still warm up. */
+    public List<String> warmingUp() {
+        return nodes.stream().filter(Node::warmingUp).map(Node::nodeId).toList();
+    }
+
     /**
      * A node.
      *
@@ -33,6 +38,7 @@ public record ClusterInfo(String clusterId, List<Node> nodes, String awsAccess) 
      * @param format newest format of logs and rows that the software supports; 0 when the node did not answer
      * @param clockDifference how far the node's clock is ahead of cluster time, the median of the nodes' clocks;
      *     negative when it is behind
+     * @param warmingUp whether the node still warms up after its start, and so answers slowly
      */
     public record Node(
             String nodeId,
@@ -46,7 +52,38 @@ public record ClusterInfo(String clusterId, List<Node> nodes, String awsAccess) 
             Duration uptime,
             String version,
             int format,
-            Duration clockDifference) {
+            Duration clockDifference,
+            boolean warmingUp) {
+
+        /** Creates a node that does not warm up. */
+        public Node(
+                String nodeId,
+                String grpcAddress,
+                String httpAddress,
+                String peerAddress,
+                boolean reachable,
+                boolean draining,
+                int tabletsLed,
+                int tabletsHeld,
+                Duration uptime,
+                String version,
+                int format,
+                Duration clockDifference) {
+            this(
+                    nodeId,
+                    grpcAddress,
+                    httpAddress,
+                    peerAddress,
+                    reachable,
+                    draining,
+                    tabletsLed,
+                    tabletsHeld,
+                    uptime,
+                    version,
+                    format,
+                    clockDifference,
+                    false);
+        }
 
         /** Creates a node with unknown format and clock difference. */
         public Node(

@@ -11,10 +11,6 @@ final class CreditLedger {
     /** How many more messages the consumer wants over its whole life. */
     private long wanted;
 
-    CreditLedger(int target) {
-        this(target, Long.MAX_VALUE);
-    }
-
     CreditLedger(int target, long wanted) {
         this.target = target;
         this.wanted = wanted;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 final class CreditLedgerTest {
     @Test
     void whatIsInHandAndWhatIsOpenNeverExceedTheTarget() {
-        CreditLedger ledger = new CreditLedger(10);
+        CreditLedger ledger = new CreditLedger(10, Long.MAX_VALUE);
 
         ledger.granted(ledger.grantable(0));
         ledger.received(4);
@@ -21,7 +21,7 @@ final class CreditLedgerTest {
 
     @Test
     void creditDoesNotDieWithItsStream() {
-        CreditLedger ledger = new CreditLedger(10);
+        CreditLedger ledger = new CreditLedger(10, Long.MAX_VALUE);
         ledger.granted(10);
         ledger.received(3);
 
@@ -32,7 +32,7 @@ final class CreditLedgerTest {
 
     @Test
     void aNodeThatPushesTooMuchDoesNotMakeTheAccountNegative() {
-        CreditLedger ledger = new CreditLedger(10);
+        CreditLedger ledger = new CreditLedger(10, Long.MAX_VALUE);
         ledger.granted(2);
 
         ledger.received(5);

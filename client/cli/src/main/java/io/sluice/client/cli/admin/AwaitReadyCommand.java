@@ -64,7 +64,7 @@ public final class AwaitReadyCommand implements Callable<Integer> {
                 Readiness readiness = Readiness.of(found, client.admin().tablets());
                 boolean ready = reachableMin == null ? readiness.ready() : readiness.ready(reachableMin);
                 serves = ready && readiness.nodes() >= nodesMin;
-                List<String> warming = serves ? client.admin().warmingUp() : List.of();
+                List<String> warming = found.warmingUp();
                 if (serves && (warming.isEmpty() || System.nanoTime() - untilNanos >= 0)) {
                     print(found, out);
                     return ExitCode.OK;

@@ -46,7 +46,6 @@ public final class StatusCommand implements Callable<Integer> {
             ClusterInfo nodes = client.admin().cluster();
             List<TabletInfo> tablets = client.admin().tablets();
             Readiness readiness = Readiness.of(nodes, tablets);
-            List<String> warming = client.admin().warmingUp();
             PlacementView placement = PlacementView.read(client, nodes);
             List<EncryptionClient.Key> keys =
                     PlacementView.isUnderstood(nodes) ? client.encryption().keys() : List.of();
@@ -55,8 +54,8 @@ public final class StatusCommand implements Callable<Integer> {
                             ? client.tier().describe()
                             : new TierClient.Info("", "", "", List.of(), List.of());
             out.print(
-                    () -> object(nodes, warming, tablets, placement, keys, tier),
-                    () -> "cluster " + nodes.clusterId() + aws(nodes) + "\n\n" + nodes(nodes, readiness, warming)
+                    () -> object(nodes, tablets, placement, keys, tier),
+                    () -> "cluster " + nodes.clusterId() + aws(nodes) + "\n\n" + nodes(nodes, readiness)
                             + "\n\n"
                             + tablets(tablets) + "\n\n" + placement.text() + advice(readiness)
                             + upgradeAdvice(nodes, tablets) + "\n\n"
@@ -90,13 +89,13 @@ public final class StatusCommand implements Callable<Integer> {
                 : "";
     }
 
-    private static String nodes(ClusterInfo cluster, Readiness readiness, List<String> warming) {
+    private static String nodes(ClusterInfo cluster, Readiness readiness) {
         return Output.table(
                 List.of("NODE", "STATE", "GRPC", "HTTP", "LEADERS", "REPLICAS", "UPTIME", "CLOCK", "VERSION", "FORMAT"),
                 cluster.nodes().stream()
                         .map(node -> List.of(
                                 node.nodeId(),
-                                state(node, readiness, warming),
+                                state(node, readiness),
                                 node.grpcAddress(),
                                 node.httpAddress(),
                                 Integer.toString(node.tabletsLed()),
@@ -108,7 +107,7 @@ public final class StatusCommand implements Callable<Integer> {
                         .toList());
     }
 
-    private static String state(ClusterInfo.Node node, Readiness readiness, List<String> warming) {
+    private static String state(ClusterInfo.Node node, Readiness readiness) {
         if (!node.reachable()) {
             return "unreachable";
         }
@@ -118,7 +117,7 @@ public final class StatusCommand implements Callable<Integer> {
         if (node.draining()) {
             return "draining";
         }
-        return warming.contains(node.nodeId()) ? "warming" : "up";
+        return node.warmingUp() ? "warming" : "up";
     }
 
     /** Small differences are normal and shown as {@code ok}. */
@@ -165,7 +164,6 @@ public final class StatusCommand implements Callable<Integer> {
 
     private static Map<String, Object> object(
             ClusterInfo cluster,
-            List<String> warming,
             List<TabletInfo> tablets,
             PlacementView placement,
             List<EncryptionClient.Key> keys,
@@ -175,7 +173,7 @@ public final class StatusCommand implements Callable<Integer> {
         object.put("aws_access", cluster.awsAccess());
         object.put("ready", Readiness.of(cluster, tablets).ready());
         object.put("nodes", cluster.nodes().stream().map(StatusCommand::object).toList());
-        object.put("warming_up", warming);
+        object.put("warming_up", cluster.warmingUp());
         object.put("tablets", tablets.stream().map(StatusCommand::object).toList());
         object.put("placement", placement.object());
         object.put("encryption_keys", EncryptionCommands.objects(keys));

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The process of one node on this machine. Its folder has its configuration, data, log and process id. */
@@ -25,6 +26,8 @@ record LocalNode(Installation installation, int number, Path folder, int grpcPor
 
     private static final Duration KILL = Duration.ofSeconds(10);
     private static final String SHARED_WARM_UP_MAX = "18s";
+
+    private static final Pattern SETS_WARM_UP_MAX = Pattern.compile("^[^#\\n]*warmUpMax", Pattern.MULTILINE);
     private static final int POLL_MILLIS = 100;
 
     enum State {
@@ -112,8 +115,9 @@ record LocalNode(Installation installation, int number, Path folder, int grpcPor
                 configuration().toString());
         node.environment().put(NodeJvmOptions.VARIABLE, options.text());
         if (withOthers
-                && !Files.readString(configuration(), StandardCharsets.ISO_8859_1)
-                        .contains("warmUpMax")) {
+                && !SETS_WARM_UP_MAX
+                        .matcher(Files.readString(configuration(), StandardCharsets.ISO_8859_1))
+                        .find()) {
             node.environment().putIfAbsent("SLUICE_WARM_UP_MAX", SHARED_WARM_UP_MAX);
         }
         if (number == 1) {

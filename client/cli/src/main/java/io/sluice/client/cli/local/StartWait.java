@@ -1,5 +1,6 @@
 package io.sluice.client.cli.local;
 
+import io.sluice.client.ClusterInfo;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.cli.admin.Readiness;
@@ -39,8 +40,7 @@ final class StartWait {
             while (true) {
                 TimeUnit.MILLISECONDS.sleep(warmUpPolls == 0 ? POLL_MILLIS : WARM_UP_POLL_MILLIS);
                 String signs = starting(started, logs);
-                signs = signs.isEmpty() ? missing(client, reachable) : signs;
-                signs = signs.isEmpty() ? warmingUp(client, progress) : signs;
+                signs = signs.isEmpty() ? missing(client, reachable, progress) : signs;
                 if (signs.isEmpty()) {
                     return;
                 }
@@ -81,26 +81,21 @@ final class StartWait {
         return String.join(", ", signs);
     }
 
-    /** A node ends its warm-up by itself, so each poll counts as progress. */
-    private String warmingUp(SluiceClient client, PrintWriter progress) {
+    private String missing(SluiceClient client, int reachable, PrintWriter progress) {
         try {
-            List<String> warming = client.admin().warmingUp();
-            if (!warming.isEmpty() && warmUpPolls++ == 0) {
-                progress.println("warming up " + String.join(", ", warming));
-            }
-            return warming.isEmpty() ? "" : "warming up, poll " + warmUpPolls;
-        } catch (SluiceException e) {
-            return "no node tells the state of the nodes";
-        }
-    }
-
-    private static String missing(SluiceClient client, int reachable) {
-        try {
-            Readiness readiness =
-                    Readiness.of(client.admin().cluster(), client.admin().tablets());
-            return readiness.ready(reachable) ? "" : readiness.toString();
+            ClusterInfo cluster = client.admin().cluster();
+            Readiness readiness = Readiness.of(cluster, client.admin().tablets());
+            return readiness.ready(reachable) ? warmingUp(cluster.warmingUp(), progress) : readiness.toString();
         } catch (SluiceException e) {
             return "no node tells the state of the tablets";
         }
+    }
+
+    /** A node ends its warm-up by itself, so each poll counts as progress. */
+    private String warmingUp(List<String> nodes, PrintWriter progress) {
+        if (!nodes.isEmpty() && warmUpPolls++ == 0) {
+            progress.println("warming up " + String.join(", ", nodes));
+        }
+        return nodes.isEmpty() ? "" : "warming up, poll " + warmUpPolls;
     }
 }

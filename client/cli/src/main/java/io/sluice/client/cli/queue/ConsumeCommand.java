@@ -108,9 +108,6 @@ public final class ConsumeCommand implements Callable<Integer> {
     }
 
     private void show(ReceivedMessage message, Output out) {
-        if (count > 0 && taken.get() >= count) {
-            throw new IllegalStateException("--count is reached; the message returns to the queue");
-        }
         if (out.json()) {
             out.object(MessageView.object(message));
         } else {
