@@ -9,6 +9,11 @@ import java.util.List;
 
 /** A hint from the machine to the tablet's leader. Losing one costs time, never correctness: the rows tell the same. */
 public sealed interface Effect {
+    /** Whether replicas that do not lead act on it too. */
+    default boolean concernsFollowers() {
+        return this instanceof CatalogChanged || this instanceof ShardChanged;
+    }
+
     /**
      * How many messages a resource can deliver after an entry; the last level per resource counts.
      *

@@ -24,6 +24,9 @@ final class TabletNotifier {
     private final Map<Object, Effect> effects = new LinkedHashMap<>();
     private volatile boolean leading;
 
+    /** Unlike {@link #leading}, set before the listener is told. */
+    private volatile boolean elected;
+
     /** Whether the listener was told that this node leads; accessed on the callback thread only. */
     private boolean announced;
 
@@ -38,6 +41,7 @@ final class TabletNotifier {
     }
 
     void ready(long term) {
+        elected = true;
         channel.execute(() -> {
             leading = true;
             announced = true;
@@ -47,6 +51,7 @@ final class TabletNotifier {
 
     /** Clears the leadership immediately; the listener is told after the events that are already queued. */
     void lost(Runnable afterwards) {
+        elected = false;
         leading = false;
         channel.execute(() -> {
             leading = false;
@@ -74,7 +79,7 @@ final class TabletNotifier {
      * Reports an entry that another node proposed. Effects that are still queued are merged and reported in one call.
      */
     void applied(List<Effect> hints) {
-        if (hints.isEmpty()) {
+        if (hints.isEmpty() || (!elected && hints.stream().noneMatch(Effect::concernsFollowers))) {
             return;
         }
         boolean first;

@@ -100,6 +100,18 @@ class SmallPartsTest {
         assertThat(notifier.leading()).isFalse();
     }
 
+    @Test
+    void followerIsWokenOnlyForEffectsThatConcernIt() {
+        List<Runnable> channel = new ArrayList<>();
+        TabletNotifier notifier = new TabletNotifier(new TabletId(1), new Ear(new ArrayList<>()), channel::add);
+
+        notifier.applied(List.of(new Effect.Level(new ResourceId(1), 5, false, 0, 0)));
+        assertThat(channel).isEmpty();
+
+        notifier.applied(List.of(new Effect.ShardChanged(new ResourceId(1), 0)));
+        assertThat(channel).hasSize(1);
+    }
+
     private record Ear(List<String> heard) implements TabletListener {
         @Override
         public void leaderReady(TabletId tablet, long term) {
