@@ -13,7 +13,7 @@ import io.sluice.node.app.recovery.Recovery;
 import io.sluice.node.app.recovery.RestoreNetwork;
 import io.sluice.node.app.tls.NodeTls;
 import io.sluice.node.app.tls.TlsException;
-import io.sluice.node.app.warmup.ClusterStanding;
+import io.sluice.node.app.warmup.ReportedClusterState;
 import io.sluice.node.app.warmup.ScratchLoad;
 import io.sluice.node.app.warmup.ScratchNodes;
 import io.sluice.node.app.warmup.WarmUp;
@@ -151,17 +151,17 @@ final class Node {
         readiness.note(running.serving()::notice);
         readiness.note(running.serving()::damageNotice);
         EdgeServer edge = ApiServers.start(config, tls.edge(), dataDir.path(), running, registry, shutdown, http);
-        warmUp(new ClusterStanding(running.serving(), restarted), edge);
+        warmUp(new ReportedClusterState(running.serving(), restarted), edge);
         shutdown.add("hand-over", () -> handOver(running, edge));
         readiness.started();
         sayStarted(dataDir, began);
     }
 
-    private void warmUp(ClusterStanding standing, EdgeServer edge) {
+    private void warmUp(ReportedClusterState state, EdgeServer edge) {
         ScratchLoad load = new ScratchLoad(config, ScratchNode::new);
         shutdown.add("warm-up", load::close);
         readiness.require(warmUp::obstacle);
-        warmUp.start(load, standing, ready -> {
+        warmUp.start(load, state, ready -> {
             if (ready) {
                 edge.serve();
             } else {
@@ -173,7 +173,7 @@ final class Node {
     /** Comes first in a stop: while the APIs still answer, their responses lead clients to the new leaders. */
     private void handOver(ReplicationServices.Running running, EdgeServer edge) {
         edge.drain();
-        running.tablets().noteLastChoices(running.serving().preferNotToLead());
+        running.tablets().setAvoidedNodes(running.serving().preferNotToLead());
         var unused = running.tablets().handOver(); // tried again when Raft stops
     }
 

@@ -333,7 +333,7 @@ final class ReplicationServices {
                 "replica-keeper",
                 new ReplicaKeeper(members, on.formation, on.host, on.catalog, new PlacementCatalog(on.router), disk)
                         ::round,
-                () -> isFoundingInHaste(on));
+                () -> pollsQuickly(on));
     }
 
     private Running startDuties(
@@ -349,12 +349,12 @@ final class ReplicationServices {
                 "catalog-duties",
                 new CatalogDuties(members, on.host, on.router, status, transfers, () -> form(clusterId, members))
                         ::round,
-                () -> isFoundingInHaste(on));
+                () -> pollsQuickly(on));
         on.tasks.every(
                 FORMAT_MILLIS,
                 "formats",
                 new FormatDuty(members, on.host, on.catalog, on.router, status, on.formation.foundingFormat())::round,
-                () -> isFoundingInHaste(on));
+                () -> pollsQuickly(on));
 
         on.tasks.every(METERS_MILLIS, "disk-status", disk::measure);
         on.tasks.every(METERS_MILLIS, "backup-snapshots", snapshots::expire);
@@ -444,7 +444,7 @@ final class ReplicationServices {
                                 .map(state -> new ReplicaDigest(position, state)));
     }
 
-    private boolean isFoundingInHaste(Started on) {
+    private boolean pollsQuickly(Started on) {
         return (members.others().isEmpty() || hurried)
                 && (on.catalog
                                 .cluster()

@@ -63,12 +63,12 @@ final class LeadershipTransfer {
     /**
      * Transfers leadership to the follower that this leader heard from most recently, excluding {@code unfit} nodes.
      *
-     * @param lastChoices taken only if no other follower has answered lately
+     * @param avoidedNodes taken only if no other follower has answered lately
      */
     static CompletableFuture<Void> toNearest(
-            HostedTablet led, RaftServer server, LogSubmit submit, Set<NodeId> unfit, Set<NodeId> lastChoices) {
+            HostedTablet led, RaftServer server, LogSubmit submit, Set<NodeId> unfit, Set<NodeId> avoidedNodes) {
         ToLongFunction<Follower> distance =
-                follower -> follower.silentMillis() + (lastChoices.contains(follower.node()) ? CONFIRM_MILLIS : 0);
+                follower -> follower.silentMillis() + (avoidedNodes.contains(follower.node()) ? CONFIRM_MILLIS : 0);
         return of(led, server, submit)
                 .flatMap(transfer -> transfer.followers().stream()
                         .filter(follower -> !unfit.contains(follower.node())

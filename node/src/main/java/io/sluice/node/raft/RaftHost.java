@@ -100,7 +100,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
     private final ReplicaWatchdog watchdog;
     private final ReplicaLifecycle lifecycle;
     private final PlacedVoters placedVoters;
-    private volatile Set<NodeId> lastChoices = Set.of();
+    private volatile Set<NodeId> avoidedNodes = Set.of();
 
     private RaftHost(
             RaftConfig config,
@@ -212,8 +212,8 @@ public final class RaftHost implements Tablets, AutoCloseable {
     }
 
     /** Records which nodes should take over a leadership from this one only if no other can. */
-    public void noteLastChoices(Set<NodeId> nodes) {
-        lastChoices = Set.copyOf(nodes);
+    public void setAvoidedNodes(Set<NodeId> nodes) {
+        avoidedNodes = Set.copyOf(nodes);
     }
 
     /** The nodes whose disks are nearly full, if they are so many that commands which add data are refused. */
@@ -446,7 +446,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
     }
 
     private CompletableFuture<Void> offer(HostedTablet led) {
-        return LeadershipTransfer.toNearest(led, server, submit, space.lowPeers(), lastChoices);
+        return LeadershipTransfer.toNearest(led, server, submit, space.lowPeers(), avoidedNodes);
     }
 
     private Optional<TabletStateMachine> stateMachineOf(RaftGroupId group) {

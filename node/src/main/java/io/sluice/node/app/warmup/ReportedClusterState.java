@@ -8,7 +8,7 @@ import io.sluice.peer.v1.StatusResponse;
  *
  * @param restarted whether the node belonged to the cluster before this start; a new cluster has no callers yet
  */
-public record ClusterStanding(ServingState serving, boolean restarted) implements WarmUp.Standing {
+public record ReportedClusterState(ServingState serving, boolean restarted) implements WarmUp.ClusterState {
     @Override
     public boolean isServing() {
         return serving.obstacle().isEmpty();
@@ -16,11 +16,11 @@ public record ClusterStanding(ServingState serving, boolean restarted) implement
 
     @Override
     public boolean isNeeded() {
-        return serving.isNeededForMajority();
+        return serving.reachability().isNeededForMajority();
     }
 
     @Override
-    public boolean isAwaited() {
+    public boolean hasNoWarmPeer() {
         var others = serving.reachability().statuses().values();
         return restarted && !others.isEmpty() && others.stream().allMatch(StatusResponse::getWarmingUp);
     }

@@ -23,7 +23,10 @@ public final class ScratchLoad implements WarmUp.Load, AutoCloseable {
     /** After so many calls a node's JVM compiles a method; see {@code node.options}. */
     private static final int ROUNDS_MIN = 24;
 
-    /** The most that the scratch cluster stores. It must not take the space that the real node has in reserve. */
+    /** Ends the load whatever {@code warmUpMax} is: the scratch stream keeps all its records. */
+    private static final int ROUNDS_MAX = 1_000;
+
+    /** Enough for {@link #ROUNDS_MAX}. It must not take the space that the real node has in reserve. */
     private static final long DISK_BYTES = 128L << 20;
 
     private static final long RETRY_MILLIS = 50;
@@ -70,7 +73,9 @@ public final class ScratchLoad implements WarmUp.Load, AutoCloseable {
 
     @Override
     public boolean isDone() {
-        return stopping.getCount() == 0 || (compilers.isQuiet() && rounds() >= ROUNDS_MIN);
+        return stopping.getCount() == 0
+                || Math.max(firstRounds.get(), secondRounds.get()) >= ROUNDS_MAX
+                || (compilers.isQuiet() && rounds() >= ROUNDS_MIN);
     }
 
     @Override

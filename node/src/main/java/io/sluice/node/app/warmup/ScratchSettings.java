@@ -62,6 +62,7 @@ record ScratchSettings(String name, String secret, List<NodeConfig> nodes, Optio
         String name = "warmup" + randomHex(8);
         String secret = randomHex(20);
         Map<String, String> variables = new HashMap<>(FIXED);
+        // RocksDB has one pool of threads for the whole process, which a smaller number would shrink.
         variables.put(
                 "SLUICE_STORAGE_BACKGROUND_THREADS",
                 Integer.toString(real.storage().backgroundThreads()));

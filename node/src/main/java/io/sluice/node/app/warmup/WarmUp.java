@@ -46,7 +46,7 @@ public final class WarmUp {
     }
 
     /** This node's place in its cluster. */
-    public interface Standing {
+    public interface ClusterState {
         /** Whether it would be ready but for the warm-up. */
         boolean isServing();
 
@@ -54,7 +54,7 @@ public final class WarmUp {
         boolean isNeeded();
 
         /** Whether callers may be waiting for a cluster that has no warm node, as after a power loss. */
-        boolean isAwaited();
+        boolean hasNoWarmPeer();
 
         /** Whether its replicas have applied what their leaders had committed a moment ago. */
         boolean hasCaughtUp();
@@ -81,14 +81,14 @@ public final class WarmUp {
     }
 
     /** Returns at once. {@code whenReady} learns each change of {@link #obstacle}, until the node stops. */
-    public void start(Load load, Standing standing, Consumer<Boolean> whenReady) {
+    public void start(Load load, ClusterState cluster, Consumer<Boolean> whenReady) {
         this.whenReady = whenReady;
-        if (!running || standing.isNeeded()) {
+        if (!running || cluster.isNeeded()) {
             running = false;
             setReady(true);
             return;
         }
-        Thread thread = new Thread(() -> supervise(load, standing), "warm-up");
+        Thread thread = new Thread(() -> supervise(load, cluster), "warm-up");
         thread.setDaemon(true);
         thread.start();
     }
@@ -105,16 +105,16 @@ public final class WarmUp {
         }
     }
 
-    private void supervise(Load load, Standing standing) {
+    private void supervise(Load load, ClusterState cluster) {
         try {
             long waitEndsNanos = clockNanos.getAsLong() + WAIT_FACTOR * max.toNanos();
-            while (!standing.isServing() && clockNanos.getAsLong() - waitEndsNanos < 0) {
+            while (!cluster.isServing() && clockNanos.getAsLong() - waitEndsNanos < 0) {
                 if (stopping.await(CHECK_MILLIS, TimeUnit.MILLISECONDS)) {
                     return;
                 }
             }
             long beganNanos = clockNanos.getAsLong();
-            awaitEnd(load, standing, beganNanos)
+            awaitEnd(load, cluster, beganNanos)
                     .ifPresent(reason -> LOG.atInfo()
                             .addKeyValue("reason", reason)
                             .addKeyValue("load", load.summary())
@@ -131,22 +131,22 @@ public final class WarmUp {
     }
 
     /** Catching up comes first, because it restores the cluster's redundancy, but it leaves the load half the time. */
-    private Optional<String> awaitEnd(Load load, Standing standing, long beganNanos) throws InterruptedException {
+    private Optional<String> awaitEnd(Load load, ClusterState cluster, long beganNanos) throws InterruptedException {
         boolean started = false;
         boolean loaded = false;
-        long dispensableNanos = 0;
+        long lastNotNeededNanos = 0;
         do {
             long elapsedNanos = clockNanos.getAsLong() - beganNanos;
-            boolean needed = standing.isNeeded();
-            setReady(needed || standing.isAwaited());
-            dispensableNanos = needed ? dispensableNanos : elapsedNanos;
-            if (elapsedNanos - dispensableNanos >= NEEDED_NANOS) {
+            boolean needed = cluster.isNeeded();
+            setReady(needed || cluster.hasNoWarmPeer());
+            lastNotNeededNanos = needed ? lastNotNeededNanos : elapsedNanos;
+            if (elapsedNanos - lastNotNeededNanos >= NEEDED_NANOS) {
                 return Optional.of("the cluster needs this node for a majority");
             }
             if (elapsedNanos >= max.toNanos()) {
                 return Optional.of("warmUpMax has passed");
             }
-            boolean caughtUp = standing.hasCaughtUp();
+            boolean caughtUp = cluster.hasCaughtUp();
             if (!started && !needed && (caughtUp || elapsedNanos >= max.toNanos() / 2)) {
                 started = true;
                 load.start();

@@ -117,8 +117,17 @@ public final class Reachability implements AutoCloseable {
 
     /** True if this node cannot reach a majority. It can then serve nothing, but other nodes may. */
     public boolean cutOff() {
+        return votersBeyondMajority() < 0;
+    }
+
+    /** Whether the nodes that this one reaches are a majority only together with it. */
+    public boolean isNeededForMajority() {
+        return members.voters().contains(members.self()) && votersBeyondMajority() == 0;
+    }
+
+    private long votersBeyondMajority() {
         List<NodeId> voters = members.voters();
-        return 2 * reached().stream().filter(voters::contains).count() <= voters.size();
+        return reached().stream().filter(voters::contains).count() - (voters.size() / 2 + 1);
     }
 
     @Override

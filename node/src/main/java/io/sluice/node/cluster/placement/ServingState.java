@@ -89,13 +89,6 @@ public record ServingState(
                 .toList();
     }
 
-    /** Whether the nodes that this one reaches are a majority only together with it. */
-    public boolean isNeededForMajority() {
-        List<NodeId> voters = members.voters();
-        long reached = reachability.reached().stream().filter(voters::contains).count();
-        return voters.contains(members.self()) && reached == voters.size() / 2 + 1;
-    }
-
     /** Whether each replica here has applied what its leader had committed when it last reported. */
     public boolean hasCaughtUp() {
         return Statuses.leaders(reachability.statuses()).entrySet().stream()
@@ -105,7 +98,7 @@ public record ServingState(
                         .orElse(true));
     }
 
-    /** The other nodes that are drained or warm up. */
+    /** The nodes that should take over a leadership last: those that are drained or warm up. */
     public Set<NodeId> preferNotToLead() {
         Set<NodeId> nodes = new TreeSet<>();
         catalog.cluster().stream()

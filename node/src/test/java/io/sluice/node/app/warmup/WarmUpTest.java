@@ -156,7 +156,7 @@ final class WarmUpTest {
 
     private WarmUp start(Duration max) {
         WarmUp warmUp = new WarmUp(max, nowNanos::get);
-        warmUp.start(load, new FakeStanding(), warm::set);
+        warmUp.start(load, new FakeClusterState(), warm::set);
         return warmUp;
     }
 
@@ -168,7 +168,7 @@ final class WarmUpTest {
         });
     }
 
-    private final class FakeStanding implements WarmUp.Standing {
+    private final class FakeClusterState implements WarmUp.ClusterState {
         @Override
         public boolean isServing() {
             return servingChecks.incrementAndGet() > 2;
@@ -180,7 +180,7 @@ final class WarmUpTest {
         }
 
         @Override
-        public boolean isAwaited() {
+        public boolean hasNoWarmPeer() {
             return awaited.get();
         }
 
