@@ -63,6 +63,7 @@ final class FakeConsume implements StreamObserver<ConsumeRequest> {
                                 receipt, request.getRelease().getVisibilityTimeout()));
             }
             case HEARTBEAT -> cluster.heartbeat();
+            case FINISH -> throw new AssertionError("the fake has not said that it returns unseen messages");
             case STEP_NOT_SET -> throw new AssertionError("a step must be set");
         }
     }

@@ -127,11 +127,24 @@ public sealed interface QueueCommand extends Command {
         }
     }
 
-    /** Sends messages. Replies with {@link QueueReply.Sent}, which has one result per message. */
+    /**
+     * Sends messages. Replies with {@link QueueReply.Sent}, which has one result per message.
+     *
+     * @param stopGroupAtFailure true to reject, in a FIFO queue, what follows a rejected message of its message group
+     */
     @Proto("queue_send")
-    record Send(ResourceId queue, List<Outgoing> messages) implements QueueCommand {
+    record Send(ResourceId queue, List<Outgoing> messages, boolean stopGroupAtFailure) implements QueueCommand {
         public Send {
             messages = List.copyOf(messages);
+        }
+
+        public Send(ResourceId queue, List<Outgoing> messages) {
+            this(queue, messages, false);
+        }
+
+        @Override
+        public int formatMin() {
+            return stopGroupAtFailure ? Format.STOPPED_GROUPS : Format.FIRST;
         }
 
         @Override
@@ -198,12 +211,13 @@ public sealed interface QueueCommand extends Command {
          * for the same batch again.
          */
         @Override
-        public Optional<Command> undo(Reply reply) {
+        public Optional<Command> undo(Reply reply, int format) {
             if (!attemptId.isEmpty() || !(reply instanceof QueueReply.Received received) || received.count() == 0) {
                 return Optional.empty();
             }
             List<VisibilityChange> changes = VisibilityChange.releasing(received.receipts());
-            return Optional.of(new ChangeVisibility(queue, changes, true, "the consumer was gone"));
+            return Optional.of(new ChangeVisibility(
+                    queue, changes, true, "the consumer was gone", format >= Format.UNSEEN_MESSAGES));
         }
 
         @Override
@@ -250,18 +264,32 @@ public sealed interface QueueCommand extends Command {
      *
      * @param strict true to change only messages that are still leased under these receipts
      * @param reason reason that the consumer gave, for traces; may be empty
+     * @param unseen true to return the messages at once, without counting their receives; implies {@code strict}
      */
     @Proto("queue_hide")
     record ChangeVisibility(
-            ResourceId queue, @Proto("hidings") List<VisibilityChange> changes, boolean strict, String reason)
+            ResourceId queue,
+            @Proto("hidings") List<VisibilityChange> changes,
+            boolean strict,
+            String reason,
+            boolean unseen)
             implements QueueCommand {
         public ChangeVisibility {
             changes = List.copyOf(changes);
         }
 
+        public ChangeVisibility(ResourceId queue, List<VisibilityChange> changes, boolean strict, String reason) {
+            this(queue, changes, strict, reason, false);
+        }
+
         /** Not strict, as in AWS. */
         public ChangeVisibility(ResourceId queue, List<VisibilityChange> changes) {
             this(queue, changes, false, "");
+        }
+
+        @Override
+        public int formatMin() {
+            return unseen ? Format.UNSEEN_MESSAGES : Format.FIRST;
         }
 
         @Override

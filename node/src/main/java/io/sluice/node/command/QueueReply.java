@@ -76,10 +76,11 @@ public sealed interface QueueReply extends Reply {
     /**
      * A received message.
      *
-     * @param lease number of this receive, which is also the receive count
+     * @param lease number of this lease, from 1
      * @param sentMillis added by the leader when it replies, like payload and origin; stored replies omit them, because
      *     the tablet's rows contain them
      * @param origin present if the message was sent to another queue
+     * @param unseen how many of the earlier leases do not count as receives
      */
     record ReceivedOne(
             long sequence,
@@ -88,7 +89,8 @@ public sealed interface QueueReply extends Reply {
             long sentMillis,
             @Proto(readBy = "slice") Bytes payload,
             Optional<MessageOrigin> origin,
-            Optional<MessageOrigin> movedAs) {
+            Optional<MessageOrigin> movedAs,
+            long unseen) {
         public ReceivedOne(
                 long sequence,
                 long lease,
@@ -96,7 +98,7 @@ public sealed interface QueueReply extends Reply {
                 long sentMillis,
                 Bytes payload,
                 Optional<MessageOrigin> origin) {
-            this(sequence, lease, firstReceivedMillis, sentMillis, payload, origin, Optional.empty());
+            this(sequence, lease, firstReceivedMillis, sentMillis, payload, origin, Optional.empty(), 0);
         }
 
         /** A message that was sent to the queue from which it is received. */

@@ -128,7 +128,9 @@ public enum RejectionCode {
     /** The request was executed, but its reply is no longer kept. */
     REQUEST_ID_EXPIRED(147),
     /** The tablet cannot remember another request id. */
-    REQUEST_IDS_FULL(148);
+    REQUEST_IDS_FULL(148),
+    /** An earlier message of the same send and message group was rejected. */
+    EARLIER_MESSAGE_FAILED(149);
 
     private final int number;
 

@@ -74,6 +74,12 @@ public final class Format {
     /** Every node accepts batches of {@link Limits#BATCH_ENTRIES_MAX} over gRPC. */
     public static final int LARGE_BATCHES = TENTH;
 
+    /** A message that no handler saw can return to its queue without using up an attempt. */
+    public static final int UNSEEN_MESSAGES = TENTH;
+
+    /** A send can reject the messages that follow a rejected one of their message group. */
+    public static final int STOPPED_GROUPS = TENTH;
+
     /** The newest version that this release supports. */
     public static final int NEWEST = TENTH;
 

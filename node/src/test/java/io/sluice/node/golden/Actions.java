@@ -174,7 +174,7 @@ final class Actions {
                     key(line, each(line, "key", i), body),
                     priority(line, i)));
         }
-        return new QueueCommand.Send(queue(line), messages);
+        return new QueueCommand.Send(queue(line), messages, line.has("stop-group"));
     }
 
     static OptionalLong ttl(ScriptLine line) {
@@ -231,7 +231,8 @@ final class Actions {
                         .map(receipt -> new QueueCommand.VisibilityChange(receipt, millis))
                         .toList(),
                 line.has("strict"),
-                line.find("reason").orElse(""));
+                line.find("reason").orElse(""),
+                line.has("unseen"));
     }
 
     private ResourceId queue(ScriptLine line) {

@@ -144,13 +144,14 @@ final class Results {
     }
 
     private String receivedOne(QueueReply.ReceivedOne one) {
-        return "%s/%d '%s' sent %s first received %s%s"
+        return "%s/%d '%s' sent %s first received %s%s%s"
                 .formatted(
                         ScriptLine.sequence(one.sequence()),
                         one.lease(),
                         ScriptLine.text(one.payload()),
                         time(one.sentMillis()),
                         time(one.firstReceivedMillis()),
+                        one.unseen() == 0 ? "" : " unseen " + one.unseen(),
                         one.origin().map(this::origin).orElse(""));
     }
 

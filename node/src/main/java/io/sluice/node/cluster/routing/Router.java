@@ -37,7 +37,7 @@ public interface Router {
      * queue.
      */
     default void undo(TabletId tablet, RequestId requestId, Command command, Reply reply) {
-        command.undo(reply).ifPresent(undo -> {
+        command.undo(reply, format(tablet)).ifPresent(undo -> {
             var unused = execute(tablet, requestId.undo(), undo, System.nanoTime() + UNDO_NANOS, OptionalLong.empty());
         });
     }

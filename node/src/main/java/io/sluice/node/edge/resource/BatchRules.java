@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class BatchRules {
     public static final int AWS_ENTRIES_MAX = 10;
     public static final int ID_CHARS_MAX = 80;
+    public static final String EARLIER_ENTRY_FAILED = "An earlier entry of this message group has failed.";
 
     private BatchRules() {}
 

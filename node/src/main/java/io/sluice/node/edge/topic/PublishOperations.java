@@ -23,8 +23,10 @@ import io.sluice.node.edge.topic.settings.TopicErrors;
 import io.sluice.node.edge.topic.settings.TopicRouting;
 import io.sluice.node.model.topic.Publication;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -88,19 +90,26 @@ final class PublishOperations {
                 "The length of all the messages put together is more than the limit.");
         requireSize(entries, tooLong);
         BatchRules.requireAllNodesAccept(entries.size(), routing);
-        PublishBatchResponse.Builder response = PublishBatchResponse.newBuilder();
+        PublishBatchResponse.Builder response =
+                PublishBatchResponse.newBuilder().setMaxEntries(BatchRules.entriesAllNodesAccept(routing));
+        Set<String> stopped = new HashSet<>();
         List<Publication> messages = new ArrayList<>(entries.size());
         for (int i = 0; i < entries.size(); i++) {
             PublishBatchRequestEntry entry = entries.get(i);
             String path = "publishBatchRequestEntries." + (i + 1) + ".member.";
             Publication message =
                     publications.of(entry, topic.isFifo(), call.account(), path, request.getTraceHeader());
-            if (Publications.hasValidSubject(entry)) {
+            if (topic.isFifo() && request.getStopGroupAtFailure() && stopped.contains(entry.getMessageGroupId())) {
+                response.addFailed(BatchRules.failed(
+                        entry.getId(),
+                        TopicErrors.invalid(BatchRules.EARLIER_ENTRY_FAILED).error()));
+            } else if (Publications.hasValidSubject(entry)) {
                 messages.add(message);
                 response.addSuccessfulBuilder().setId(entry.getId());
             } else {
                 response.addFailed(BatchRules.failed(
                         entry.getId(), TopicErrors.invalid("Subject").error()));
+                stopped.add(entry.getMessageGroupId());
             }
         }
         CallId id = routing.id(call, request.getRequestId(), ApiOperation.PUBLISH_BATCH, topic.name());

@@ -35,9 +35,9 @@ final class IncomingMessages {
             String name,
             QueueLedger to,
             ApplyContext context) {
-        MessageSnapshot dead = snapshot.plain()
-                .from(snapshot.origin()
-                        .deadLetterOf(from, tablet, name, snapshot.receiveCount(), snapshot.deadLetter()));
+        MessageSnapshot plain = snapshot.plain();
+        MessageSnapshot dead = plain.from(
+                snapshot.origin().deadLetterOf(from, tablet, name, plain.receiveCount(), snapshot.deadLetter()));
         restore(dead, name, to, context);
     }
 

@@ -63,7 +63,8 @@ final class LeasedPayloads {
                         row.sentMillis(),
                         row.payload(),
                         row.origin(),
-                        row.movedAs()));
+                        row.movedAs(),
+                        one.unseen()));
             }
         }
         List<ReceivedOne> omitted = all.subList(next, all.size());

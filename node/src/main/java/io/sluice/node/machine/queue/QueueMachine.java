@@ -140,10 +140,14 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
         return QueueRuleRunner.run(command, context, inFifo, (ledger, held) -> {
             List<Reply> replies = new ArrayList<>(command.changes().size());
             for (QueueCommand.VisibilityChange change : command.changes()) {
-                replies.add(
-                        command.strict() && !held.leases(change.receipt())
-                                ? new Reply.Rejected(RejectionCode.LEASE_LOST, "")
-                                : hide(change, command.reason(), held, nowMillis));
+                if ((command.strict() || command.unseen()) && !held.leases(change.receipt())) {
+                    replies.add(new Reply.Rejected(RejectionCode.LEASE_LOST, ""));
+                } else if (command.unseen()) {
+                    held.returnUnseen(change.receipt().sequence());
+                    replies.add(Reply.Done.DONE);
+                } else {
+                    replies.add(hide(change, command.reason(), held, nowMillis));
+                }
             }
             return new QueueReply.Settled(replies);
         });

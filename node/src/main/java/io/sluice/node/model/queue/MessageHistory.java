@@ -10,9 +10,11 @@ import java.util.List;
  * @param endMillis log time at which the message's own lifetime ends; 0 if only the queue's retention applies
  * @param holder name that the consumer holding the lease gave; empty if there is none
  * @param failed failed receives, oldest first; the newest {@link Limits#ATTEMPTS_KEPT_MAX}
+ * @param unseen leases that were returned before any handler saw the message. They do not count as receives, but their
+ *     numbers are not used again, or a late request with such a receipt would hit the next consumer
  */
-public record MessageHistory(long endMillis, String holder, List<ReceiveFailure> failed) {
-    public static final MessageHistory PLAIN = new MessageHistory(0, "", List.of());
+public record MessageHistory(long endMillis, String holder, List<ReceiveFailure> failed, long unseen) {
+    public static final MessageHistory PLAIN = new MessageHistory(0, "", List.of(), 0);
 
     public MessageHistory {
         failed = List.copyOf(failed);
@@ -20,7 +22,7 @@ public record MessageHistory(long endMillis, String holder, List<ReceiveFailure>
 
     /** History of a message with its own lifetime. */
     public static MessageHistory until(long endMillis) {
-        return endMillis == 0 ? PLAIN : new MessageHistory(endMillis, "", List.of());
+        return endMillis == 0 ? PLAIN : new MessageHistory(endMillis, "", List.of(), 0);
     }
 
     /** True if the message has its own lifetime. */
@@ -35,7 +37,7 @@ public record MessageHistory(long endMillis, String holder, List<ReceiveFailure>
 
     /** Copy with this lease holder; empty for none. */
     public MessageHistory heldBy(String newHolder) {
-        return holder.equals(newHolder) ? this : new MessageHistory(endMillis, newHolder, failed);
+        return holder.equals(newHolder) ? this : new MessageHistory(endMillis, newHolder, failed, unseen);
     }
 
     /** Copy with this failure added and without a lease holder. Each receive fails at most once. */
@@ -46,7 +48,17 @@ public record MessageHistory(long endMillis, String holder, List<ReceiveFailure>
         List<ReceiveFailure> all = new ArrayList<>(failed);
         all.add(failure);
         int tooMany = Math.max(0, all.size() - Limits.ATTEMPTS_KEPT_MAX);
-        return new MessageHistory(endMillis, "", all.subList(tooMany, all.size()));
+        return new MessageHistory(endMillis, "", all.subList(tooMany, all.size()), unseen);
+    }
+
+    /** Copy without a lease holder, whose lease does not count. */
+    public MessageHistory returnedUnseen() {
+        return new MessageHistory(endMillis, "", failed, unseen + 1);
+    }
+
+    /** The receive count of a message that was leased so often. */
+    public long receives(long leases) {
+        return Math.max(0, leases - unseen);
     }
 
     /** Approximate additional memory in bytes. */

@@ -110,9 +110,20 @@ public record MessageSnapshot(
         return with(newOrigin, payload, history, deadLetter);
     }
 
-    /** Copy without history and dead-letter information. */
+    /** Copy without history and dead-letter information, and so without the leases that do not count. */
     public MessageSnapshot plain() {
-        return with(origin, payload, MessageHistory.PLAIN, Optional.empty());
+        return new MessageSnapshot(
+                origin,
+                sentMillis,
+                history.receives(receiveCount),
+                firstReceivedMillis,
+                lastReceivedMillis,
+                payload,
+                place,
+                MessageHistory.PLAIN,
+                Optional.empty(),
+                tenant,
+                priority);
     }
 
     public MessageSnapshot withoutPayload() {

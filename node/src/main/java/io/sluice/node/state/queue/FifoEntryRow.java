@@ -141,9 +141,14 @@ public record FifoEntryRow(
                 history.heldBy(consumer));
     }
 
+    /** The receive count: the leases without those that were returned unseen. */
+    public long receives() {
+        return history.receives(leases);
+    }
+
     /** Describes the current receive as failed. */
     public ReceiveFailure failedAt(long nowMillis, String reason) {
-        return new ReceiveFailure(leases, lastReceivedMillis, nowMillis, history.holder(), reason);
+        return new ReceiveFailure(receives(), lastReceivedMillis, nowMillis, history.holder(), reason);
     }
 
     public FifoEntryRow withOneReceiveLess() {

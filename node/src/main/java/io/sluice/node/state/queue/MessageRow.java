@@ -42,7 +42,7 @@ public record MessageRow(
     }
 
     private static int weight(DeadLetterInfo deadLetter) {
-        return new MessageHistory(0, "", deadLetter.failed()).weight();
+        return new MessageHistory(0, "", deadLetter.failed(), 0).weight();
     }
 
     /** Message that is in the queue it was sent to. */

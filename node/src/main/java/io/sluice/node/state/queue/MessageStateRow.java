@@ -64,9 +64,14 @@ public record MessageStateRow(
                 State.RETURNED, leases, firstReceivedMillis, lastReceivedMillis, 0, newReturnNumber, newHistory, rank);
     }
 
+    /** The receive count: the leases without those that were returned unseen. */
+    public long receives() {
+        return history.receives(leases);
+    }
+
     /** Describes the current receive as failed. */
     public ReceiveFailure failedAt(long nowMillis, String reason) {
-        return new ReceiveFailure(leases, lastReceivedMillis, nowMillis, history.holder(), reason);
+        return new ReceiveFailure(receives(), lastReceivedMillis, nowMillis, history.holder(), reason);
     }
 
     /** Why the message has this row. The numbers are written to disk and never change. */

@@ -55,6 +55,7 @@ final class ContractShapesTest {
             "idempotency_window_seconds",
             "time_to_live_seconds",
             "consumer_name",
+            "stop_group_at_failure",
             "reason",
             "priority");
 

@@ -360,6 +360,10 @@ public final class FakeRouter implements Router {
         return DATA;
     }
 
+    public void setFormat(int newFormat) {
+        format = newFormat;
+    }
+
     @Override
     public int format(TabletId tablet) {
         return format;

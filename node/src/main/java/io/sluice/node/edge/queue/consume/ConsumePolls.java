@@ -136,6 +136,20 @@ final class ConsumePolls {
                 sent.result().whenComplete((reply, thrown) -> stream.inOrder(() -> polled(reply, thrown, startNanos)));
     }
 
+    /**
+     * Returns the messages of a FIFO queue that are leased but not yet pushed. The client has released a message, and
+     * could not tell that they follow it in its message group.
+     */
+    void returnUnpushed() {
+        if (queue.isFifo() && !omitted.isEmpty()) {
+            List<Receipt> unpushed = new QueueReply.Received(omitted).receipts();
+            omitted = List.of();
+            held.settle(unpushed);
+            credit += unpushed.size();
+            giveBack(unpushed);
+        }
+    }
+
     /** Cancels the running poll. */
     void stop() {
         memory.close();
@@ -175,6 +189,10 @@ final class ConsumePolls {
         if (stream.isOver()) {
             return;
         }
+        if (omitted.isEmpty()) {
+            stream.proceed(); // they were returned meanwhile
+            return;
+        }
         if (reply instanceof QueueReply.Received received) {
             // Messages that were deleted meanwhile use no credit.
             credit += omitted.size() - received.receipts().size();
@@ -211,10 +229,10 @@ final class ConsumePolls {
                 PAUSE_MILLIS);
     }
 
-    /** Returns messages that arrived after the stream had ended. */
+    /** Returns messages that were never pushed. */
     private void giveBack(List<Receipt> leased) {
         if (!leased.isEmpty()) {
-            var unused = shared.release(queue, VisibilityChange.releasing(leased), held.isSession());
+            var unused = shared.release(queue, shared.unseen(queue, VisibilityChange.releasing(leased)));
         }
     }
 

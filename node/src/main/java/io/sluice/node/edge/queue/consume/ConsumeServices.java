@@ -36,6 +36,8 @@ public final class ConsumeServices {
     /** The reason that message traces show for messages returned by an ended stream. */
     private static final String ENDED = "the consumer's stream ended";
 
+    private static final String UNSEEN = "no handler saw it";
+
     private static final Action RECEIVE = Action.of(ResourceKind.QUEUE, "ReceiveMessage");
     private static final Action DELETE = Action.of(ResourceKind.QUEUE, "DeleteMessage");
     private static final Action HIDE = Action.of(ResourceKind.QUEUE, "ChangeMessageVisibility");
@@ -113,6 +115,15 @@ public final class ConsumeServices {
         return router.format(queue.tablet()) >= Format.FOURTH;
     }
 
+    boolean returnsUnseen(LocatedResource queue) {
+        return router.format(queue.tablet()) >= Format.UNSEEN_MESSAGES;
+    }
+
+    /** The command that returns messages which no handler saw; before their format it counts their receives. */
+    QueueCommand unseen(LocatedResource queue, List<VisibilityChange> changes) {
+        return new QueueCommand.ChangeVisibility(queue.id(), changes, true, UNSEEN, returnsUnseen(queue));
+    }
+
     /** Reads the payloads of messages that the reply to a poll has omitted. */
     CompletableFuture<Reply> read(LocatedResource queue, List<QueueReply.ReceivedOne> omitted) {
         return router.query(
@@ -131,20 +142,22 @@ public final class ConsumeServices {
     }
 
     /** Makes all held messages visible at once. Completes when the cluster has answered or the attempt has failed. */
-    CompletableFuture<Void> release(LocatedResource queue, UnsettledMessages held) {
+    CompletableFuture<Void> release(LocatedResource queue, UnsettledMessages held, boolean unseen) {
         List<CompletableFuture<Void>> releases = new ArrayList<>();
         List<VisibilityChange> some = held.take(Limits.BATCH_ENTRIES_MAX);
         while (!some.isEmpty()) {
-            releases.add(release(queue, some, held.isSession()));
+            releases.add(release(
+                    queue,
+                    unseen
+                            ? unseen(queue, some)
+                            : new QueueCommand.ChangeVisibility(queue.id(), some, held.isSession(), ENDED)));
             some = held.take(Limits.BATCH_ENTRIES_MAX);
         }
         return CompletableFuture.allOf(releases.toArray(CompletableFuture[]::new));
     }
 
     /** Makes messages visible at once. If this fails, they become visible when their visibility timeout ends. */
-    CompletableFuture<Void> release(LocatedResource queue, List<VisibilityChange> changes, boolean strict) {
-        return send(queue, new QueueCommand.ChangeVisibility(queue.id(), changes, strict, ENDED), OptionalLong.empty())
-                .result()
-                .handle((reply, thrown) -> null);
+    CompletableFuture<Void> release(LocatedResource queue, QueueCommand command) {
+        return send(queue, command, OptionalLong.empty()).result().handle((reply, thrown) -> null);
     }
 }

@@ -4,6 +4,7 @@ import io.sluice.api.v1.BatchResultErrorEntry;
 import io.sluice.api.v1.ConsumeOutcome;
 import io.sluice.api.v1.ConsumeResponse;
 import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueCommand.VisibilityChange;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.call.Failures;
@@ -51,6 +52,12 @@ final class ConsumeSettlement {
         SettleBatch batch = hiding(handles, seconds);
         held.settle(batch.receipts());
         settle(batch, batch.hiding(held.isSession(), reason), batch::hidden, tag);
+    }
+
+    void returnUnseen(List<String> handles, long tag) {
+        SettleBatch batch = hiding(handles, 0);
+        held.settle(batch.receipts());
+        settle(batch, shared.unseen(queue, VisibilityChange.releasing(batch.receipts())), batch::hidden, tag);
     }
 
     /** Extends leases. A session also takes over messages that another session of the same client has received. */

@@ -3,6 +3,7 @@ package io.sluice.node.edge.queue.consume;
 import io.grpc.SynchronizationContext;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.sluice.api.v1.ConsumeRelease;
 import io.sluice.api.v1.ConsumeRequest;
 import io.sluice.api.v1.ConsumeResponse;
 import io.sluice.api.v1.ConsumeStart;
@@ -46,6 +47,9 @@ final class ConsumerStream implements StreamObserver<ConsumeRequest>, ConsumeStr
     private volatile boolean judged;
     /** Whether a client request was asked for and has not arrived yet. */
     private boolean awaiting;
+
+    /** Whether the client has said that no handler saw the messages that it has not settled. */
+    private boolean restIsUnseen;
 
     private State state = State.OPEN;
 
@@ -186,6 +190,9 @@ final class ConsumerStream implements StreamObserver<ConsumeRequest>, ConsumeStr
             start(request.getStart());
         } else if (first || current == null) {
             fail(QueueErrors.invalid("The first step of a stream, and only the first, must be start."));
+        } else if (request.hasFinish()) {
+            restIsUnseen = true;
+            close();
         } else {
             ApiError error = step(current, request);
             if (error != null) {
@@ -223,22 +230,26 @@ final class ConsumerStream implements StreamObserver<ConsumeRequest>, ConsumeStr
                 }
                 yield error;
             }
-            case RELEASE -> {
-                var step = request.getRelease();
-                ApiError error = ConsumeRequests.release(step);
-                if (error == null) {
-                    current.settling()
-                            .release(
-                                    step.getReceiptHandlesList(),
-                                    step.getVisibilityTimeout(),
-                                    step.getTag(),
-                                    step.getReason());
-                }
-                yield error;
-            }
-            case HEARTBEAT -> null;
+            case RELEASE -> release(current, request.getRelease());
+            case HEARTBEAT, FINISH -> null;
             case START, STEP_NOT_SET -> QueueErrors.invalid("A step of the stream has no content.");
         };
+    }
+
+    private static @Nullable ApiError release(Session current, ConsumeRelease step) {
+        ApiError error = ConsumeRequests.release(step);
+        if (error != null) {
+            return error;
+        }
+        current.polls().returnUnpushed();
+        if (step.getUnseen()) {
+            current.settling().returnUnseen(step.getReceiptHandlesList(), step.getTag());
+        } else {
+            current.settling()
+                    .release(
+                            step.getReceiptHandlesList(), step.getVisibilityTimeout(), step.getTag(), step.getReason());
+        }
+        return null;
     }
 
     private void start(ConsumeStart start) {
@@ -304,6 +315,7 @@ final class ConsumerStream implements StreamObserver<ConsumeRequest>, ConsumeStr
             send(ConsumeResponse.newBuilder()
                     .setStarted(ConsumeStarted.newBuilder()
                             .setNodeId(shared.nodeId())
+                            .setReturnsUnseen(shared.returnsUnseen(made.queue()))
                             .setSession(made.keeper() != null))
                     .build());
             if (made.keeper() != null) {
@@ -337,7 +349,7 @@ final class ConsumerStream implements StreamObserver<ConsumeRequest>, ConsumeStr
     /** Closes the stream after its messages have been returned, so that the client can rely on it. */
     private void complete(Session current) {
         if (current.settling().underWay() == 0 && end()) {
-            var unused = shared.release(current.queue(), current.held())
+            var unused = shared.release(current.queue(), current.held(), restIsUnseen)
                     .whenComplete((done, thrown) -> inOrder(out::onCompleted));
         }
     }
@@ -345,7 +357,7 @@ final class ConsumerStream implements StreamObserver<ConsumeRequest>, ConsumeStr
     private void release() {
         Session current = session;
         if (current != null) {
-            var unused = shared.release(current.queue(), current.held());
+            var unused = shared.release(current.queue(), current.held(), restIsUnseen);
         }
     }
 

@@ -22,9 +22,12 @@ import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.BatchRules;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.SequenceNumbers;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.queue.Outgoing;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +79,8 @@ public final class SendOperations {
             }
             BatchRules.requireAllNodesAccept(entries.size(), routing);
             return ids.of(call, request.getRequestId(), ApiOperation.SEND_MESSAGE_BATCH, queue.name())
-                    .compose(id -> sendBatch(call, queue, id, entries));
+                    .compose(id ->
+                            sendBatch(call, queue, id, entries, queue.isFifo() && request.getStopGroupAtFailure()));
         });
     }
 
@@ -96,39 +100,49 @@ public final class SendOperations {
     }
 
     private CompletableFuture<SendMessageBatchResponse> sendBatch(
-            ApiCall call, LocatedResource queue, CallId id, List<SendMessageBatchRequestEntry> entries) {
+            ApiCall call,
+            LocatedResource queue,
+            CallId id,
+            List<SendMessageBatchRequestEntry> entries,
+            boolean stopsGroups) {
         SendMessageBatchResponse.Builder response =
                 SendMessageBatchResponse.newBuilder().setMaxEntries(BatchRules.entriesAllNodesAccept(routing));
         List<String> names = new ArrayList<>(entries.size());
         List<ValidatedMessage> good = new ArrayList<>(entries.size());
         List<Outgoing> outgoing = new ArrayList<>(entries.size());
+        Set<String> stopped = new HashSet<>();
         for (int i = 0; i < entries.size(); i++) {
             String name = entries.get(i).getId();
+            String group = entries.get(i).getMessageGroupId();
             Validated<ValidatedMessage> result = validator.of(call.account(), entries.get(i), i + 1, queue.isFifo());
-            if (result instanceof Validated.Good<ValidatedMessage> message) {
+            if (stopsGroups && stopped.contains(group)) {
+                response.addFailed(BatchRules.failed(name, QueueErrors.invalid(BatchRules.EARLIER_ENTRY_FAILED)));
+            } else if (result instanceof Validated.Good<ValidatedMessage> message) {
                 names.add(name);
                 good.add(message.value());
                 outgoing.add(message.value().outgoing());
             } else if (result instanceof Validated.Bad<ValidatedMessage> bad) {
                 response.addFailed(BatchRules.failed(name, bad.error()));
+                stopped.add(group);
             }
         }
         if (outgoing.isEmpty()) {
             return CompletableFuture.completedFuture(response.build());
         }
-        return routing.execute(call, queue, id.only(), new QueueCommand.Send(queue.id(), outgoing))
-                .thenApply(reply -> {
-                    QueueReply.Sent sent = QueueRouting.expect(QueueReply.Sent.class, reply, queue.name());
-                    for (int i = 0; i < names.size(); i++) {
-                        write(
-                                response,
-                                queue,
-                                names.get(i),
-                                good.get(i),
-                                sent.messages().get(i));
-                    }
-                    return response.build();
-                });
+        var command = new QueueCommand.Send(
+                queue.id(), outgoing, stopsGroups && routing.format(queue.tablet()) >= Format.STOPPED_GROUPS);
+        return routing.execute(call, queue, id.only(), command).thenApply(reply -> {
+            QueueReply.Sent sent = QueueRouting.expect(QueueReply.Sent.class, reply, queue.name());
+            for (int i = 0; i < names.size(); i++) {
+                write(
+                        response,
+                        queue,
+                        names.get(i),
+                        good.get(i),
+                        sent.messages().get(i));
+            }
+            return response.build();
+        });
     }
 
     private void write(

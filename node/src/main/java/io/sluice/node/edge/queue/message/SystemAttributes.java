@@ -103,7 +103,7 @@ final class SystemAttributes {
             message.putAttributes(SENT_TIMESTAMP, Long.toString(received.sentMillis()));
         }
         if (count) {
-            message.putAttributes(RECEIVE_COUNT, Long.toString(received.lease()));
+            message.putAttributes(RECEIVE_COUNT, Long.toString(received.lease() - received.unseen()));
         }
         if (first) {
             message.putAttributes(FIRST_RECEIVE, Long.toString(received.firstReceivedMillis()));

@@ -5,6 +5,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.RequestIdErrors;
+import io.sluice.node.edge.resource.BatchRules;
 import io.sluice.node.edge.resource.MessageText;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.QueueAttribute;
@@ -295,6 +296,7 @@ public final class QueueErrors {
                 new ApiError(ErrorShape.MESSAGE_NOT_INFLIGHT, "The specified message isn't in flight.");
             case GROUP_REQUIRED -> missing("MessageGroupId");
             case LEASE_LOST -> leaseLost(detail);
+            case EARLIER_MESSAGE_FAILED -> invalid(BatchRules.EARLIER_ENTRY_FAILED);
             case SCHEDULE_EXISTS, SCHEDULE_MISSING, SCHEDULES_FULL, SCHEDULED_TOO_FAR -> scheduling(rejected, queue);
             case DEDUPLICATION_REQUIRED -> deduplication();
             case BROWSE_BUSY, EXPRESSION_INVALID -> looking(rejected, queue);

@@ -90,7 +90,11 @@ final class FifoDeliveries {
         for (int i = 0; i < rows.size(); i++) {
             Receipt receipt = attempt.receipts().get(i);
             messages.extend(receipt.sequence(), rows.get(i), untilMillis, "");
-            batch.again(receipt.sequence(), receipt.lease(), rows.get(i).firstReceivedMillis());
+            batch.again(
+                    receipt.sequence(),
+                    receipt.lease(),
+                    rows.get(i).firstReceivedMillis(),
+                    rows.get(i).history());
         }
         memory.extended(attemptId, attempt, untilMillis);
         return Optional.of(batch.reply());
@@ -182,7 +186,7 @@ final class FifoDeliveries {
         Fate fate = fate(group, sequence, row);
         if (fate == Fate.LEASE) {
             FifoEntryRow leased = messages.lease(sequence, row, dueMillis, consumer);
-            batch.add(sequence, leased.leases(), leased.firstReceivedMillis());
+            batch.add(sequence, leased.leases(), leased.firstReceivedMillis(), leased.history());
             return true;
         }
         away++;
@@ -201,11 +205,11 @@ final class FifoDeliveries {
 
     private Fate fate(FifoGroup group, long sequence, FifoEntryRow row) {
         GroupPolicy policy = ledger.policy;
-        if (!policy.isMet(row.leases()) && !deadLetters.reachesLimit(row.leases())) {
+        if (!policy.isMet(row.receives()) && !deadLetters.reachesLimit(row.receives())) {
             return Fate.LEASE;
         }
-        long here = row.leases() - departures.origin(sequence).receivesBefore();
-        long counted = sequence == group.forgiven ? Math.min(here, row.leases() - group.forgivenLeases) : here;
+        long here = row.receives() - departures.origin(sequence).receivesBefore();
+        long counted = sequence == group.forgiven ? Math.min(here, row.receives() - group.forgivenLeases) : here;
         if (policy.isMet(counted)) {
             if (policy.action() == GroupPolicy.Action.PARK) {
                 return Fate.PARK;

@@ -89,7 +89,7 @@ public final class FifoMessageRemoval implements MessageRemoval, MessageLifetime
 
     @Override
     public long receives(long sequence) {
-        return queue.messages().get(sequence).map(FifoEntryRow::leases).orElse(0L);
+        return queue.messages().get(sequence).map(FifoEntryRow::receives).orElse(0L);
     }
 
     @Override

@@ -211,6 +211,14 @@ public final class FifoMessages {
         }
     }
 
+    /** Returns a leased message without counting its receive. */
+    void returnUnseen(long sequence) {
+        FifoEntryRow row = get(sequence).orElseThrow();
+        FifoGroup group = groups.of(row.group());
+        unlease(sequence, row, group);
+        giveBack(sequence, row, group, row.history().returnedUnseen());
+    }
+
     /** Returns messages whose lease has expired, a bounded number; the next command continues. */
     void settle() {
         QueueLedger base = ledger.base();

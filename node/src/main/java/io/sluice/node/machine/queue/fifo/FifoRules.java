@@ -24,6 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** The rules of FIFO queues where they differ from standard ones, as in Amazon SQS. */
 public final class FifoRules {
@@ -46,8 +48,15 @@ public final class FifoRules {
         queue.messages().showDelayed();
         List<Reply> replies = new ArrayList<>(command.messages().size());
         SendKeys keys = new SendKeys(queue.ledger().base(), context.tx(), context.nowMillis());
+        Set<String> stopped = new TreeSet<>();
         for (Outgoing message : command.messages()) {
-            replies.add(keys.once(message.key(), () -> send(message, queue, settings.sizeBytesMax())));
+            Reply reply = stopped.contains(message.groupId())
+                    ? new Reply.Rejected(RejectionCode.EARLIER_MESSAGE_FAILED)
+                    : keys.once(message.key(), () -> send(message, queue, settings.sizeBytesMax()));
+            if (command.stopGroupAtFailure() && reply instanceof Reply.Rejected) {
+                stopped.add(message.groupId());
+            }
+            replies.add(reply);
         }
         keys.save();
         return new QueueReply.Sent(replies);
@@ -116,10 +125,14 @@ public final class FifoRules {
     public static Reply changeVisibility(QueueCommand.ChangeVisibility command, FifoQueue queue, long nowMillis) {
         List<Reply> replies = new ArrayList<>(command.changes().size());
         for (QueueCommand.VisibilityChange change : command.changes()) {
-            replies.add(
-                    command.strict() && !leases(change.receipt(), queue.messages())
-                            ? new Reply.Rejected(RejectionCode.LEASE_LOST, "")
-                            : hide(change, command.reason(), queue.messages(), nowMillis));
+            if ((command.strict() || command.unseen()) && !leases(change.receipt(), queue.messages())) {
+                replies.add(new Reply.Rejected(RejectionCode.LEASE_LOST, ""));
+            } else if (command.unseen()) {
+                queue.messages().returnUnseen(change.receipt().sequence());
+                replies.add(Reply.Done.DONE);
+            } else {
+                replies.add(hide(change, command.reason(), queue.messages(), nowMillis));
+            }
         }
         return new QueueReply.Settled(replies);
     }

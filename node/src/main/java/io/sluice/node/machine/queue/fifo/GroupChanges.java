@@ -76,7 +76,7 @@ public final class GroupChanges {
         group.parkedMillis = 0;
         group.forgiven = group.first();
         group.forgivenLeases =
-                queue.messages().get(group.forgiven).map(FifoEntryRow::leases).orElse(0L);
+                queue.messages().get(group.forgiven).map(FifoEntryRow::receives).orElse(0L);
     }
 
     private Reply skip(FifoGroup group, boolean discard) {

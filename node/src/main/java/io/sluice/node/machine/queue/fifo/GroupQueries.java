@@ -128,7 +128,7 @@ public final class GroupQueries {
                 row.leased(),
                 row.delayed(),
                 entry.map(one -> origin(head.sequence())),
-                entry.map(FifoEntryRow::leases).orElse(0L),
+                entry.map(FifoEntryRow::receives).orElse(0L),
                 row.parkedMillis() != 0
                         ? row.parkedMillis()
                         : entry.map(FifoEntryRow::lastReceivedMillis).orElse(0L),

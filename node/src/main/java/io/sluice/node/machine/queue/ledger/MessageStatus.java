@@ -39,7 +39,7 @@ public record MessageStatus(
         boolean over = dueMillis <= nowMillis;
         return new MessageStatus(
                 over ? BrowsedState.VISIBLE : state,
-                row.leases(),
+                row.receives(),
                 row.firstReceivedMillis(),
                 row.lastReceivedMillis(),
                 over ? 0 : dueMillis,
@@ -59,7 +59,7 @@ public record MessageStatus(
         boolean over = dueMillis <= nowMillis;
         return new MessageStatus(
                 over ? BrowsedState.VISIBLE : state,
-                row.leases(),
+                row.receives(),
                 row.firstReceivedMillis(),
                 row.lastReceivedMillis(),
                 over ? 0 : dueMillis,

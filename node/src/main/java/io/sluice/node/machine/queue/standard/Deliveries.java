@@ -155,11 +155,11 @@ public final class Deliveries implements FairDeliveries.Leases {
     }
 
     private boolean isDead(long sequence, MessageStateRow row) {
-        return deadLetters.reachesLimit(row.leases())
+        return deadLetters.reachesLimit(row.receives())
                 && deadLetters.takes(
                         QueueTables.arrived(sequence)
-                                ? row.leases() - departures.origin(sequence).receivesBefore()
-                                : row.leases());
+                                ? row.receives() - departures.origin(sequence).receivesBefore()
+                                : row.receives());
     }
 
     private List<Long> returned(int count) {
@@ -178,6 +178,6 @@ public final class Deliveries implements FairDeliveries.Leases {
     }
 
     private static void add(long sequence, MessageStateRow row, ReceiveBatch batch) {
-        batch.add(sequence, row.leases(), row.firstReceivedMillis());
+        batch.add(sequence, row.leases(), row.firstReceivedMillis(), row.history());
     }
 }

@@ -128,6 +128,13 @@ public final class HeldMessages implements Retention.Dropper {
         }
     }
 
+    /** Returns a leased message without counting its receive. */
+    public void returnUnseen(long sequence) {
+        MessageStateRow row = get(sequence).orElseThrow();
+        detach(sequence, row);
+        giveBack(sequence, row, row.history().returnedUnseen());
+    }
+
     /** Removes a message and all its rows. */
     public void remove(long sequence, MessageStateRow row) {
         detach(sequence, row);

@@ -134,7 +134,7 @@ public final class StandardMessageRemoval implements MessageRemoval, MessageLife
 
     @Override
     public long receives(long sequence) {
-        return held.get(sequence).map(MessageStateRow::leases).orElse(0L);
+        return held.get(sequence).map(MessageStateRow::receives).orElse(0L);
     }
 
     /** Standard queues do not order messages by group. */

@@ -1,0 +1,66 @@
+package io.sluice.node.edge.queue.consume;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.api.v1.ConsumeFinish;
+import io.sluice.api.v1.ConsumeRelease;
+import io.sluice.api.v1.ConsumeRequest;
+import io.sluice.api.v1.ConsumeStart;
+import io.sluice.api.v1.SendMessageRequest;
+import io.sluice.node.command.QueueCommand.ChangeVisibility;
+import io.sluice.node.edge.queue.QueueApi;
+import io.sluice.node.edge.queue.TestConsumer;
+import io.sluice.node.model.Format;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class UnseenMessagesTest {
+    @AutoClose
+    private final QueueApi api = new QueueApi();
+
+    @ParameterizedTest
+    @CsvSource({Format.UNSEEN_MESSAGES + ", true", Format.EIGHTH + ", false"})
+    void aReleaseIsUncountedOnlyInItsFormat(int format, boolean uncounted) {
+        api.router.setFormat(format);
+        TestConsumer consumer = consumerOfOneMessage();
+        String receipt = consumer.awaitMessages(1).get(0).getReceiptHandle();
+
+        consumer.say(ConsumeRequest.newBuilder()
+                .setRelease(
+                        ConsumeRelease.newBuilder().addReceiptHandles(receipt).setUnseen(true)));
+
+        assertThat(consumer.responses().get(0).getStarted().getReturnsUnseen()).isEqualTo(uncounted);
+        assertThat(awaitRelease().unseen()).isEqualTo(uncounted);
+    }
+
+    @Test
+    void finishReturnsTheRestUnseen() {
+        TestConsumer consumer = consumerOfOneMessage();
+        consumer.awaitMessages(1);
+
+        consumer.say(ConsumeRequest.newBuilder().setFinish(ConsumeFinish.getDefaultInstance()));
+
+        assertThat(awaitRelease().unseen()).isTrue();
+    }
+
+    private TestConsumer consumerOfOneMessage() {
+        api.create("jobs");
+        var unused = api.queues.sendMessage(SendMessageRequest.newBuilder()
+                .setQueueUrl("jobs")
+                .setMessageBody("m")
+                .build());
+        return TestConsumer.open(api.channel)
+                .say(ConsumeRequest.newBuilder()
+                        .setStart(ConsumeStart.newBuilder().setQueueUrl("jobs").setCredit(1)));
+    }
+
+    private ChangeVisibility awaitRelease() {
+        return (ChangeVisibility) Awaitility.await()
+                .until(() -> api.router.executed(ChangeVisibility.class), commands -> !commands.isEmpty())
+                .get(0)
+                .command();
+    }
+}
