@@ -500,9 +500,12 @@ type SendMessageBatchRequest struct {
 	// 1 to 100 entries.
 	Entries []*SendMessageBatchRequestEntry `protobuf:"bytes,2,rep,name=entries,proto3" json:"entries,omitempty"`
 	// See CreateQueueRequest.request_id.
-	RequestId     string `protobuf:"bytes,3,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	RequestId string `protobuf:"bytes,3,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
+	// Extension for FIFO queues: an entry that fails also fails the later entries of its message group, so that the
+	// group gets no gap. Release 0.1.0 ignores it.
+	StopGroupAtFailure bool `protobuf:"varint,90,opt,name=stop_group_at_failure,json=stopGroupAtFailure,proto3" json:"stop_group_at_failure,omitempty"`
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
 }
 
 func (x *SendMessageBatchRequest) Reset() {
@@ -554,6 +557,13 @@ func (x *SendMessageBatchRequest) GetRequestId() string {
 		return x.RequestId
 	}
 	return ""
+}
+
+func (x *SendMessageBatchRequest) GetStopGroupAtFailure() bool {
+	if x != nil {
+		return x.StopGroupAtFailure
+	}
+	return false
 }
 
 // A message that was sent. Fields other than `id` are those of SendMessageResponse.
@@ -1668,540 +1678,6 @@ func (*PurgeQueueResponse) Descriptor() ([]byte, []int) {
 	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{22}
 }
 
-// A request on a consumer stream.
-type ConsumeRequest struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	// Exactly one is set.
-	//
-	// Types that are valid to be assigned to Step:
-	//
-	//	*ConsumeRequest_Start
-	//	*ConsumeRequest_Credit
-	//	*ConsumeRequest_Acknowledge
-	//	*ConsumeRequest_Extend
-	//	*ConsumeRequest_Release
-	//	*ConsumeRequest_Heartbeat
-	Step          isConsumeRequest_Step `protobuf_oneof:"step"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *ConsumeRequest) Reset() {
-	*x = ConsumeRequest{}
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[23]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *ConsumeRequest) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*ConsumeRequest) ProtoMessage() {}
-
-func (x *ConsumeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[23]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use ConsumeRequest.ProtoReflect.Descriptor instead.
-func (*ConsumeRequest) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{23}
-}
-
-func (x *ConsumeRequest) GetStep() isConsumeRequest_Step {
-	if x != nil {
-		return x.Step
-	}
-	return nil
-}
-
-func (x *ConsumeRequest) GetStart() *ConsumeStart {
-	if x != nil {
-		if x, ok := x.Step.(*ConsumeRequest_Start); ok {
-			return x.Start
-		}
-	}
-	return nil
-}
-
-func (x *ConsumeRequest) GetCredit() *ConsumeCredit {
-	if x != nil {
-		if x, ok := x.Step.(*ConsumeRequest_Credit); ok {
-			return x.Credit
-		}
-	}
-	return nil
-}
-
-func (x *ConsumeRequest) GetAcknowledge() *ConsumeAcknowledge {
-	if x != nil {
-		if x, ok := x.Step.(*ConsumeRequest_Acknowledge); ok {
-			return x.Acknowledge
-		}
-	}
-	return nil
-}
-
-func (x *ConsumeRequest) GetExtend() *ConsumeExtend {
-	if x != nil {
-		if x, ok := x.Step.(*ConsumeRequest_Extend); ok {
-			return x.Extend
-		}
-	}
-	return nil
-}
-
-func (x *ConsumeRequest) GetRelease() *ConsumeRelease {
-	if x != nil {
-		if x, ok := x.Step.(*ConsumeRequest_Release); ok {
-			return x.Release
-		}
-	}
-	return nil
-}
-
-func (x *ConsumeRequest) GetHeartbeat() *ConsumeHeartbeat {
-	if x != nil {
-		if x, ok := x.Step.(*ConsumeRequest_Heartbeat); ok {
-			return x.Heartbeat
-		}
-	}
-	return nil
-}
-
-type isConsumeRequest_Step interface {
-	isConsumeRequest_Step()
-}
-
-type ConsumeRequest_Start struct {
-	// Opens the stream; must be the first request and must not be repeated.
-	Start *ConsumeStart `protobuf:"bytes,1,opt,name=start,proto3,oneof"`
-}
-
-type ConsumeRequest_Credit struct {
-	// Grants credit for more messages.
-	Credit *ConsumeCredit `protobuf:"bytes,2,opt,name=credit,proto3,oneof"`
-}
-
-type ConsumeRequest_Acknowledge struct {
-	// Deletes processed messages.
-	Acknowledge *ConsumeAcknowledge `protobuf:"bytes,3,opt,name=acknowledge,proto3,oneof"`
-}
-
-type ConsumeRequest_Extend struct {
-	// Extends the visibility timeout of messages.
-	Extend *ConsumeExtend `protobuf:"bytes,4,opt,name=extend,proto3,oneof"`
-}
-
-type ConsumeRequest_Release struct {
-	// Returns messages to the queue, visible immediately or later.
-	Release *ConsumeRelease `protobuf:"bytes,5,opt,name=release,proto3,oneof"`
-}
-
-type ConsumeRequest_Heartbeat struct {
-	// Tells the server that the consumer is alive when nothing else is sent; see ConsumeStart.heartbeat_seconds.
-	Heartbeat *ConsumeHeartbeat `protobuf:"bytes,80,opt,name=heartbeat,proto3,oneof"`
-}
-
-func (*ConsumeRequest_Start) isConsumeRequest_Step() {}
-
-func (*ConsumeRequest_Credit) isConsumeRequest_Step() {}
-
-func (*ConsumeRequest_Acknowledge) isConsumeRequest_Step() {}
-
-func (*ConsumeRequest_Extend) isConsumeRequest_Step() {}
-
-func (*ConsumeRequest_Release) isConsumeRequest_Step() {}
-
-func (*ConsumeRequest_Heartbeat) isConsumeRequest_Step() {}
-
-// Opens a consumer stream.
-type ConsumeStart struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	// URL or name of the queue.
-	QueueUrl string `protobuf:"bytes,1,opt,name=queue_url,json=queueUrl,proto3" json:"queue_url,omitempty"`
-	// 0 to 43200 seconds; absent: the queue's VisibilityTimeout.
-	VisibilityTimeout *int32 `protobuf:"varint,2,opt,name=visibility_timeout,json=visibilityTimeout,proto3,oneof" json:"visibility_timeout,omitempty"`
-	// AWS names, or `All`.
-	MessageSystemAttributeNames []string `protobuf:"bytes,3,rep,name=message_system_attribute_names,json=messageSystemAttributeNames,proto3" json:"message_system_attribute_names,omitempty"`
-	// Names, `All`, `.*` or `prefix.*`.
-	MessageAttributeNames []string `protobuf:"bytes,4,rep,name=message_attribute_names,json=messageAttributeNames,proto3" json:"message_attribute_names,omitempty"`
-	// Number of messages that the server may send before more credit is granted, 0 to 10000.
-	Credit int32 `protobuf:"varint,5,opt,name=credit,proto3" json:"credit,omitempty"`
-	// 3 to 300 opens a session; 0 for none. The messages of a session stay leased while the stream is alive, up to 12
-	// hours after they were received. They return to the queue at once when the stream ends or the client has sent
-	// nothing for this many seconds. A client with nothing else to send should send `heartbeat` about three times in this
-	// period. In a session, visibility_timeout is ignored, and requests apply only to messages that are still leased to
-	// the session. An exception is `extend`, which moves a message from another session of the same consumer to this one.
-	HeartbeatSeconds int32 `protobuf:"varint,80,opt,name=heartbeat_seconds,json=heartbeatSeconds,proto3" json:"heartbeat_seconds,omitempty"`
-	// Consumer name shown in traces, browse results and dead letters, up to 80 characters.
-	ConsumerName  string `protobuf:"bytes,81,opt,name=consumer_name,json=consumerName,proto3" json:"consumer_name,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *ConsumeStart) Reset() {
-	*x = ConsumeStart{}
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[24]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *ConsumeStart) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*ConsumeStart) ProtoMessage() {}
-
-func (x *ConsumeStart) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[24]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use ConsumeStart.ProtoReflect.Descriptor instead.
-func (*ConsumeStart) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{24}
-}
-
-func (x *ConsumeStart) GetQueueUrl() string {
-	if x != nil {
-		return x.QueueUrl
-	}
-	return ""
-}
-
-func (x *ConsumeStart) GetVisibilityTimeout() int32 {
-	if x != nil && x.VisibilityTimeout != nil {
-		return *x.VisibilityTimeout
-	}
-	return 0
-}
-
-func (x *ConsumeStart) GetMessageSystemAttributeNames() []string {
-	if x != nil {
-		return x.MessageSystemAttributeNames
-	}
-	return nil
-}
-
-func (x *ConsumeStart) GetMessageAttributeNames() []string {
-	if x != nil {
-		return x.MessageAttributeNames
-	}
-	return nil
-}
-
-func (x *ConsumeStart) GetCredit() int32 {
-	if x != nil {
-		return x.Credit
-	}
-	return 0
-}
-
-func (x *ConsumeStart) GetHeartbeatSeconds() int32 {
-	if x != nil {
-		return x.HeartbeatSeconds
-	}
-	return 0
-}
-
-func (x *ConsumeStart) GetConsumerName() string {
-	if x != nil {
-		return x.ConsumerName
-	}
-	return ""
-}
-
-// The consumer is alive.
-type ConsumeHeartbeat struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *ConsumeHeartbeat) Reset() {
-	*x = ConsumeHeartbeat{}
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[25]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *ConsumeHeartbeat) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*ConsumeHeartbeat) ProtoMessage() {}
-
-func (x *ConsumeHeartbeat) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[25]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use ConsumeHeartbeat.ProtoReflect.Descriptor instead.
-func (*ConsumeHeartbeat) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{25}
-}
-
-// Grants credit.
-type ConsumeCredit struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	// Number of further messages, 1 to 10000; outstanding credit never exceeds 10000.
-	Messages      int32 `protobuf:"varint,1,opt,name=messages,proto3" json:"messages,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *ConsumeCredit) Reset() {
-	*x = ConsumeCredit{}
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[26]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *ConsumeCredit) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*ConsumeCredit) ProtoMessage() {}
-
-func (x *ConsumeCredit) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[26]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use ConsumeCredit.ProtoReflect.Descriptor instead.
-func (*ConsumeCredit) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{26}
-}
-
-func (x *ConsumeCredit) GetMessages() int32 {
-	if x != nil {
-		return x.Messages
-	}
-	return 0
-}
-
-// Deletes messages.
-type ConsumeAcknowledge struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	// Up to 100 receipt handles.
-	ReceiptHandles []string `protobuf:"bytes,1,rep,name=receipt_handles,json=receiptHandles,proto3" json:"receipt_handles,omitempty"`
-	// Chosen by the client and returned in the outcome; with 0, only failures are reported.
-	Tag           int64 `protobuf:"varint,2,opt,name=tag,proto3" json:"tag,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *ConsumeAcknowledge) Reset() {
-	*x = ConsumeAcknowledge{}
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[27]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *ConsumeAcknowledge) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*ConsumeAcknowledge) ProtoMessage() {}
-
-func (x *ConsumeAcknowledge) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[27]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use ConsumeAcknowledge.ProtoReflect.Descriptor instead.
-func (*ConsumeAcknowledge) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{27}
-}
-
-func (x *ConsumeAcknowledge) GetReceiptHandles() []string {
-	if x != nil {
-		return x.ReceiptHandles
-	}
-	return nil
-}
-
-func (x *ConsumeAcknowledge) GetTag() int64 {
-	if x != nil {
-		return x.Tag
-	}
-	return 0
-}
-
-// Extends the visibility timeout of messages.
-type ConsumeExtend struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	// Up to 100 receipt handles.
-	ReceiptHandles []string `protobuf:"bytes,1,rep,name=receipt_handles,json=receiptHandles,proto3" json:"receipt_handles,omitempty"`
-	// 1 to 43200 seconds from now.
-	VisibilityTimeout int32 `protobuf:"varint,2,opt,name=visibility_timeout,json=visibilityTimeout,proto3" json:"visibility_timeout,omitempty"`
-	// See ConsumeAcknowledge.tag.
-	Tag           int64 `protobuf:"varint,3,opt,name=tag,proto3" json:"tag,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *ConsumeExtend) Reset() {
-	*x = ConsumeExtend{}
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[28]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *ConsumeExtend) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*ConsumeExtend) ProtoMessage() {}
-
-func (x *ConsumeExtend) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[28]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use ConsumeExtend.ProtoReflect.Descriptor instead.
-func (*ConsumeExtend) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{28}
-}
-
-func (x *ConsumeExtend) GetReceiptHandles() []string {
-	if x != nil {
-		return x.ReceiptHandles
-	}
-	return nil
-}
-
-func (x *ConsumeExtend) GetVisibilityTimeout() int32 {
-	if x != nil {
-		return x.VisibilityTimeout
-	}
-	return 0
-}
-
-func (x *ConsumeExtend) GetTag() int64 {
-	if x != nil {
-		return x.Tag
-	}
-	return 0
-}
-
-// Returns messages to the queue.
-type ConsumeRelease struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	// Up to 100 receipt handles.
-	ReceiptHandles []string `protobuf:"bytes,1,rep,name=receipt_handles,json=receiptHandles,proto3" json:"receipt_handles,omitempty"`
-	// 0 to 43200 seconds until the messages are visible.
-	VisibilityTimeout int32 `protobuf:"varint,2,opt,name=visibility_timeout,json=visibilityTimeout,proto3" json:"visibility_timeout,omitempty"`
-	// See ConsumeAcknowledge.tag.
-	Tag int64 `protobuf:"varint,3,opt,name=tag,proto3" json:"tag,omitempty"`
-	// What went wrong, shown in traces and dead letters; up to 256 characters.
-	Reason        string `protobuf:"bytes,80,opt,name=reason,proto3" json:"reason,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *ConsumeRelease) Reset() {
-	*x = ConsumeRelease{}
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[29]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *ConsumeRelease) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*ConsumeRelease) ProtoMessage() {}
-
-func (x *ConsumeRelease) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[29]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use ConsumeRelease.ProtoReflect.Descriptor instead.
-func (*ConsumeRelease) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{29}
-}
-
-func (x *ConsumeRelease) GetReceiptHandles() []string {
-	if x != nil {
-		return x.ReceiptHandles
-	}
-	return nil
-}
-
-func (x *ConsumeRelease) GetVisibilityTimeout() int32 {
-	if x != nil {
-		return x.VisibilityTimeout
-	}
-	return 0
-}
-
-func (x *ConsumeRelease) GetTag() int64 {
-	if x != nil {
-		return x.Tag
-	}
-	return 0
-}
-
-func (x *ConsumeRelease) GetReason() string {
-	if x != nil {
-		return x.Reason
-	}
-	return ""
-}
-
 // A response on a consumer stream.
 type ConsumeResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -2221,7 +1697,7 @@ type ConsumeResponse struct {
 
 func (x *ConsumeResponse) Reset() {
 	*x = ConsumeResponse{}
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[30]
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2233,7 +1709,7 @@ func (x *ConsumeResponse) String() string {
 func (*ConsumeResponse) ProtoMessage() {}
 
 func (x *ConsumeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[30]
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2246,7 +1722,7 @@ func (x *ConsumeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsumeResponse.ProtoReflect.Descriptor instead.
 func (*ConsumeResponse) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{30}
+	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *ConsumeResponse) GetStep() isConsumeResponse_Step {
@@ -2346,14 +1822,17 @@ type ConsumeStarted struct {
 	// Id of the node that serves the stream.
 	NodeId string `protobuf:"bytes,1,opt,name=node_id,json=nodeId,proto3" json:"node_id,omitempty"`
 	// Whether the stream is a session; false from a node that does not support sessions.
-	Session       bool `protobuf:"varint,80,opt,name=session,proto3" json:"session,omitempty"`
+	Session bool `protobuf:"varint,80,opt,name=session,proto3" json:"session,omitempty"`
+	// Whether the cluster understands ConsumeRelease.unseen and ConsumeFinish; false until an upgrade from release 0.1.0
+	// is finalized.
+	ReturnsUnseen bool `protobuf:"varint,81,opt,name=returns_unseen,json=returnsUnseen,proto3" json:"returns_unseen,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ConsumeStarted) Reset() {
 	*x = ConsumeStarted{}
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[31]
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2365,7 +1844,7 @@ func (x *ConsumeStarted) String() string {
 func (*ConsumeStarted) ProtoMessage() {}
 
 func (x *ConsumeStarted) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[31]
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2378,7 +1857,7 @@ func (x *ConsumeStarted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsumeStarted.ProtoReflect.Descriptor instead.
 func (*ConsumeStarted) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{31}
+	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *ConsumeStarted) GetNodeId() string {
@@ -2395,6 +1874,13 @@ func (x *ConsumeStarted) GetSession() bool {
 	return false
 }
 
+func (x *ConsumeStarted) GetReturnsUnseen() bool {
+	if x != nil {
+		return x.ReturnsUnseen
+	}
+	return false
+}
+
 // Leases that expired while the cluster was unavailable or after 12 hours, or whose messages others deleted.
 type ConsumeLeaseLost struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -2406,7 +1892,7 @@ type ConsumeLeaseLost struct {
 
 func (x *ConsumeLeaseLost) Reset() {
 	*x = ConsumeLeaseLost{}
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[32]
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2418,7 +1904,7 @@ func (x *ConsumeLeaseLost) String() string {
 func (*ConsumeLeaseLost) ProtoMessage() {}
 
 func (x *ConsumeLeaseLost) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[32]
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2431,7 +1917,7 @@ func (x *ConsumeLeaseLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsumeLeaseLost.ProtoReflect.Descriptor instead.
 func (*ConsumeLeaseLost) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{32}
+	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *ConsumeLeaseLost) GetReceiptHandles() []string {
@@ -2455,7 +1941,7 @@ type ConsumeMessages struct {
 
 func (x *ConsumeMessages) Reset() {
 	*x = ConsumeMessages{}
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[33]
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2467,7 +1953,7 @@ func (x *ConsumeMessages) String() string {
 func (*ConsumeMessages) ProtoMessage() {}
 
 func (x *ConsumeMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[33]
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2480,7 +1966,7 @@ func (x *ConsumeMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsumeMessages.ProtoReflect.Descriptor instead.
 func (*ConsumeMessages) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{33}
+	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *ConsumeMessages) GetMessages() []*Message {
@@ -2512,7 +1998,7 @@ type ConsumeOutcome struct {
 
 func (x *ConsumeOutcome) Reset() {
 	*x = ConsumeOutcome{}
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[34]
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2524,7 +2010,7 @@ func (x *ConsumeOutcome) String() string {
 func (*ConsumeOutcome) ProtoMessage() {}
 
 func (x *ConsumeOutcome) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[34]
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2537,7 +2023,7 @@ func (x *ConsumeOutcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsumeOutcome.ProtoReflect.Descriptor instead.
 func (*ConsumeOutcome) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{34}
+	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *ConsumeOutcome) GetTag() int64 {
@@ -2565,7 +2051,7 @@ var File_sluice_api_v1_queue_proto protoreflect.FileDescriptor
 
 const file_sluice_api_v1_queue_proto_rawDesc = "" +
 	"\n" +
-	"\x19sluice/api/v1/queue.proto\x12\rsluice.api.v1\x1a sluice/api/v1/queue_browse.proto\x1a sluice/api/v1/queue_deaths.proto\x1a\"sluice/api/v1/queue_delivery.proto\x1a sluice/api/v1/queue_groups.proto\x1a sluice/api/v1/queue_labels.proto\x1a#sluice/api/v1/queue_lifecycle.proto\x1a\"sluice/api/v1/queue_messages.proto\x1a\x1fsluice/api/v1/queue_moves.proto\x1a#sluice/api/v1/queue_schedules.proto\x1a sluice/api/v1/queue_traces.proto\"\xd0\x04\n" +
+	"\x19sluice/api/v1/queue.proto\x12\rsluice.api.v1\x1a sluice/api/v1/queue_browse.proto\x1a!sluice/api/v1/queue_consume.proto\x1a sluice/api/v1/queue_deaths.proto\x1a\"sluice/api/v1/queue_delivery.proto\x1a sluice/api/v1/queue_groups.proto\x1a sluice/api/v1/queue_labels.proto\x1a#sluice/api/v1/queue_lifecycle.proto\x1a\"sluice/api/v1/queue_messages.proto\x1a\x1fsluice/api/v1/queue_moves.proto\x1a#sluice/api/v1/queue_schedules.proto\x1a sluice/api/v1/queue_traces.proto\"\xd0\x04\n" +
 	"\aMessage\x12\x1d\n" +
 	"\n" +
 	"message_id\x18\x01 \x01(\tR\tmessageId\x12%\n" +
@@ -2638,12 +2124,13 @@ const file_sluice_api_v1_queue_proto_rawDesc = "" +
 	"\x0e_delay_secondsB\x1d\n" +
 	"\x1b_idempotency_window_secondsB\x17\n" +
 	"\x15_time_to_live_secondsB\v\n" +
-	"\t_priority\"\x9c\x01\n" +
+	"\t_priority\"\xcf\x01\n" +
 	"\x17SendMessageBatchRequest\x12\x1b\n" +
 	"\tqueue_url\x18\x01 \x01(\tR\bqueueUrl\x12E\n" +
 	"\aentries\x18\x02 \x03(\v2+.sluice.api.v1.SendMessageBatchRequestEntryR\aentries\x12\x1d\n" +
 	"\n" +
-	"request_id\x18\x03 \x01(\tR\trequestId\"\xc3\x02\n" +
+	"request_id\x18\x03 \x01(\tR\trequestId\x121\n" +
+	"\x15stop_group_at_failure\x18Z \x01(\bR\x12stopGroupAtFailure\"\xc3\x02\n" +
 	"\x1bSendMessageBatchResultEntry\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x1d\n" +
 	"\n" +
@@ -2730,39 +2217,7 @@ const file_sluice_api_v1_queue_proto_rawDesc = "" +
 	"\tqueue_url\x18\x01 \x01(\tR\bqueueUrl\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x02 \x01(\tR\trequestId\"\x14\n" +
-	"\x12PurgeQueueResponse\"\x80\x03\n" +
-	"\x0eConsumeRequest\x123\n" +
-	"\x05start\x18\x01 \x01(\v2\x1b.sluice.api.v1.ConsumeStartH\x00R\x05start\x126\n" +
-	"\x06credit\x18\x02 \x01(\v2\x1c.sluice.api.v1.ConsumeCreditH\x00R\x06credit\x12E\n" +
-	"\vacknowledge\x18\x03 \x01(\v2!.sluice.api.v1.ConsumeAcknowledgeH\x00R\vacknowledge\x126\n" +
-	"\x06extend\x18\x04 \x01(\v2\x1c.sluice.api.v1.ConsumeExtendH\x00R\x06extend\x129\n" +
-	"\arelease\x18\x05 \x01(\v2\x1d.sluice.api.v1.ConsumeReleaseH\x00R\arelease\x12?\n" +
-	"\theartbeat\x18P \x01(\v2\x1f.sluice.api.v1.ConsumeHeartbeatH\x00R\theartbeatB\x06\n" +
-	"\x04step\"\xdd\x02\n" +
-	"\fConsumeStart\x12\x1b\n" +
-	"\tqueue_url\x18\x01 \x01(\tR\bqueueUrl\x122\n" +
-	"\x12visibility_timeout\x18\x02 \x01(\x05H\x00R\x11visibilityTimeout\x88\x01\x01\x12C\n" +
-	"\x1emessage_system_attribute_names\x18\x03 \x03(\tR\x1bmessageSystemAttributeNames\x126\n" +
-	"\x17message_attribute_names\x18\x04 \x03(\tR\x15messageAttributeNames\x12\x16\n" +
-	"\x06credit\x18\x05 \x01(\x05R\x06credit\x12+\n" +
-	"\x11heartbeat_seconds\x18P \x01(\x05R\x10heartbeatSeconds\x12#\n" +
-	"\rconsumer_name\x18Q \x01(\tR\fconsumerNameB\x15\n" +
-	"\x13_visibility_timeout\"\x12\n" +
-	"\x10ConsumeHeartbeat\"+\n" +
-	"\rConsumeCredit\x12\x1a\n" +
-	"\bmessages\x18\x01 \x01(\x05R\bmessages\"O\n" +
-	"\x12ConsumeAcknowledge\x12'\n" +
-	"\x0freceipt_handles\x18\x01 \x03(\tR\x0ereceiptHandles\x12\x10\n" +
-	"\x03tag\x18\x02 \x01(\x03R\x03tag\"y\n" +
-	"\rConsumeExtend\x12'\n" +
-	"\x0freceipt_handles\x18\x01 \x03(\tR\x0ereceiptHandles\x12-\n" +
-	"\x12visibility_timeout\x18\x02 \x01(\x05R\x11visibilityTimeout\x12\x10\n" +
-	"\x03tag\x18\x03 \x01(\x03R\x03tag\"\x92\x01\n" +
-	"\x0eConsumeRelease\x12'\n" +
-	"\x0freceipt_handles\x18\x01 \x03(\tR\x0ereceiptHandles\x12-\n" +
-	"\x12visibility_timeout\x18\x02 \x01(\x05R\x11visibilityTimeout\x12\x10\n" +
-	"\x03tag\x18\x03 \x01(\x03R\x03tag\x12\x16\n" +
-	"\x06reason\x18P \x01(\tR\x06reason\"\xcd\x02\n" +
+	"\x12PurgeQueueResponse\"\xcd\x02\n" +
 	"\x0fConsumeResponse\x129\n" +
 	"\astarted\x18\x01 \x01(\v2\x1d.sluice.api.v1.ConsumeStartedH\x00R\astarted\x12<\n" +
 	"\bmessages\x18\x02 \x01(\v2\x1e.sluice.api.v1.ConsumeMessagesH\x00R\bmessages\x129\n" +
@@ -2770,10 +2225,11 @@ const file_sluice_api_v1_queue_proto_rawDesc = "" +
 	"\n" +
 	"lease_lost\x18P \x01(\v2\x1f.sluice.api.v1.ConsumeLeaseLostH\x00R\tleaseLost\x12<\n" +
 	"\bwithheld\x18Q \x01(\v2\x1e.sluice.api.v1.ConsumeWithheldH\x00R\bwithheldB\x06\n" +
-	"\x04step\"C\n" +
+	"\x04step\"j\n" +
 	"\x0eConsumeStarted\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\tR\x06nodeId\x12\x18\n" +
-	"\asession\x18P \x01(\bR\asession\";\n" +
+	"\asession\x18P \x01(\bR\asession\x12%\n" +
+	"\x0ereturns_unseen\x18Q \x01(\bR\rreturnsUnseen\";\n" +
 	"\x10ConsumeLeaseLost\x12'\n" +
 	"\x0freceipt_handles\x18\x01 \x03(\tR\x0ereceiptHandles\"n\n" +
 	"\x0fConsumeMessages\x122\n" +
@@ -2831,7 +2287,8 @@ const file_sluice_api_v1_queue_proto_rawDesc = "" +
 	"\vGetDelivery\x12!.sluice.api.v1.GetDeliveryRequest\x1a\".sluice.api.v1.GetDeliveryResponse\x12L\n" +
 	"\aConsume\x12\x1d.sluice.api.v1.ConsumeRequest\x1a\x1e.sluice.api.v1.ConsumeResponse(\x010\x01B8\n" +
 	"\x10io.sluice.api.v1B\n" +
-	"QueueProtoP\x01Z\x16sluice.io/sluice/apiv1P\x00P\x01P\x02P\x03P\x04P\x05P\x06P\aP\bP\tb\x06proto3"
+	"QueueProtoP\x01Z\x16sluice.io/sluice/apiv1P\x00P\x01P\x02P\x03P\x04P\x05P\x06P\aP\bP\tP\n" +
+	"b\x06proto3"
 
 var (
 	file_sluice_api_v1_queue_proto_rawDescOnce sync.Once
@@ -2845,7 +2302,7 @@ func file_sluice_api_v1_queue_proto_rawDescGZIP() []byte {
 	return file_sluice_api_v1_queue_proto_rawDescData
 }
 
-var file_sluice_api_v1_queue_proto_msgTypes = make([]protoimpl.MessageInfo, 41)
+var file_sluice_api_v1_queue_proto_msgTypes = make([]protoimpl.MessageInfo, 34)
 var file_sluice_api_v1_queue_proto_goTypes = []any{
 	(*Message)(nil),                                  // 0: sluice.api.v1.Message
 	(*SendMessageRequest)(nil),                       // 1: sluice.api.v1.SendMessageRequest
@@ -2870,224 +2327,212 @@ var file_sluice_api_v1_queue_proto_goTypes = []any{
 	(*ChangeMessageVisibilityBatchResponse)(nil),     // 20: sluice.api.v1.ChangeMessageVisibilityBatchResponse
 	(*PurgeQueueRequest)(nil),                        // 21: sluice.api.v1.PurgeQueueRequest
 	(*PurgeQueueResponse)(nil),                       // 22: sluice.api.v1.PurgeQueueResponse
-	(*ConsumeRequest)(nil),                           // 23: sluice.api.v1.ConsumeRequest
-	(*ConsumeStart)(nil),                             // 24: sluice.api.v1.ConsumeStart
-	(*ConsumeHeartbeat)(nil),                         // 25: sluice.api.v1.ConsumeHeartbeat
-	(*ConsumeCredit)(nil),                            // 26: sluice.api.v1.ConsumeCredit
-	(*ConsumeAcknowledge)(nil),                       // 27: sluice.api.v1.ConsumeAcknowledge
-	(*ConsumeExtend)(nil),                            // 28: sluice.api.v1.ConsumeExtend
-	(*ConsumeRelease)(nil),                           // 29: sluice.api.v1.ConsumeRelease
-	(*ConsumeResponse)(nil),                          // 30: sluice.api.v1.ConsumeResponse
-	(*ConsumeStarted)(nil),                           // 31: sluice.api.v1.ConsumeStarted
-	(*ConsumeLeaseLost)(nil),                         // 32: sluice.api.v1.ConsumeLeaseLost
-	(*ConsumeMessages)(nil),                          // 33: sluice.api.v1.ConsumeMessages
-	(*ConsumeOutcome)(nil),                           // 34: sluice.api.v1.ConsumeOutcome
-	nil,                                              // 35: sluice.api.v1.Message.AttributesEntry
-	nil,                                              // 36: sluice.api.v1.Message.MessageAttributesEntry
-	nil,                                              // 37: sluice.api.v1.SendMessageRequest.MessageAttributesEntry
-	nil,                                              // 38: sluice.api.v1.SendMessageRequest.MessageSystemAttributesEntry
-	nil,                                              // 39: sluice.api.v1.SendMessageBatchRequestEntry.MessageAttributesEntry
-	nil,                                              // 40: sluice.api.v1.SendMessageBatchRequestEntry.MessageSystemAttributesEntry
-	(*DeadLetterStory)(nil),                          // 41: sluice.api.v1.DeadLetterStory
-	(*BatchResultErrorEntry)(nil),                    // 42: sluice.api.v1.BatchResultErrorEntry
-	(*ConsumeWithheld)(nil),                          // 43: sluice.api.v1.ConsumeWithheld
-	(*MessageAttributeValue)(nil),                    // 44: sluice.api.v1.MessageAttributeValue
-	(*CreateQueueRequest)(nil),                       // 45: sluice.api.v1.CreateQueueRequest
-	(*DeleteQueueRequest)(nil),                       // 46: sluice.api.v1.DeleteQueueRequest
-	(*GetQueueUrlRequest)(nil),                       // 47: sluice.api.v1.GetQueueUrlRequest
-	(*ListQueuesRequest)(nil),                        // 48: sluice.api.v1.ListQueuesRequest
-	(*GetQueueAttributesRequest)(nil),                // 49: sluice.api.v1.GetQueueAttributesRequest
-	(*SetQueueAttributesRequest)(nil),                // 50: sluice.api.v1.SetQueueAttributesRequest
-	(*TagQueueRequest)(nil),                          // 51: sluice.api.v1.TagQueueRequest
-	(*UntagQueueRequest)(nil),                        // 52: sluice.api.v1.UntagQueueRequest
-	(*ListQueueTagsRequest)(nil),                     // 53: sluice.api.v1.ListQueueTagsRequest
-	(*AddPermissionRequest)(nil),                     // 54: sluice.api.v1.AddPermissionRequest
-	(*RemovePermissionRequest)(nil),                  // 55: sluice.api.v1.RemovePermissionRequest
-	(*ListDeadLetterSourceQueuesRequest)(nil),        // 56: sluice.api.v1.ListDeadLetterSourceQueuesRequest
-	(*StartMessageMoveTaskRequest)(nil),              // 57: sluice.api.v1.StartMessageMoveTaskRequest
-	(*ListMessageMoveTasksRequest)(nil),              // 58: sluice.api.v1.ListMessageMoveTasksRequest
-	(*CancelMessageMoveTaskRequest)(nil),             // 59: sluice.api.v1.CancelMessageMoveTaskRequest
-	(*ListDeadLetterGroupsRequest)(nil),              // 60: sluice.api.v1.ListDeadLetterGroupsRequest
-	(*RedriveDeadLettersRequest)(nil),                // 61: sluice.api.v1.RedriveDeadLettersRequest
-	(*UndoRedriveRequest)(nil),                       // 62: sluice.api.v1.UndoRedriveRequest
-	(*ScheduleMessageRequest)(nil),                   // 63: sluice.api.v1.ScheduleMessageRequest
-	(*CancelScheduleRequest)(nil),                    // 64: sluice.api.v1.CancelScheduleRequest
-	(*RescheduleMessageRequest)(nil),                 // 65: sluice.api.v1.RescheduleMessageRequest
-	(*GetScheduleRequest)(nil),                       // 66: sluice.api.v1.GetScheduleRequest
-	(*ListSchedulesRequest)(nil),                     // 67: sluice.api.v1.ListSchedulesRequest
-	(*TraceMessageRequest)(nil),                      // 68: sluice.api.v1.TraceMessageRequest
-	(*BrowseMessagesRequest)(nil),                    // 69: sluice.api.v1.BrowseMessagesRequest
-	(*SearchMessagesRequest)(nil),                    // 70: sluice.api.v1.SearchMessagesRequest
-	(*SetGroupPolicyRequest)(nil),                    // 71: sluice.api.v1.SetGroupPolicyRequest
-	(*ListMessageGroupsRequest)(nil),                 // 72: sluice.api.v1.ListMessageGroupsRequest
-	(*SkipMessageGroupHeadRequest)(nil),              // 73: sluice.api.v1.SkipMessageGroupHeadRequest
-	(*ParkMessageGroupRequest)(nil),                  // 74: sluice.api.v1.ParkMessageGroupRequest
-	(*ResumeMessageGroupRequest)(nil),                // 75: sluice.api.v1.ResumeMessageGroupRequest
-	(*ReleaseMessageGroupRequest)(nil),               // 76: sluice.api.v1.ReleaseMessageGroupRequest
-	(*SetDeliveryRequest)(nil),                       // 77: sluice.api.v1.SetDeliveryRequest
-	(*GetDeliveryRequest)(nil),                       // 78: sluice.api.v1.GetDeliveryRequest
-	(*CreateQueueResponse)(nil),                      // 79: sluice.api.v1.CreateQueueResponse
-	(*DeleteQueueResponse)(nil),                      // 80: sluice.api.v1.DeleteQueueResponse
-	(*GetQueueUrlResponse)(nil),                      // 81: sluice.api.v1.GetQueueUrlResponse
-	(*ListQueuesResponse)(nil),                       // 82: sluice.api.v1.ListQueuesResponse
-	(*GetQueueAttributesResponse)(nil),               // 83: sluice.api.v1.GetQueueAttributesResponse
-	(*SetQueueAttributesResponse)(nil),               // 84: sluice.api.v1.SetQueueAttributesResponse
-	(*TagQueueResponse)(nil),                         // 85: sluice.api.v1.TagQueueResponse
-	(*UntagQueueResponse)(nil),                       // 86: sluice.api.v1.UntagQueueResponse
-	(*ListQueueTagsResponse)(nil),                    // 87: sluice.api.v1.ListQueueTagsResponse
-	(*AddPermissionResponse)(nil),                    // 88: sluice.api.v1.AddPermissionResponse
-	(*RemovePermissionResponse)(nil),                 // 89: sluice.api.v1.RemovePermissionResponse
-	(*ListDeadLetterSourceQueuesResponse)(nil),       // 90: sluice.api.v1.ListDeadLetterSourceQueuesResponse
-	(*StartMessageMoveTaskResponse)(nil),             // 91: sluice.api.v1.StartMessageMoveTaskResponse
-	(*ListMessageMoveTasksResponse)(nil),             // 92: sluice.api.v1.ListMessageMoveTasksResponse
-	(*CancelMessageMoveTaskResponse)(nil),            // 93: sluice.api.v1.CancelMessageMoveTaskResponse
-	(*ListDeadLetterGroupsResponse)(nil),             // 94: sluice.api.v1.ListDeadLetterGroupsResponse
-	(*RedriveDeadLettersResponse)(nil),               // 95: sluice.api.v1.RedriveDeadLettersResponse
-	(*UndoRedriveResponse)(nil),                      // 96: sluice.api.v1.UndoRedriveResponse
-	(*ScheduleMessageResponse)(nil),                  // 97: sluice.api.v1.ScheduleMessageResponse
-	(*CancelScheduleResponse)(nil),                   // 98: sluice.api.v1.CancelScheduleResponse
-	(*RescheduleMessageResponse)(nil),                // 99: sluice.api.v1.RescheduleMessageResponse
-	(*GetScheduleResponse)(nil),                      // 100: sluice.api.v1.GetScheduleResponse
-	(*ListSchedulesResponse)(nil),                    // 101: sluice.api.v1.ListSchedulesResponse
-	(*TraceMessageResponse)(nil),                     // 102: sluice.api.v1.TraceMessageResponse
-	(*BrowseMessagesResponse)(nil),                   // 103: sluice.api.v1.BrowseMessagesResponse
-	(*SearchMessagesResponse)(nil),                   // 104: sluice.api.v1.SearchMessagesResponse
-	(*SetGroupPolicyResponse)(nil),                   // 105: sluice.api.v1.SetGroupPolicyResponse
-	(*ListMessageGroupsResponse)(nil),                // 106: sluice.api.v1.ListMessageGroupsResponse
-	(*SkipMessageGroupHeadResponse)(nil),             // 107: sluice.api.v1.SkipMessageGroupHeadResponse
-	(*ParkMessageGroupResponse)(nil),                 // 108: sluice.api.v1.ParkMessageGroupResponse
-	(*ResumeMessageGroupResponse)(nil),               // 109: sluice.api.v1.ResumeMessageGroupResponse
-	(*ReleaseMessageGroupResponse)(nil),              // 110: sluice.api.v1.ReleaseMessageGroupResponse
-	(*SetDeliveryResponse)(nil),                      // 111: sluice.api.v1.SetDeliveryResponse
-	(*GetDeliveryResponse)(nil),                      // 112: sluice.api.v1.GetDeliveryResponse
+	(*ConsumeResponse)(nil),                          // 23: sluice.api.v1.ConsumeResponse
+	(*ConsumeStarted)(nil),                           // 24: sluice.api.v1.ConsumeStarted
+	(*ConsumeLeaseLost)(nil),                         // 25: sluice.api.v1.ConsumeLeaseLost
+	(*ConsumeMessages)(nil),                          // 26: sluice.api.v1.ConsumeMessages
+	(*ConsumeOutcome)(nil),                           // 27: sluice.api.v1.ConsumeOutcome
+	nil,                                              // 28: sluice.api.v1.Message.AttributesEntry
+	nil,                                              // 29: sluice.api.v1.Message.MessageAttributesEntry
+	nil,                                              // 30: sluice.api.v1.SendMessageRequest.MessageAttributesEntry
+	nil,                                              // 31: sluice.api.v1.SendMessageRequest.MessageSystemAttributesEntry
+	nil,                                              // 32: sluice.api.v1.SendMessageBatchRequestEntry.MessageAttributesEntry
+	nil,                                              // 33: sluice.api.v1.SendMessageBatchRequestEntry.MessageSystemAttributesEntry
+	(*DeadLetterStory)(nil),                          // 34: sluice.api.v1.DeadLetterStory
+	(*BatchResultErrorEntry)(nil),                    // 35: sluice.api.v1.BatchResultErrorEntry
+	(*ConsumeWithheld)(nil),                          // 36: sluice.api.v1.ConsumeWithheld
+	(*MessageAttributeValue)(nil),                    // 37: sluice.api.v1.MessageAttributeValue
+	(*CreateQueueRequest)(nil),                       // 38: sluice.api.v1.CreateQueueRequest
+	(*DeleteQueueRequest)(nil),                       // 39: sluice.api.v1.DeleteQueueRequest
+	(*GetQueueUrlRequest)(nil),                       // 40: sluice.api.v1.GetQueueUrlRequest
+	(*ListQueuesRequest)(nil),                        // 41: sluice.api.v1.ListQueuesRequest
+	(*GetQueueAttributesRequest)(nil),                // 42: sluice.api.v1.GetQueueAttributesRequest
+	(*SetQueueAttributesRequest)(nil),                // 43: sluice.api.v1.SetQueueAttributesRequest
+	(*TagQueueRequest)(nil),                          // 44: sluice.api.v1.TagQueueRequest
+	(*UntagQueueRequest)(nil),                        // 45: sluice.api.v1.UntagQueueRequest
+	(*ListQueueTagsRequest)(nil),                     // 46: sluice.api.v1.ListQueueTagsRequest
+	(*AddPermissionRequest)(nil),                     // 47: sluice.api.v1.AddPermissionRequest
+	(*RemovePermissionRequest)(nil),                  // 48: sluice.api.v1.RemovePermissionRequest
+	(*ListDeadLetterSourceQueuesRequest)(nil),        // 49: sluice.api.v1.ListDeadLetterSourceQueuesRequest
+	(*StartMessageMoveTaskRequest)(nil),              // 50: sluice.api.v1.StartMessageMoveTaskRequest
+	(*ListMessageMoveTasksRequest)(nil),              // 51: sluice.api.v1.ListMessageMoveTasksRequest
+	(*CancelMessageMoveTaskRequest)(nil),             // 52: sluice.api.v1.CancelMessageMoveTaskRequest
+	(*ListDeadLetterGroupsRequest)(nil),              // 53: sluice.api.v1.ListDeadLetterGroupsRequest
+	(*RedriveDeadLettersRequest)(nil),                // 54: sluice.api.v1.RedriveDeadLettersRequest
+	(*UndoRedriveRequest)(nil),                       // 55: sluice.api.v1.UndoRedriveRequest
+	(*ScheduleMessageRequest)(nil),                   // 56: sluice.api.v1.ScheduleMessageRequest
+	(*CancelScheduleRequest)(nil),                    // 57: sluice.api.v1.CancelScheduleRequest
+	(*RescheduleMessageRequest)(nil),                 // 58: sluice.api.v1.RescheduleMessageRequest
+	(*GetScheduleRequest)(nil),                       // 59: sluice.api.v1.GetScheduleRequest
+	(*ListSchedulesRequest)(nil),                     // 60: sluice.api.v1.ListSchedulesRequest
+	(*TraceMessageRequest)(nil),                      // 61: sluice.api.v1.TraceMessageRequest
+	(*BrowseMessagesRequest)(nil),                    // 62: sluice.api.v1.BrowseMessagesRequest
+	(*SearchMessagesRequest)(nil),                    // 63: sluice.api.v1.SearchMessagesRequest
+	(*SetGroupPolicyRequest)(nil),                    // 64: sluice.api.v1.SetGroupPolicyRequest
+	(*ListMessageGroupsRequest)(nil),                 // 65: sluice.api.v1.ListMessageGroupsRequest
+	(*SkipMessageGroupHeadRequest)(nil),              // 66: sluice.api.v1.SkipMessageGroupHeadRequest
+	(*ParkMessageGroupRequest)(nil),                  // 67: sluice.api.v1.ParkMessageGroupRequest
+	(*ResumeMessageGroupRequest)(nil),                // 68: sluice.api.v1.ResumeMessageGroupRequest
+	(*ReleaseMessageGroupRequest)(nil),               // 69: sluice.api.v1.ReleaseMessageGroupRequest
+	(*SetDeliveryRequest)(nil),                       // 70: sluice.api.v1.SetDeliveryRequest
+	(*GetDeliveryRequest)(nil),                       // 71: sluice.api.v1.GetDeliveryRequest
+	(*ConsumeRequest)(nil),                           // 72: sluice.api.v1.ConsumeRequest
+	(*CreateQueueResponse)(nil),                      // 73: sluice.api.v1.CreateQueueResponse
+	(*DeleteQueueResponse)(nil),                      // 74: sluice.api.v1.DeleteQueueResponse
+	(*GetQueueUrlResponse)(nil),                      // 75: sluice.api.v1.GetQueueUrlResponse
+	(*ListQueuesResponse)(nil),                       // 76: sluice.api.v1.ListQueuesResponse
+	(*GetQueueAttributesResponse)(nil),               // 77: sluice.api.v1.GetQueueAttributesResponse
+	(*SetQueueAttributesResponse)(nil),               // 78: sluice.api.v1.SetQueueAttributesResponse
+	(*TagQueueResponse)(nil),                         // 79: sluice.api.v1.TagQueueResponse
+	(*UntagQueueResponse)(nil),                       // 80: sluice.api.v1.UntagQueueResponse
+	(*ListQueueTagsResponse)(nil),                    // 81: sluice.api.v1.ListQueueTagsResponse
+	(*AddPermissionResponse)(nil),                    // 82: sluice.api.v1.AddPermissionResponse
+	(*RemovePermissionResponse)(nil),                 // 83: sluice.api.v1.RemovePermissionResponse
+	(*ListDeadLetterSourceQueuesResponse)(nil),       // 84: sluice.api.v1.ListDeadLetterSourceQueuesResponse
+	(*StartMessageMoveTaskResponse)(nil),             // 85: sluice.api.v1.StartMessageMoveTaskResponse
+	(*ListMessageMoveTasksResponse)(nil),             // 86: sluice.api.v1.ListMessageMoveTasksResponse
+	(*CancelMessageMoveTaskResponse)(nil),            // 87: sluice.api.v1.CancelMessageMoveTaskResponse
+	(*ListDeadLetterGroupsResponse)(nil),             // 88: sluice.api.v1.ListDeadLetterGroupsResponse
+	(*RedriveDeadLettersResponse)(nil),               // 89: sluice.api.v1.RedriveDeadLettersResponse
+	(*UndoRedriveResponse)(nil),                      // 90: sluice.api.v1.UndoRedriveResponse
+	(*ScheduleMessageResponse)(nil),                  // 91: sluice.api.v1.ScheduleMessageResponse
+	(*CancelScheduleResponse)(nil),                   // 92: sluice.api.v1.CancelScheduleResponse
+	(*RescheduleMessageResponse)(nil),                // 93: sluice.api.v1.RescheduleMessageResponse
+	(*GetScheduleResponse)(nil),                      // 94: sluice.api.v1.GetScheduleResponse
+	(*ListSchedulesResponse)(nil),                    // 95: sluice.api.v1.ListSchedulesResponse
+	(*TraceMessageResponse)(nil),                     // 96: sluice.api.v1.TraceMessageResponse
+	(*BrowseMessagesResponse)(nil),                   // 97: sluice.api.v1.BrowseMessagesResponse
+	(*SearchMessagesResponse)(nil),                   // 98: sluice.api.v1.SearchMessagesResponse
+	(*SetGroupPolicyResponse)(nil),                   // 99: sluice.api.v1.SetGroupPolicyResponse
+	(*ListMessageGroupsResponse)(nil),                // 100: sluice.api.v1.ListMessageGroupsResponse
+	(*SkipMessageGroupHeadResponse)(nil),             // 101: sluice.api.v1.SkipMessageGroupHeadResponse
+	(*ParkMessageGroupResponse)(nil),                 // 102: sluice.api.v1.ParkMessageGroupResponse
+	(*ResumeMessageGroupResponse)(nil),               // 103: sluice.api.v1.ResumeMessageGroupResponse
+	(*ReleaseMessageGroupResponse)(nil),              // 104: sluice.api.v1.ReleaseMessageGroupResponse
+	(*SetDeliveryResponse)(nil),                      // 105: sluice.api.v1.SetDeliveryResponse
+	(*GetDeliveryResponse)(nil),                      // 106: sluice.api.v1.GetDeliveryResponse
 }
 var file_sluice_api_v1_queue_proto_depIdxs = []int32{
-	35,  // 0: sluice.api.v1.Message.attributes:type_name -> sluice.api.v1.Message.AttributesEntry
-	36,  // 1: sluice.api.v1.Message.message_attributes:type_name -> sluice.api.v1.Message.MessageAttributesEntry
-	41,  // 2: sluice.api.v1.Message.dead_letter:type_name -> sluice.api.v1.DeadLetterStory
-	37,  // 3: sluice.api.v1.SendMessageRequest.message_attributes:type_name -> sluice.api.v1.SendMessageRequest.MessageAttributesEntry
-	38,  // 4: sluice.api.v1.SendMessageRequest.message_system_attributes:type_name -> sluice.api.v1.SendMessageRequest.MessageSystemAttributesEntry
-	39,  // 5: sluice.api.v1.SendMessageBatchRequestEntry.message_attributes:type_name -> sluice.api.v1.SendMessageBatchRequestEntry.MessageAttributesEntry
-	40,  // 6: sluice.api.v1.SendMessageBatchRequestEntry.message_system_attributes:type_name -> sluice.api.v1.SendMessageBatchRequestEntry.MessageSystemAttributesEntry
+	28,  // 0: sluice.api.v1.Message.attributes:type_name -> sluice.api.v1.Message.AttributesEntry
+	29,  // 1: sluice.api.v1.Message.message_attributes:type_name -> sluice.api.v1.Message.MessageAttributesEntry
+	34,  // 2: sluice.api.v1.Message.dead_letter:type_name -> sluice.api.v1.DeadLetterStory
+	30,  // 3: sluice.api.v1.SendMessageRequest.message_attributes:type_name -> sluice.api.v1.SendMessageRequest.MessageAttributesEntry
+	31,  // 4: sluice.api.v1.SendMessageRequest.message_system_attributes:type_name -> sluice.api.v1.SendMessageRequest.MessageSystemAttributesEntry
+	32,  // 5: sluice.api.v1.SendMessageBatchRequestEntry.message_attributes:type_name -> sluice.api.v1.SendMessageBatchRequestEntry.MessageAttributesEntry
+	33,  // 6: sluice.api.v1.SendMessageBatchRequestEntry.message_system_attributes:type_name -> sluice.api.v1.SendMessageBatchRequestEntry.MessageSystemAttributesEntry
 	3,   // 7: sluice.api.v1.SendMessageBatchRequest.entries:type_name -> sluice.api.v1.SendMessageBatchRequestEntry
 	5,   // 8: sluice.api.v1.SendMessageBatchResponse.successful:type_name -> sluice.api.v1.SendMessageBatchResultEntry
-	42,  // 9: sluice.api.v1.SendMessageBatchResponse.failed:type_name -> sluice.api.v1.BatchResultErrorEntry
+	35,  // 9: sluice.api.v1.SendMessageBatchResponse.failed:type_name -> sluice.api.v1.BatchResultErrorEntry
 	0,   // 10: sluice.api.v1.ReceiveMessageResponse.messages:type_name -> sluice.api.v1.Message
 	11,  // 11: sluice.api.v1.DeleteMessageBatchRequest.entries:type_name -> sluice.api.v1.DeleteMessageBatchRequestEntry
 	13,  // 12: sluice.api.v1.DeleteMessageBatchResponse.successful:type_name -> sluice.api.v1.DeleteMessageBatchResultEntry
-	42,  // 13: sluice.api.v1.DeleteMessageBatchResponse.failed:type_name -> sluice.api.v1.BatchResultErrorEntry
+	35,  // 13: sluice.api.v1.DeleteMessageBatchResponse.failed:type_name -> sluice.api.v1.BatchResultErrorEntry
 	17,  // 14: sluice.api.v1.ChangeMessageVisibilityBatchRequest.entries:type_name -> sluice.api.v1.ChangeMessageVisibilityBatchRequestEntry
 	19,  // 15: sluice.api.v1.ChangeMessageVisibilityBatchResponse.successful:type_name -> sluice.api.v1.ChangeMessageVisibilityBatchResultEntry
-	42,  // 16: sluice.api.v1.ChangeMessageVisibilityBatchResponse.failed:type_name -> sluice.api.v1.BatchResultErrorEntry
-	24,  // 17: sluice.api.v1.ConsumeRequest.start:type_name -> sluice.api.v1.ConsumeStart
-	26,  // 18: sluice.api.v1.ConsumeRequest.credit:type_name -> sluice.api.v1.ConsumeCredit
-	27,  // 19: sluice.api.v1.ConsumeRequest.acknowledge:type_name -> sluice.api.v1.ConsumeAcknowledge
-	28,  // 20: sluice.api.v1.ConsumeRequest.extend:type_name -> sluice.api.v1.ConsumeExtend
-	29,  // 21: sluice.api.v1.ConsumeRequest.release:type_name -> sluice.api.v1.ConsumeRelease
-	25,  // 22: sluice.api.v1.ConsumeRequest.heartbeat:type_name -> sluice.api.v1.ConsumeHeartbeat
-	31,  // 23: sluice.api.v1.ConsumeResponse.started:type_name -> sluice.api.v1.ConsumeStarted
-	33,  // 24: sluice.api.v1.ConsumeResponse.messages:type_name -> sluice.api.v1.ConsumeMessages
-	34,  // 25: sluice.api.v1.ConsumeResponse.outcome:type_name -> sluice.api.v1.ConsumeOutcome
-	32,  // 26: sluice.api.v1.ConsumeResponse.lease_lost:type_name -> sluice.api.v1.ConsumeLeaseLost
-	43,  // 27: sluice.api.v1.ConsumeResponse.withheld:type_name -> sluice.api.v1.ConsumeWithheld
-	0,   // 28: sluice.api.v1.ConsumeMessages.messages:type_name -> sluice.api.v1.Message
-	42,  // 29: sluice.api.v1.ConsumeOutcome.failed:type_name -> sluice.api.v1.BatchResultErrorEntry
-	44,  // 30: sluice.api.v1.Message.MessageAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
-	44,  // 31: sluice.api.v1.SendMessageRequest.MessageAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
-	44,  // 32: sluice.api.v1.SendMessageRequest.MessageSystemAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
-	44,  // 33: sluice.api.v1.SendMessageBatchRequestEntry.MessageAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
-	44,  // 34: sluice.api.v1.SendMessageBatchRequestEntry.MessageSystemAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
-	45,  // 35: sluice.api.v1.QueueService.CreateQueue:input_type -> sluice.api.v1.CreateQueueRequest
-	46,  // 36: sluice.api.v1.QueueService.DeleteQueue:input_type -> sluice.api.v1.DeleteQueueRequest
-	47,  // 37: sluice.api.v1.QueueService.GetQueueUrl:input_type -> sluice.api.v1.GetQueueUrlRequest
-	48,  // 38: sluice.api.v1.QueueService.ListQueues:input_type -> sluice.api.v1.ListQueuesRequest
-	49,  // 39: sluice.api.v1.QueueService.GetQueueAttributes:input_type -> sluice.api.v1.GetQueueAttributesRequest
-	50,  // 40: sluice.api.v1.QueueService.SetQueueAttributes:input_type -> sluice.api.v1.SetQueueAttributesRequest
-	51,  // 41: sluice.api.v1.QueueService.TagQueue:input_type -> sluice.api.v1.TagQueueRequest
-	52,  // 42: sluice.api.v1.QueueService.UntagQueue:input_type -> sluice.api.v1.UntagQueueRequest
-	53,  // 43: sluice.api.v1.QueueService.ListQueueTags:input_type -> sluice.api.v1.ListQueueTagsRequest
-	54,  // 44: sluice.api.v1.QueueService.AddPermission:input_type -> sluice.api.v1.AddPermissionRequest
-	55,  // 45: sluice.api.v1.QueueService.RemovePermission:input_type -> sluice.api.v1.RemovePermissionRequest
-	1,   // 46: sluice.api.v1.QueueService.SendMessage:input_type -> sluice.api.v1.SendMessageRequest
-	4,   // 47: sluice.api.v1.QueueService.SendMessageBatch:input_type -> sluice.api.v1.SendMessageBatchRequest
-	7,   // 48: sluice.api.v1.QueueService.ReceiveMessage:input_type -> sluice.api.v1.ReceiveMessageRequest
-	9,   // 49: sluice.api.v1.QueueService.DeleteMessage:input_type -> sluice.api.v1.DeleteMessageRequest
-	12,  // 50: sluice.api.v1.QueueService.DeleteMessageBatch:input_type -> sluice.api.v1.DeleteMessageBatchRequest
-	15,  // 51: sluice.api.v1.QueueService.ChangeMessageVisibility:input_type -> sluice.api.v1.ChangeMessageVisibilityRequest
-	18,  // 52: sluice.api.v1.QueueService.ChangeMessageVisibilityBatch:input_type -> sluice.api.v1.ChangeMessageVisibilityBatchRequest
-	21,  // 53: sluice.api.v1.QueueService.PurgeQueue:input_type -> sluice.api.v1.PurgeQueueRequest
-	56,  // 54: sluice.api.v1.QueueService.ListDeadLetterSourceQueues:input_type -> sluice.api.v1.ListDeadLetterSourceQueuesRequest
-	57,  // 55: sluice.api.v1.QueueService.StartMessageMoveTask:input_type -> sluice.api.v1.StartMessageMoveTaskRequest
-	58,  // 56: sluice.api.v1.QueueService.ListMessageMoveTasks:input_type -> sluice.api.v1.ListMessageMoveTasksRequest
-	59,  // 57: sluice.api.v1.QueueService.CancelMessageMoveTask:input_type -> sluice.api.v1.CancelMessageMoveTaskRequest
-	60,  // 58: sluice.api.v1.QueueService.ListDeadLetterGroups:input_type -> sluice.api.v1.ListDeadLetterGroupsRequest
-	61,  // 59: sluice.api.v1.QueueService.RedriveDeadLetters:input_type -> sluice.api.v1.RedriveDeadLettersRequest
-	62,  // 60: sluice.api.v1.QueueService.UndoRedrive:input_type -> sluice.api.v1.UndoRedriveRequest
-	63,  // 61: sluice.api.v1.QueueService.ScheduleMessage:input_type -> sluice.api.v1.ScheduleMessageRequest
-	64,  // 62: sluice.api.v1.QueueService.CancelSchedule:input_type -> sluice.api.v1.CancelScheduleRequest
-	65,  // 63: sluice.api.v1.QueueService.RescheduleMessage:input_type -> sluice.api.v1.RescheduleMessageRequest
-	66,  // 64: sluice.api.v1.QueueService.GetSchedule:input_type -> sluice.api.v1.GetScheduleRequest
-	67,  // 65: sluice.api.v1.QueueService.ListSchedules:input_type -> sluice.api.v1.ListSchedulesRequest
-	68,  // 66: sluice.api.v1.QueueService.TraceMessage:input_type -> sluice.api.v1.TraceMessageRequest
-	69,  // 67: sluice.api.v1.QueueService.BrowseMessages:input_type -> sluice.api.v1.BrowseMessagesRequest
-	70,  // 68: sluice.api.v1.QueueService.SearchMessages:input_type -> sluice.api.v1.SearchMessagesRequest
-	71,  // 69: sluice.api.v1.QueueService.SetGroupPolicy:input_type -> sluice.api.v1.SetGroupPolicyRequest
-	72,  // 70: sluice.api.v1.QueueService.ListMessageGroups:input_type -> sluice.api.v1.ListMessageGroupsRequest
-	73,  // 71: sluice.api.v1.QueueService.SkipMessageGroupHead:input_type -> sluice.api.v1.SkipMessageGroupHeadRequest
-	74,  // 72: sluice.api.v1.QueueService.ParkMessageGroup:input_type -> sluice.api.v1.ParkMessageGroupRequest
-	75,  // 73: sluice.api.v1.QueueService.ResumeMessageGroup:input_type -> sluice.api.v1.ResumeMessageGroupRequest
-	76,  // 74: sluice.api.v1.QueueService.ReleaseMessageGroup:input_type -> sluice.api.v1.ReleaseMessageGroupRequest
-	77,  // 75: sluice.api.v1.QueueService.SetDelivery:input_type -> sluice.api.v1.SetDeliveryRequest
-	78,  // 76: sluice.api.v1.QueueService.GetDelivery:input_type -> sluice.api.v1.GetDeliveryRequest
-	23,  // 77: sluice.api.v1.QueueService.Consume:input_type -> sluice.api.v1.ConsumeRequest
-	79,  // 78: sluice.api.v1.QueueService.CreateQueue:output_type -> sluice.api.v1.CreateQueueResponse
-	80,  // 79: sluice.api.v1.QueueService.DeleteQueue:output_type -> sluice.api.v1.DeleteQueueResponse
-	81,  // 80: sluice.api.v1.QueueService.GetQueueUrl:output_type -> sluice.api.v1.GetQueueUrlResponse
-	82,  // 81: sluice.api.v1.QueueService.ListQueues:output_type -> sluice.api.v1.ListQueuesResponse
-	83,  // 82: sluice.api.v1.QueueService.GetQueueAttributes:output_type -> sluice.api.v1.GetQueueAttributesResponse
-	84,  // 83: sluice.api.v1.QueueService.SetQueueAttributes:output_type -> sluice.api.v1.SetQueueAttributesResponse
-	85,  // 84: sluice.api.v1.QueueService.TagQueue:output_type -> sluice.api.v1.TagQueueResponse
-	86,  // 85: sluice.api.v1.QueueService.UntagQueue:output_type -> sluice.api.v1.UntagQueueResponse
-	87,  // 86: sluice.api.v1.QueueService.ListQueueTags:output_type -> sluice.api.v1.ListQueueTagsResponse
-	88,  // 87: sluice.api.v1.QueueService.AddPermission:output_type -> sluice.api.v1.AddPermissionResponse
-	89,  // 88: sluice.api.v1.QueueService.RemovePermission:output_type -> sluice.api.v1.RemovePermissionResponse
-	2,   // 89: sluice.api.v1.QueueService.SendMessage:output_type -> sluice.api.v1.SendMessageResponse
-	6,   // 90: sluice.api.v1.QueueService.SendMessageBatch:output_type -> sluice.api.v1.SendMessageBatchResponse
-	8,   // 91: sluice.api.v1.QueueService.ReceiveMessage:output_type -> sluice.api.v1.ReceiveMessageResponse
-	10,  // 92: sluice.api.v1.QueueService.DeleteMessage:output_type -> sluice.api.v1.DeleteMessageResponse
-	14,  // 93: sluice.api.v1.QueueService.DeleteMessageBatch:output_type -> sluice.api.v1.DeleteMessageBatchResponse
-	16,  // 94: sluice.api.v1.QueueService.ChangeMessageVisibility:output_type -> sluice.api.v1.ChangeMessageVisibilityResponse
-	20,  // 95: sluice.api.v1.QueueService.ChangeMessageVisibilityBatch:output_type -> sluice.api.v1.ChangeMessageVisibilityBatchResponse
-	22,  // 96: sluice.api.v1.QueueService.PurgeQueue:output_type -> sluice.api.v1.PurgeQueueResponse
-	90,  // 97: sluice.api.v1.QueueService.ListDeadLetterSourceQueues:output_type -> sluice.api.v1.ListDeadLetterSourceQueuesResponse
-	91,  // 98: sluice.api.v1.QueueService.StartMessageMoveTask:output_type -> sluice.api.v1.StartMessageMoveTaskResponse
-	92,  // 99: sluice.api.v1.QueueService.ListMessageMoveTasks:output_type -> sluice.api.v1.ListMessageMoveTasksResponse
-	93,  // 100: sluice.api.v1.QueueService.CancelMessageMoveTask:output_type -> sluice.api.v1.CancelMessageMoveTaskResponse
-	94,  // 101: sluice.api.v1.QueueService.ListDeadLetterGroups:output_type -> sluice.api.v1.ListDeadLetterGroupsResponse
-	95,  // 102: sluice.api.v1.QueueService.RedriveDeadLetters:output_type -> sluice.api.v1.RedriveDeadLettersResponse
-	96,  // 103: sluice.api.v1.QueueService.UndoRedrive:output_type -> sluice.api.v1.UndoRedriveResponse
-	97,  // 104: sluice.api.v1.QueueService.ScheduleMessage:output_type -> sluice.api.v1.ScheduleMessageResponse
-	98,  // 105: sluice.api.v1.QueueService.CancelSchedule:output_type -> sluice.api.v1.CancelScheduleResponse
-	99,  // 106: sluice.api.v1.QueueService.RescheduleMessage:output_type -> sluice.api.v1.RescheduleMessageResponse
-	100, // 107: sluice.api.v1.QueueService.GetSchedule:output_type -> sluice.api.v1.GetScheduleResponse
-	101, // 108: sluice.api.v1.QueueService.ListSchedules:output_type -> sluice.api.v1.ListSchedulesResponse
-	102, // 109: sluice.api.v1.QueueService.TraceMessage:output_type -> sluice.api.v1.TraceMessageResponse
-	103, // 110: sluice.api.v1.QueueService.BrowseMessages:output_type -> sluice.api.v1.BrowseMessagesResponse
-	104, // 111: sluice.api.v1.QueueService.SearchMessages:output_type -> sluice.api.v1.SearchMessagesResponse
-	105, // 112: sluice.api.v1.QueueService.SetGroupPolicy:output_type -> sluice.api.v1.SetGroupPolicyResponse
-	106, // 113: sluice.api.v1.QueueService.ListMessageGroups:output_type -> sluice.api.v1.ListMessageGroupsResponse
-	107, // 114: sluice.api.v1.QueueService.SkipMessageGroupHead:output_type -> sluice.api.v1.SkipMessageGroupHeadResponse
-	108, // 115: sluice.api.v1.QueueService.ParkMessageGroup:output_type -> sluice.api.v1.ParkMessageGroupResponse
-	109, // 116: sluice.api.v1.QueueService.ResumeMessageGroup:output_type -> sluice.api.v1.ResumeMessageGroupResponse
-	110, // 117: sluice.api.v1.QueueService.ReleaseMessageGroup:output_type -> sluice.api.v1.ReleaseMessageGroupResponse
-	111, // 118: sluice.api.v1.QueueService.SetDelivery:output_type -> sluice.api.v1.SetDeliveryResponse
-	112, // 119: sluice.api.v1.QueueService.GetDelivery:output_type -> sluice.api.v1.GetDeliveryResponse
-	30,  // 120: sluice.api.v1.QueueService.Consume:output_type -> sluice.api.v1.ConsumeResponse
-	78,  // [78:121] is the sub-list for method output_type
-	35,  // [35:78] is the sub-list for method input_type
-	35,  // [35:35] is the sub-list for extension type_name
-	35,  // [35:35] is the sub-list for extension extendee
-	0,   // [0:35] is the sub-list for field type_name
+	35,  // 16: sluice.api.v1.ChangeMessageVisibilityBatchResponse.failed:type_name -> sluice.api.v1.BatchResultErrorEntry
+	24,  // 17: sluice.api.v1.ConsumeResponse.started:type_name -> sluice.api.v1.ConsumeStarted
+	26,  // 18: sluice.api.v1.ConsumeResponse.messages:type_name -> sluice.api.v1.ConsumeMessages
+	27,  // 19: sluice.api.v1.ConsumeResponse.outcome:type_name -> sluice.api.v1.ConsumeOutcome
+	25,  // 20: sluice.api.v1.ConsumeResponse.lease_lost:type_name -> sluice.api.v1.ConsumeLeaseLost
+	36,  // 21: sluice.api.v1.ConsumeResponse.withheld:type_name -> sluice.api.v1.ConsumeWithheld
+	0,   // 22: sluice.api.v1.ConsumeMessages.messages:type_name -> sluice.api.v1.Message
+	35,  // 23: sluice.api.v1.ConsumeOutcome.failed:type_name -> sluice.api.v1.BatchResultErrorEntry
+	37,  // 24: sluice.api.v1.Message.MessageAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
+	37,  // 25: sluice.api.v1.SendMessageRequest.MessageAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
+	37,  // 26: sluice.api.v1.SendMessageRequest.MessageSystemAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
+	37,  // 27: sluice.api.v1.SendMessageBatchRequestEntry.MessageAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
+	37,  // 28: sluice.api.v1.SendMessageBatchRequestEntry.MessageSystemAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
+	38,  // 29: sluice.api.v1.QueueService.CreateQueue:input_type -> sluice.api.v1.CreateQueueRequest
+	39,  // 30: sluice.api.v1.QueueService.DeleteQueue:input_type -> sluice.api.v1.DeleteQueueRequest
+	40,  // 31: sluice.api.v1.QueueService.GetQueueUrl:input_type -> sluice.api.v1.GetQueueUrlRequest
+	41,  // 32: sluice.api.v1.QueueService.ListQueues:input_type -> sluice.api.v1.ListQueuesRequest
+	42,  // 33: sluice.api.v1.QueueService.GetQueueAttributes:input_type -> sluice.api.v1.GetQueueAttributesRequest
+	43,  // 34: sluice.api.v1.QueueService.SetQueueAttributes:input_type -> sluice.api.v1.SetQueueAttributesRequest
+	44,  // 35: sluice.api.v1.QueueService.TagQueue:input_type -> sluice.api.v1.TagQueueRequest
+	45,  // 36: sluice.api.v1.QueueService.UntagQueue:input_type -> sluice.api.v1.UntagQueueRequest
+	46,  // 37: sluice.api.v1.QueueService.ListQueueTags:input_type -> sluice.api.v1.ListQueueTagsRequest
+	47,  // 38: sluice.api.v1.QueueService.AddPermission:input_type -> sluice.api.v1.AddPermissionRequest
+	48,  // 39: sluice.api.v1.QueueService.RemovePermission:input_type -> sluice.api.v1.RemovePermissionRequest
+	1,   // 40: sluice.api.v1.QueueService.SendMessage:input_type -> sluice.api.v1.SendMessageRequest
+	4,   // 41: sluice.api.v1.QueueService.SendMessageBatch:input_type -> sluice.api.v1.SendMessageBatchRequest
+	7,   // 42: sluice.api.v1.QueueService.ReceiveMessage:input_type -> sluice.api.v1.ReceiveMessageRequest
+	9,   // 43: sluice.api.v1.QueueService.DeleteMessage:input_type -> sluice.api.v1.DeleteMessageRequest
+	12,  // 44: sluice.api.v1.QueueService.DeleteMessageBatch:input_type -> sluice.api.v1.DeleteMessageBatchRequest
+	15,  // 45: sluice.api.v1.QueueService.ChangeMessageVisibility:input_type -> sluice.api.v1.ChangeMessageVisibilityRequest
+	18,  // 46: sluice.api.v1.QueueService.ChangeMessageVisibilityBatch:input_type -> sluice.api.v1.ChangeMessageVisibilityBatchRequest
+	21,  // 47: sluice.api.v1.QueueService.PurgeQueue:input_type -> sluice.api.v1.PurgeQueueRequest
+	49,  // 48: sluice.api.v1.QueueService.ListDeadLetterSourceQueues:input_type -> sluice.api.v1.ListDeadLetterSourceQueuesRequest
+	50,  // 49: sluice.api.v1.QueueService.StartMessageMoveTask:input_type -> sluice.api.v1.StartMessageMoveTaskRequest
+	51,  // 50: sluice.api.v1.QueueService.ListMessageMoveTasks:input_type -> sluice.api.v1.ListMessageMoveTasksRequest
+	52,  // 51: sluice.api.v1.QueueService.CancelMessageMoveTask:input_type -> sluice.api.v1.CancelMessageMoveTaskRequest
+	53,  // 52: sluice.api.v1.QueueService.ListDeadLetterGroups:input_type -> sluice.api.v1.ListDeadLetterGroupsRequest
+	54,  // 53: sluice.api.v1.QueueService.RedriveDeadLetters:input_type -> sluice.api.v1.RedriveDeadLettersRequest
+	55,  // 54: sluice.api.v1.QueueService.UndoRedrive:input_type -> sluice.api.v1.UndoRedriveRequest
+	56,  // 55: sluice.api.v1.QueueService.ScheduleMessage:input_type -> sluice.api.v1.ScheduleMessageRequest
+	57,  // 56: sluice.api.v1.QueueService.CancelSchedule:input_type -> sluice.api.v1.CancelScheduleRequest
+	58,  // 57: sluice.api.v1.QueueService.RescheduleMessage:input_type -> sluice.api.v1.RescheduleMessageRequest
+	59,  // 58: sluice.api.v1.QueueService.GetSchedule:input_type -> sluice.api.v1.GetScheduleRequest
+	60,  // 59: sluice.api.v1.QueueService.ListSchedules:input_type -> sluice.api.v1.ListSchedulesRequest
+	61,  // 60: sluice.api.v1.QueueService.TraceMessage:input_type -> sluice.api.v1.TraceMessageRequest
+	62,  // 61: sluice.api.v1.QueueService.BrowseMessages:input_type -> sluice.api.v1.BrowseMessagesRequest
+	63,  // 62: sluice.api.v1.QueueService.SearchMessages:input_type -> sluice.api.v1.SearchMessagesRequest
+	64,  // 63: sluice.api.v1.QueueService.SetGroupPolicy:input_type -> sluice.api.v1.SetGroupPolicyRequest
+	65,  // 64: sluice.api.v1.QueueService.ListMessageGroups:input_type -> sluice.api.v1.ListMessageGroupsRequest
+	66,  // 65: sluice.api.v1.QueueService.SkipMessageGroupHead:input_type -> sluice.api.v1.SkipMessageGroupHeadRequest
+	67,  // 66: sluice.api.v1.QueueService.ParkMessageGroup:input_type -> sluice.api.v1.ParkMessageGroupRequest
+	68,  // 67: sluice.api.v1.QueueService.ResumeMessageGroup:input_type -> sluice.api.v1.ResumeMessageGroupRequest
+	69,  // 68: sluice.api.v1.QueueService.ReleaseMessageGroup:input_type -> sluice.api.v1.ReleaseMessageGroupRequest
+	70,  // 69: sluice.api.v1.QueueService.SetDelivery:input_type -> sluice.api.v1.SetDeliveryRequest
+	71,  // 70: sluice.api.v1.QueueService.GetDelivery:input_type -> sluice.api.v1.GetDeliveryRequest
+	72,  // 71: sluice.api.v1.QueueService.Consume:input_type -> sluice.api.v1.ConsumeRequest
+	73,  // 72: sluice.api.v1.QueueService.CreateQueue:output_type -> sluice.api.v1.CreateQueueResponse
+	74,  // 73: sluice.api.v1.QueueService.DeleteQueue:output_type -> sluice.api.v1.DeleteQueueResponse
+	75,  // 74: sluice.api.v1.QueueService.GetQueueUrl:output_type -> sluice.api.v1.GetQueueUrlResponse
+	76,  // 75: sluice.api.v1.QueueService.ListQueues:output_type -> sluice.api.v1.ListQueuesResponse
+	77,  // 76: sluice.api.v1.QueueService.GetQueueAttributes:output_type -> sluice.api.v1.GetQueueAttributesResponse
+	78,  // 77: sluice.api.v1.QueueService.SetQueueAttributes:output_type -> sluice.api.v1.SetQueueAttributesResponse
+	79,  // 78: sluice.api.v1.QueueService.TagQueue:output_type -> sluice.api.v1.TagQueueResponse
+	80,  // 79: sluice.api.v1.QueueService.UntagQueue:output_type -> sluice.api.v1.UntagQueueResponse
+	81,  // 80: sluice.api.v1.QueueService.ListQueueTags:output_type -> sluice.api.v1.ListQueueTagsResponse
+	82,  // 81: sluice.api.v1.QueueService.AddPermission:output_type -> sluice.api.v1.AddPermissionResponse
+	83,  // 82: sluice.api.v1.QueueService.RemovePermission:output_type -> sluice.api.v1.RemovePermissionResponse
+	2,   // 83: sluice.api.v1.QueueService.SendMessage:output_type -> sluice.api.v1.SendMessageResponse
+	6,   // 84: sluice.api.v1.QueueService.SendMessageBatch:output_type -> sluice.api.v1.SendMessageBatchResponse
+	8,   // 85: sluice.api.v1.QueueService.ReceiveMessage:output_type -> sluice.api.v1.ReceiveMessageResponse
+	10,  // 86: sluice.api.v1.QueueService.DeleteMessage:output_type -> sluice.api.v1.DeleteMessageResponse
+	14,  // 87: sluice.api.v1.QueueService.DeleteMessageBatch:output_type -> sluice.api.v1.DeleteMessageBatchResponse
+	16,  // 88: sluice.api.v1.QueueService.ChangeMessageVisibility:output_type -> sluice.api.v1.ChangeMessageVisibilityResponse
+	20,  // 89: sluice.api.v1.QueueService.ChangeMessageVisibilityBatch:output_type -> sluice.api.v1.ChangeMessageVisibilityBatchResponse
+	22,  // 90: sluice.api.v1.QueueService.PurgeQueue:output_type -> sluice.api.v1.PurgeQueueResponse
+	84,  // 91: sluice.api.v1.QueueService.ListDeadLetterSourceQueues:output_type -> sluice.api.v1.ListDeadLetterSourceQueuesResponse
+	85,  // 92: sluice.api.v1.QueueService.StartMessageMoveTask:output_type -> sluice.api.v1.StartMessageMoveTaskResponse
+	86,  // 93: sluice.api.v1.QueueService.ListMessageMoveTasks:output_type -> sluice.api.v1.ListMessageMoveTasksResponse
+	87,  // 94: sluice.api.v1.QueueService.CancelMessageMoveTask:output_type -> sluice.api.v1.CancelMessageMoveTaskResponse
+	88,  // 95: sluice.api.v1.QueueService.ListDeadLetterGroups:output_type -> sluice.api.v1.ListDeadLetterGroupsResponse
+	89,  // 96: sluice.api.v1.QueueService.RedriveDeadLetters:output_type -> sluice.api.v1.RedriveDeadLettersResponse
+	90,  // 97: sluice.api.v1.QueueService.UndoRedrive:output_type -> sluice.api.v1.UndoRedriveResponse
+	91,  // 98: sluice.api.v1.QueueService.ScheduleMessage:output_type -> sluice.api.v1.ScheduleMessageResponse
+	92,  // 99: sluice.api.v1.QueueService.CancelSchedule:output_type -> sluice.api.v1.CancelScheduleResponse
+	93,  // 100: sluice.api.v1.QueueService.RescheduleMessage:output_type -> sluice.api.v1.RescheduleMessageResponse
+	94,  // 101: sluice.api.v1.QueueService.GetSchedule:output_type -> sluice.api.v1.GetScheduleResponse
+	95,  // 102: sluice.api.v1.QueueService.ListSchedules:output_type -> sluice.api.v1.ListSchedulesResponse
+	96,  // 103: sluice.api.v1.QueueService.TraceMessage:output_type -> sluice.api.v1.TraceMessageResponse
+	97,  // 104: sluice.api.v1.QueueService.BrowseMessages:output_type -> sluice.api.v1.BrowseMessagesResponse
+	98,  // 105: sluice.api.v1.QueueService.SearchMessages:output_type -> sluice.api.v1.SearchMessagesResponse
+	99,  // 106: sluice.api.v1.QueueService.SetGroupPolicy:output_type -> sluice.api.v1.SetGroupPolicyResponse
+	100, // 107: sluice.api.v1.QueueService.ListMessageGroups:output_type -> sluice.api.v1.ListMessageGroupsResponse
+	101, // 108: sluice.api.v1.QueueService.SkipMessageGroupHead:output_type -> sluice.api.v1.SkipMessageGroupHeadResponse
+	102, // 109: sluice.api.v1.QueueService.ParkMessageGroup:output_type -> sluice.api.v1.ParkMessageGroupResponse
+	103, // 110: sluice.api.v1.QueueService.ResumeMessageGroup:output_type -> sluice.api.v1.ResumeMessageGroupResponse
+	104, // 111: sluice.api.v1.QueueService.ReleaseMessageGroup:output_type -> sluice.api.v1.ReleaseMessageGroupResponse
+	105, // 112: sluice.api.v1.QueueService.SetDelivery:output_type -> sluice.api.v1.SetDeliveryResponse
+	106, // 113: sluice.api.v1.QueueService.GetDelivery:output_type -> sluice.api.v1.GetDeliveryResponse
+	23,  // 114: sluice.api.v1.QueueService.Consume:output_type -> sluice.api.v1.ConsumeResponse
+	72,  // [72:115] is the sub-list for method output_type
+	29,  // [29:72] is the sub-list for method input_type
+	29,  // [29:29] is the sub-list for extension type_name
+	29,  // [29:29] is the sub-list for extension extendee
+	0,   // [0:29] is the sub-list for field type_name
 }
 
 func init() { file_sluice_api_v1_queue_proto_init() }
@@ -3096,6 +2541,7 @@ func file_sluice_api_v1_queue_proto_init() {
 		return
 	}
 	file_sluice_api_v1_queue_browse_proto_init()
+	file_sluice_api_v1_queue_consume_proto_init()
 	file_sluice_api_v1_queue_deaths_proto_init()
 	file_sluice_api_v1_queue_delivery_proto_init()
 	file_sluice_api_v1_queue_groups_proto_init()
@@ -3111,15 +2557,6 @@ func file_sluice_api_v1_queue_proto_init() {
 	file_sluice_api_v1_queue_proto_msgTypes[15].OneofWrappers = []any{}
 	file_sluice_api_v1_queue_proto_msgTypes[17].OneofWrappers = []any{}
 	file_sluice_api_v1_queue_proto_msgTypes[23].OneofWrappers = []any{
-		(*ConsumeRequest_Start)(nil),
-		(*ConsumeRequest_Credit)(nil),
-		(*ConsumeRequest_Acknowledge)(nil),
-		(*ConsumeRequest_Extend)(nil),
-		(*ConsumeRequest_Release)(nil),
-		(*ConsumeRequest_Heartbeat)(nil),
-	}
-	file_sluice_api_v1_queue_proto_msgTypes[24].OneofWrappers = []any{}
-	file_sluice_api_v1_queue_proto_msgTypes[30].OneofWrappers = []any{
 		(*ConsumeResponse_Started)(nil),
 		(*ConsumeResponse_Messages)(nil),
 		(*ConsumeResponse_Outcome)(nil),
@@ -3132,7 +2569,7 @@ func file_sluice_api_v1_queue_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_sluice_api_v1_queue_proto_rawDesc), len(file_sluice_api_v1_queue_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   41,
+			NumMessages:   34,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -1395,9 +1395,12 @@ type PublishBatchRequest struct {
 	// Makes a retry within two minutes take effect once; at most 64 characters.
 	RequestId string `protobuf:"bytes,3,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	// Reaches queues as `AWSTraceHeader`. Ignored unless it is up to 1,024 printable ASCII characters.
-	TraceHeader   string `protobuf:"bytes,4,opt,name=trace_header,json=traceHeader,proto3" json:"trace_header,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	TraceHeader string `protobuf:"bytes,4,opt,name=trace_header,json=traceHeader,proto3" json:"trace_header,omitempty"`
+	// Extension for FIFO topics: an entry that fails also fails the later entries of its message group, so that the
+	// group gets no gap. Release 0.1.0 ignores it.
+	StopGroupAtFailure bool `protobuf:"varint,90,opt,name=stop_group_at_failure,json=stopGroupAtFailure,proto3" json:"stop_group_at_failure,omitempty"`
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
 }
 
 func (x *PublishBatchRequest) Reset() {
@@ -1458,13 +1461,22 @@ func (x *PublishBatchRequest) GetTraceHeader() string {
 	return ""
 }
 
+func (x *PublishBatchRequest) GetStopGroupAtFailure() bool {
+	if x != nil {
+		return x.StopGroupAtFailure
+	}
+	return false
+}
+
 // Response of PublishBatch.
 type PublishBatchResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Entries that were published.
 	Successful []*PublishBatchResultEntry `protobuf:"bytes,1,rep,name=successful,proto3" json:"successful,omitempty"`
 	// Entries that were not published.
-	Failed        []*BatchResultErrorEntry `protobuf:"bytes,2,rep,name=failed,proto3" json:"failed,omitempty"`
+	Failed []*BatchResultErrorEntry `protobuf:"bytes,2,rep,name=failed,proto3" json:"failed,omitempty"`
+	// Extension: see SendMessageBatchResponse.max_entries.
+	MaxEntries    int32 `protobuf:"varint,90,opt,name=max_entries,json=maxEntries,proto3" json:"max_entries,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1511,6 +1523,13 @@ func (x *PublishBatchResponse) GetFailed() []*BatchResultErrorEntry {
 		return x.Failed
 	}
 	return nil
+}
+
+func (x *PublishBatchResponse) GetMaxEntries() int32 {
+	if x != nil {
+		return x.MaxEntries
+	}
+	return 0
 }
 
 // Request of TagResource.
@@ -2278,18 +2297,21 @@ const file_sluice_api_v1_topic_proto_rawDesc = "" +
 	"\x0fPublishResponse\x12\x1d\n" +
 	"\n" +
 	"message_id\x18\x01 \x01(\tR\tmessageId\x12'\n" +
-	"\x0fsequence_number\x18\x02 \x01(\tR\x0esequenceNumber\"\xe0\x01\n" +
+	"\x0fsequence_number\x18\x02 \x01(\tR\x0esequenceNumber\"\x93\x02\n" +
 	"\x13PublishBatchRequest\x12\x1b\n" +
 	"\ttopic_arn\x18\x01 \x01(\tR\btopicArn\x12j\n" +
 	"\x1dpublish_batch_request_entries\x18\x02 \x03(\v2'.sluice.api.v1.PublishBatchRequestEntryR\x1apublishBatchRequestEntries\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x03 \x01(\tR\trequestId\x12!\n" +
-	"\ftrace_header\x18\x04 \x01(\tR\vtraceHeader\"\x9c\x01\n" +
+	"\ftrace_header\x18\x04 \x01(\tR\vtraceHeader\x121\n" +
+	"\x15stop_group_at_failure\x18Z \x01(\bR\x12stopGroupAtFailure\"\xbd\x01\n" +
 	"\x14PublishBatchResponse\x12F\n" +
 	"\n" +
 	"successful\x18\x01 \x03(\v2&.sluice.api.v1.PublishBatchResultEntryR\n" +
 	"successful\x12<\n" +
-	"\x06failed\x18\x02 \x03(\v2$.sluice.api.v1.BatchResultErrorEntryR\x06failed\"\x80\x01\n" +
+	"\x06failed\x18\x02 \x03(\v2$.sluice.api.v1.BatchResultErrorEntryR\x06failed\x12\x1f\n" +
+	"\vmax_entries\x18Z \x01(\x05R\n" +
+	"maxEntries\"\x80\x01\n" +
 	"\x0fTagTopicRequest\x12!\n" +
 	"\fresource_arn\x18\x01 \x01(\tR\vresourceArn\x12+\n" +
 	"\x04tags\x18\x02 \x03(\v2\x17.sluice.api.v1.TopicTagR\x04tags\x12\x1d\n" +
