@@ -64,6 +64,7 @@
     <corretto.crypto.classifier>linux-x86_64</corretto.crypto.classifier>
     <guava.version>33.8.0-jre</guava.version>
     <jspecify.version>1.0.1</jspecify.version>
+    <opentelemetry.version>1.60.1</opentelemetry.version>
 
     <!-- Tests. -->
     <junit.version>6.1.3</junit.version>

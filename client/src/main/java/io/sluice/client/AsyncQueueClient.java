@@ -1,5 +1,6 @@
 package io.sluice.client;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -99,8 +100,14 @@ public final class AsyncQueueClient {
     }
 
     CompletableFuture<BatchResult<SentMessage>> sendBatch(
-            String queue, List<OutgoingMessage> messages, IntConsumer entriesMax) {
-        return this.messages.sendBatch(queue, messages, entriesMax).future(callbacks);
+            String queue, List<OutgoingMessage> messages, boolean ordered, Duration timeout, IntConsumer entriesMax) {
+        return this.messages
+                .sendBatch(queue, messages, ordered, timeout, entriesMax)
+                .future(callbacks);
+    }
+
+    Duration callTimeout() {
+        return messages.callTimeout();
     }
 
     /** See {@link QueueClient#receive}. */

@@ -4,6 +4,7 @@ import io.sluice.api.v1.BatchResultErrorEntry;
 import io.sluice.api.v1.ConsumeAcknowledge;
 import io.sluice.api.v1.ConsumeCredit;
 import io.sluice.api.v1.ConsumeExtend;
+import io.sluice.api.v1.ConsumeFinish;
 import io.sluice.api.v1.ConsumeHeartbeat;
 import io.sluice.api.v1.ConsumeOutcome;
 import io.sluice.api.v1.ConsumeRelease;
@@ -102,6 +103,24 @@ public final class ConsumeStream implements AutoCloseable {
                 .build());
     }
 
+    /** Returns messages that no handler has seen. They become visible at once, and this receive does not count. */
+    public void returnUnseen(List<String> receipts, long tag) {
+        stream.send(ConsumeRequest.newBuilder()
+                .setRelease(ConsumeRelease.newBuilder()
+                        .setUnseen(true)
+                        .addAllReceiptHandles(receipts)
+                        .setTag(tag))
+                .build());
+    }
+
+    /** Like {@link #finish}, but all messages that are not yet acknowledged or released return as unseen. */
+    public void finishUnseen() {
+        stream.send(ConsumeRequest.newBuilder()
+                .setFinish(ConsumeFinish.getDefaultInstance())
+                .build());
+        finish();
+    }
+
     /** Half-closes the stream: nothing more will be sent, and the node then ends the stream. */
     public void finish() {
         stream.halfClose();
@@ -126,6 +145,9 @@ public final class ConsumeStream implements AutoCloseable {
                 case STARTED -> {
                     if (message.getStarted().getSession()) {
                         listener.sessionBegun();
+                    }
+                    if (message.getStarted().getReturnsUnseen()) {
+                        listener.returnsUnseen();
                     }
                     listener.started(message.getStarted().getNodeId());
                 }

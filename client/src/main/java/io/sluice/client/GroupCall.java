@@ -7,6 +7,7 @@ import io.sluice.api.v1.GroupHeartbeat;
 import io.sluice.api.v1.Lease;
 import io.sluice.client.transport.CallFailure;
 import io.sluice.client.transport.OpenStream;
+import io.sluice.client.transport.Patience;
 import io.sluice.client.transport.StreamListener;
 import io.sluice.client.transport.Transport;
 import java.util.Map;
@@ -44,17 +45,20 @@ final class GroupCall implements StreamListener<ConsumeStreamResponse> {
     }
 
     /** Joins, and sends heartbeats until the call ends. Returns why it did. */
-    SluiceException run(Transport transport) throws InterruptedException {
+    SluiceException run(Transport transport, Patience patience) throws InterruptedException {
         stream.complete(transport.stream(ConsumerGroupServiceGrpc.getConsumeStreamMethod(), "", this));
         send(ConsumeStreamRequest.newBuilder().setJoin(options.join()));
         sentNanos = System.nanoTime();
         heardNanos = sentNanos;
+        boolean abandoned = false;
         while (!ended.isDone()) {
             var unused = changes.tryAcquire(HEARTBEAT_MILLIS, TimeUnit.MILLISECONDS);
             long nowNanos = System.nanoTime();
             if (!isConnected()) {
                 stream.join().cancel("this process was paused for longer than its timeout");
-            } else if (nowNanos - heardNanos > timeoutNanos) {
+            } else if (!abandoned && nowNanos - heardNanos > patience.limitNanos(nowNanos)) {
+                abandoned = true;
+                patience.ranOut(nowNanos);
                 stream.join().abandon("the node is silent");
             } else if (leavingNanos.isPresent()
                     && (workers.isEmpty() || nowNanos - leavingNanos.getAsLong() > RELEASE_NANOS)) {

@@ -43,27 +43,49 @@ final class MessageCalls {
     Pending<?, SentMessage> send(String queue, OutgoingMessage message) {
         return calls.call(
                 QueueServiceGrpc.getSendMessageMethod(),
-                Wire.sendRequest(queue, message, calls.requestId()),
+                Wire.sendRequest(queue, TraceAttributes.addTo(message), calls.requestId()),
                 queue,
                 Wire::sent);
     }
 
     Pending<?, BatchResult<SentMessage>> sendBatch(String queue, List<OutgoingMessage> messages) {
-        return sendBatch(queue, messages, entriesMax -> {});
+        return calls.call(
+                QueueServiceGrpc.getSendMessageBatchMethod(),
+                batchRequest(
+                                queue,
+                                messages.stream().map(TraceAttributes::addTo).toList())
+                        .build(),
+                queue,
+                MessageCalls::sentBatch);
     }
 
-    /** Also reports the response's {@code max_entries}, before the call completes. */
+    /** For {@link QueueSender}. Also reports the response's {@code max_entries}, before the call completes. */
     Pending<?, BatchResult<SentMessage>> sendBatch(
-            String queue, List<OutgoingMessage> messages, IntConsumer entriesMax) {
+            String queue, List<OutgoingMessage> messages, boolean ordered, Duration timeout, IntConsumer entriesMax) {
+        return new Pending<>(
+                transport.call(
+                        QueueServiceGrpc.getSendMessageBatchMethod(),
+                        batchRequest(queue, messages)
+                                .setStopGroupAtFailure(ordered)
+                                .build(),
+                        CallSpec.prompt(PromptCalls.key(queue), timeout)),
+                response -> {
+                    entriesMax.accept(response.getMaxEntries());
+                    return sentBatch(response);
+                });
+    }
+
+    Duration callTimeout() {
+        return calls.callTimeout();
+    }
+
+    private SendMessageBatchRequest.Builder batchRequest(String queue, List<OutgoingMessage> messages) {
         SendMessageBatchRequest.Builder request =
                 SendMessageBatchRequest.newBuilder().setQueueUrl(queue).setRequestId(calls.requestId());
         for (int i = 0; i < messages.size(); i++) {
             request.addEntries(Wire.sendEntry(i, messages.get(i)));
         }
-        return calls.call(QueueServiceGrpc.getSendMessageBatchMethod(), request.build(), queue, response -> {
-            entriesMax.accept(response.getMaxEntries());
-            return sentBatch(response);
-        });
+        return request;
     }
 
     private static BatchResult<SentMessage> sentBatch(SendMessageBatchResponse response) {

@@ -30,6 +30,10 @@ final class PromptCalls {
         return call(method, request, queue, read).await();
     }
 
+    Duration callTimeout() {
+        return config.callTimeout();
+    }
+
     /** Returns an id for a call that changes something, so that the cluster recognizes its retries. */
     String requestId() {
         return transport.nextRequestId();

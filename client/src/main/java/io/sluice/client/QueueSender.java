@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  * grow with the load, without a linger time; {@link Limits#batchesMax} bounds their number. A batch has at most 1 MiB
  * and 100 messages, or 10 until an upgrade from release 0.1.0 is finalized. Thread-safe.
  *
- * <p>Batches in flight at the same time may arrive in any order. Use {@link Limits#inOrder()} to keep the order of a
- * message group.
+ * <p>A message fails when {@link ClientConfig#callTimeout} has passed since it was accepted, and an invalid one fails
+ * alone. Batches in flight at the same time may arrive in any order. Use {@link Limits#inOrder()} to keep the order of
+ * a message group. After a failure in a FIFO queue, later messages of that message group then fail too, with the code
+ * {@code EarlierMessageFailed}, until {@link #resume(String)}.
  */
 public final class QueueSender implements AutoCloseable {
     /** Number of messages in a batch that AWS and every release of Sluice accept. */
@@ -28,9 +33,18 @@ public final class QueueSender implements AutoCloseable {
     /** With so many batches in flight, only full ones follow. */
     private static final int SMALL_BATCHES_MAX = 8;
 
+    /** The messages of a batch share a deadline, so theirs must not lie further apart. */
+    private static final long DEADLINE_SPREAD_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Errors with which a single message can fail a whole batch. */
+    private static final Set<String> INVALID_BATCH =
+            Set.of("InvalidParameterValue", "MissingParameter", "BatchRequestTooLong");
+
     private final AsyncQueueClient queues;
     private final String queue;
     private final Limits limits;
+    private final boolean ordered;
+    private final FailedGroups failedGroups = new FailedGroups();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition roomier = lock.newCondition();
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
@@ -45,6 +59,7 @@ public final class QueueSender implements AutoCloseable {
         this.queues = client.async();
         this.queue = queue;
         this.limits = limits;
+        this.ordered = limits.batchesMax() == 1 && queue.endsWith(".fifo");
     }
 
     /** Opens a sender for one queue. */
@@ -85,17 +100,34 @@ public final class QueueSender implements AutoCloseable {
      * @throws SluiceException.Closed when the sender is closed or the thread is interrupted
      */
     public CompletableFuture<SentMessage> send(OutgoingMessage message) {
-        Waiting entry = new Waiting(message, batchBytes(message), new CompletableFuture<>());
+        OutgoingMessage traced = TraceAttributes.addTo(message);
+        int bytes = batchBytes(traced);
+        CompletableFuture<SentMessage> future = new CompletableFuture<>();
         lock.lock();
         try {
             awaitRoom();
+            Optional<RuntimeException> refusal = failedGroups.refusal(message.groupId());
+            if (refusal.isPresent()) {
+                return CompletableFuture.failedFuture(refusal.get());
+            }
             messagesOpen++;
-            waiting.add(entry);
+            long deadlineNanos = System.nanoTime() + queues.callTimeout().toNanos();
+            waiting.add(new Waiting(traced, bytes, deadlineNanos, Integer.MAX_VALUE, future));
         } finally {
             lock.unlock();
         }
         dispatch();
-        return entry.future();
+        return future;
+    }
+
+    /** Accepts messages of a failed message group again. Send its failed messages again first, to keep their order. */
+    public void resume(String groupId) {
+        failedGroups.resume(groupId);
+    }
+
+    /** Resumes all message groups. */
+    public void resume() {
+        failedGroups.resumeAll();
     }
 
     /** A trace header counts for no limit of AWS's, but a batch must fit one log entry with all of them. */
@@ -132,9 +164,18 @@ public final class QueueSender implements AutoCloseable {
             CompletableFuture<?> unused = queues.sendBatch(
                             queue,
                             sending.stream().map(Waiting::message).toList(),
+                            ordered,
+                            timeLeft(sending),
                             entriesMax -> batchMessagesMax = Math.max(BATCH_MESSAGES_MAX, entriesMax))
                     .whenComplete((result, failure) -> answered(sending, result, failure));
         }
+    }
+
+    /** Not next to nothing, because a node that misses a deadline is avoided. */
+    private Duration timeLeft(List<Waiting> batch) {
+        long leftNanos = batch.get(batch.size() - 1).deadlineNanos() - System.nanoTime();
+        return Duration.ofNanos(Math.max(
+                leftNanos, Math.min(DEADLINE_SPREAD_NANOS, queues.callTimeout().toNanos())));
     }
 
     private @Nullable List<Waiting> nextBatch() {
@@ -143,13 +184,15 @@ public final class QueueSender implements AutoCloseable {
             if (!maySend()) {
                 return null;
             }
-            int messagesMax = batchMessagesMax == 0 ? BATCH_MESSAGES_MAX : batchMessagesMax;
+            Waiting first = waiting.getFirst();
+            int messagesMax = Math.min(first.batchMax(), Math.max(BATCH_MESSAGES_MAX, batchMessagesMax));
             List<Waiting> batch = new ArrayList<>();
             long bytes = 0;
             while (!waiting.isEmpty() && batch.size() < messagesMax) {
                 Waiting next = waiting.getFirst();
                 // Send a message that exceeds the batch size alone, so that the cluster rejects only that one.
-                if (!batch.isEmpty() && bytes + next.sizeBytes() > BATCH_BYTES_MAX) {
+                if ((!batch.isEmpty() && bytes + next.sizeBytes() > BATCH_BYTES_MAX)
+                        || next.deadlineNanos() - first.deadlineNanos() > DEADLINE_SPREAD_NANOS) {
                     break;
                 }
                 bytes += next.sizeBytes();
@@ -170,14 +213,58 @@ public final class QueueSender implements AutoCloseable {
         return batchesOpen < SMALL_BATCHES_MAX || (batchMessagesMax > 0 && waiting.size() >= batchMessagesMax);
     }
 
-    private void answered(List<Waiting> batch, @Nullable BatchResult<SentMessage> result, @Nullable Throwable failure) {
+    private void answered(List<Waiting> batch, @Nullable BatchResult<SentMessage> result, @Nullable Throwable thrown) {
+        List<Runnable> completions = new ArrayList<>();
+        lock.lock();
+        try {
+            if (result != null) {
+                for (int i = 0; i < batch.size(); i++) {
+                    completions.add(completion(batch.get(i), i, result));
+                }
+            } else {
+                failed(batch, Pending.translate(thrown), completions);
+            }
+            if (result == null || !result.failed().isEmpty() || hasExpired()) {
+                dropHopeless(completions);
+            }
+        } finally {
+            lock.unlock();
+        }
         free(1, 0);
         dispatch();
-        for (int i = 0; i < batch.size(); i++) {
-            complete(batch.get(i).future(), i, result, failure);
-        }
+        completions.forEach(Runnable::run);
         // Last, so that all futures are complete when flush() returns.
-        free(0, batch.size());
+        free(0, completions.size());
+    }
+
+    /** An invalid batch is sent again in halves, until the message at fault is alone. */
+    private void failed(List<Waiting> batch, RuntimeException cause, List<Runnable> completions) {
+        if (batch.size() > 1
+                && cause instanceof SluiceException.Rejected rejected
+                && INVALID_BATCH.contains(rejected.code())) {
+            for (int i = batch.size() - 1; i >= 0; i--) {
+                waiting.addFirst(batch.get(i).inBatchOf(batch.size() / 2));
+            }
+        } else {
+            batch.forEach(entry -> completions.add(fail(entry, cause)));
+        }
+    }
+
+    private boolean hasExpired() {
+        return !waiting.isEmpty() && System.nanoTime() - waiting.getFirst().deadlineNanos() >= 0;
+    }
+
+    /** Removes the waiting messages whose deadline has passed or whose message group has failed. */
+    private void dropHopeless(List<Runnable> completions) {
+        long nowNanos = System.nanoTime();
+        for (int left = waiting.size(); left > 0; left--) {
+            Waiting entry = waiting.removeFirst();
+            Optional<RuntimeException> cause = nowNanos - entry.deadlineNanos() >= 0
+                    ? Optional.of(new SluiceException.TimedOut("the message was not sent to " + queue + " within "
+                            + queues.callTimeout().toMillis() + " ms"))
+                    : failedGroups.refusal(entry.message().groupId());
+            cause.ifPresentOrElse(found -> completions.add(fail(entry, found)), () -> waiting.add(entry));
+        }
     }
 
     private void free(int batches, int messages) {
@@ -191,25 +278,27 @@ public final class QueueSender implements AutoCloseable {
         }
     }
 
-    private static void complete(
-            CompletableFuture<SentMessage> future,
-            int position,
-            @Nullable BatchResult<SentMessage> result,
-            @Nullable Throwable failure) {
-        if (result == null) {
-            future.completeExceptionally(Pending.translate(failure));
-            return;
-        }
+    private Runnable completion(Waiting entry, int position, BatchResult<SentMessage> result) {
         @Nullable SentMessage sent = result.successful().get(position);
         if (sent != null) {
-            future.complete(sent);
-            return;
+            return () -> entry.future().complete(sent);
         }
         BatchResult.@Nullable Failure failed = result.failed().get(position);
-        future.completeExceptionally(
-                failed == null
-                        ? new SluiceException.Unavailable("the batch's answer does not mention the message")
-                        : new SluiceException.Rejected(failed.code(), failed.message()));
+        return fail(
+                entry,
+                failedGroups
+                        .refusal(entry.message().groupId())
+                        .orElseGet(() -> failed == null
+                                ? new SluiceException.Unavailable("the batch's answer does not mention the message")
+                                : new SluiceException.Rejected(failed.code(), failed.message())));
+    }
+
+    /** Stops the message group at once. The result fails the future, and must be run without the lock. */
+    private Runnable fail(Waiting entry, RuntimeException cause) {
+        if (ordered) {
+            failedGroups.add(entry.message().groupId(), cause);
+        }
+        return () -> entry.future().completeExceptionally(cause);
     }
 
     /** Waits until all messages are answered; returns false on timeout. */
@@ -261,6 +350,19 @@ public final class QueueSender implements AutoCloseable {
                 entry -> entry.future().completeExceptionally(new SluiceException.Closed("the sender is closed")));
     }
 
-    /** A message that has not been answered. */
-    private record Waiting(OutgoingMessage message, int sizeBytes, CompletableFuture<SentMessage> future) {}
+    /**
+     * A message that has not been answered.
+     *
+     * @param batchMax the size of a batch that begins with it
+     */
+    private record Waiting(
+            OutgoingMessage message,
+            int sizeBytes,
+            long deadlineNanos,
+            int batchMax,
+            CompletableFuture<SentMessage> future) {
+        Waiting inBatchOf(int messages) {
+            return new Waiting(message, sizeBytes, deadlineNanos, messages, future);
+        }
+    }
 }

@@ -40,7 +40,11 @@ public final class SluiceClient implements AutoCloseable {
     private final AccessKeyClient keys;
 
     private SluiceClient(ClientConfig config) {
-        this.transport = Transports.open(config, config.addresses());
+        this(config, Transports.open(config, config.addresses()));
+    }
+
+    SluiceClient(ClientConfig config, Transport transport) {
+        this.transport = transport;
         PromptCalls calls = new PromptCalls(transport, config);
         this.queues = new QueueClient(calls, transport, config);
         this.definitions = new DefinitionClient(calls);

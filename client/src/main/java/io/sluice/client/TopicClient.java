@@ -229,7 +229,7 @@ public final class TopicClient {
         var request = PublishRequest.newBuilder()
                 .setTopicArn(topic)
                 .setMessage(message.body())
-                .putAllMessageAttributes(Wire.attributeValues(message.attributes()))
+                .putAllMessageAttributes(Wire.attributeValues(TraceAttributes.attributesOf(message)))
                 .setMessageGroupId(message.groupId())
                 .setMessageDeduplicationId(message.deduplicationId())
                 .setRequestId(calls.requestId());
@@ -250,7 +250,7 @@ public final class TopicClient {
             var entry = PublishBatchRequestEntry.newBuilder()
                     .setId(Integer.toString(i))
                     .setMessage(message.body())
-                    .putAllMessageAttributes(Wire.attributeValues(message.attributes()))
+                    .putAllMessageAttributes(Wire.attributeValues(TraceAttributes.attributesOf(message)))
                     .setMessageGroupId(message.groupId())
                     .setMessageDeduplicationId(message.deduplicationId());
             request.addPublishBatchRequestEntries(
@@ -353,7 +353,7 @@ public final class TopicClient {
                 .setFilterPolicy(policy)
                 .setFilterPolicyScope(onBody ? "MessageBody" : "")
                 .setMessage(message.body())
-                .putAllMessageAttributes(Wire.attributeValues(message.attributes()));
+                .putAllMessageAttributes(Wire.attributeValues(TraceAttributes.attributesOf(message)));
         return call(TopicServiceGrpc.getTestFilterPolicyMethod(), request.build(), "")
                 .getMatches();
     }

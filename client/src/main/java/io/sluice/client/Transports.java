@@ -14,7 +14,7 @@ public final class Transports {
         return Transport.open(transportConfig(config, nodes));
     }
 
-    private static TransportConfig transportConfig(ClientConfig config, List<String> nodes) {
+    static TransportConfig transportConfig(ClientConfig config, List<String> nodes) {
         List<Address> addresses = nodes.stream().map(Address::parse).toList();
         TransportConfig defaults = TransportConfig.of(addresses);
         return new TransportConfig(

@@ -143,6 +143,62 @@ final class QueueSenderTest {
     }
 
     @Test
+    void aMessageThatMakesItsBatchInvalidFailsAlone() {
+        client.queues().createQueue("q.fifo", Map.of("FifoQueue", "true"), Map.of());
+        List<CompletableFuture<SentMessage>> futures = new ArrayList<>();
+
+        try (QueueSender sender = QueueSender.open(client.queues(), "q.fifo", QueueSender.Limits.inOrder())) {
+            for (int i = 0; i < 30; i++) {
+                futures.add(sender.send(
+                        OutgoingMessage.of("m").withDeduplicationId("d" + i).withGroup(i == 17 ? "" : "g")));
+            }
+        }
+
+        assertThat(futures)
+                .filteredOn(CompletableFuture::isCompletedExceptionally)
+                .containsExactly(futures.get(17));
+        assertThat(cluster.size("q.fifo")).isEqualTo(29);
+    }
+
+    @Test
+    void aFailureStopsItsMessageGroupUntilItIsResumed() {
+        client.queues().createQueue("q.fifo", Map.of("FifoQueue", "true"), Map.of());
+        OutgoingMessage good = OutgoingMessage.of("good").withGroup("g").withDeduplicationId("1");
+
+        try (QueueSender sender = QueueSender.open(client.queues(), "q.fifo", QueueSender.Limits.inOrder())) {
+            CompletableFuture<SentMessage> bad =
+                    sender.send(OutgoingMessage.of("poison").withGroup("g"));
+            assertThatThrownBy(sender.send(good)::join).hasMessageContaining("until it is resumed");
+            assertThatThrownBy(bad::join).hasCauseInstanceOf(SluiceException.Rejected.class);
+            sender.send(good.withGroup("other").withDeduplicationId("2")).join();
+
+            sender.resume("g");
+
+            sender.send(good).join();
+        }
+        assertThat(cluster.size("q.fifo")).isEqualTo(2);
+    }
+
+    @Test
+    void messagesThatWaitBehindAFailedBatchGetNoTimeoutOfTheirOwn() {
+        cluster.node(1).mood(Mood.PAUSED);
+        long callsBefore = calls();
+        try (SluiceClient hasty = SluiceClient.builder(cluster.addresses())
+                        .callTimeout(Duration.ofSeconds(1))
+                        .build();
+                QueueSender sender = QueueSender.open(hasty.queues(), "q", QueueSender.Limits.inOrder())) {
+            List<CompletableFuture<SentMessage>> futures = new ArrayList<>();
+            for (int i = 0; i < 200; i++) {
+                futures.add(sender.send(OutgoingMessage.of("m")));
+            }
+
+            assertThat(sender.flush(Duration.ofSeconds(50))).isTrue();
+            assertThat(futures).allMatch(CompletableFuture::isCompletedExceptionally);
+        }
+        assertThat(calls() - callsBefore).as("of 21 batches").isLessThan(10);
+    }
+
+    @Test
     void holdsNoMoreThanItsBoundAndSaysSo() {
         cluster.node(1).mood(Mood.PAUSED);
         QueueSender sender =

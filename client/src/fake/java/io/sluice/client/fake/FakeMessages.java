@@ -49,6 +49,11 @@ final class FakeMessages {
 
     SendMessageBatchResponse sendBatch(FakeQueue queue, SendMessageBatchRequest request) {
         cluster.batch(request.getEntriesCount());
+        if (request.getQueueUrl().endsWith(".fifo")
+                && request.getEntriesList().stream()
+                        .anyMatch(entry -> entry.getMessageGroupId().isEmpty())) {
+            throw Refusals.coded(Status.INVALID_ARGUMENT, "InvalidParameterValue", "An entry has no MessageGroupId.");
+        }
         SendMessageBatchResponse.Builder response =
                 SendMessageBatchResponse.newBuilder().setMaxEntries(cluster.batchEntriesMax());
         request.getEntriesList().forEach(entry -> {

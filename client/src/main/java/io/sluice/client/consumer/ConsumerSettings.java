@@ -24,6 +24,9 @@ import java.util.function.Consumer;
  *     whose message has lost its lease is interrupted. Zero for no session; the consumer then extends
  *     {@code visibility}
  * @param name consumer name shown in traces, browse results and dead letters, up to 80 characters
+ * @param retryDelayMax the retry delay doubles with each receive of a message, up to this; the system attribute
+ *     {@code ApproximateReceiveCount} must be among those received
+ * @param handlerTimeout after this a handler is interrupted and its message has failed; zero for no limit
  */
 public record ConsumerSettings(
         int concurrency,
@@ -36,7 +39,9 @@ public record ConsumerSettings(
         List<String> systemAttributes,
         List<String> attributes,
         Duration heartbeat,
-        String name) {
+        String name,
+        Duration retryDelayMax,
+        Duration handlerTimeout) {
 
     /** Upper bound of {@code prefetch}, which is also the maximum credit of a stream. */
     public static final int PREFETCH_MAX = 10_000;
@@ -59,6 +64,41 @@ public record ConsumerSettings(
         if (!heartbeat.isZero() && (heartbeat.toSeconds() < 3 || heartbeat.toSeconds() > 300)) {
             throw new IllegalArgumentException("heartbeat is 3 s to 300 s, or zero, not " + heartbeat);
         }
+        if (fraction(retryDelayMax) || retryDelayMax.compareTo(retryDelay) < 0) {
+            throw new IllegalArgumentException("retryDelayMax is whole seconds, and at least retryDelay");
+        }
+        if (handlerTimeout.isNegative()) {
+            throw new IllegalArgumentException("handlerTimeout is positive or zero, not " + handlerTimeout);
+        }
+    }
+
+    /** Creates settings with a constant retry delay, and without a time limit for handlers. */
+    public ConsumerSettings(
+            int concurrency,
+            int prefetch,
+            Duration visibility,
+            Duration extendMax,
+            Duration retryDelay,
+            Duration answerTimeout,
+            Duration drain,
+            List<String> systemAttributes,
+            List<String> attributes,
+            Duration heartbeat,
+            String name) {
+        this(
+                concurrency,
+                prefetch,
+                visibility,
+                extendMax,
+                retryDelay,
+                answerTimeout,
+                drain,
+                systemAttributes,
+                attributes,
+                heartbeat,
+                name,
+                retryDelay,
+                Duration.ZERO);
     }
 
     /**
@@ -105,6 +145,26 @@ public record ConsumerSettings(
         return with(draft -> draft.name = newName);
     }
 
+    /** Returns a copy whose retry delay doubles from the first to the longest, which is at most 12 h. */
+    public ConsumerSettings withRetryDelay(Duration first, Duration longest) {
+        return with(draft -> {
+            draft.retryDelay = first;
+            draft.retryDelayMax = longest;
+        });
+    }
+
+    /** Returns a copy with this time limit for each handler. */
+    public ConsumerSettings withHandlerTimeout(Duration timeout) {
+        return with(draft -> draft.handlerTimeout = timeout);
+    }
+
+    /** A node hides a message for at most 12 h from its receive, so the longest delay leaves the handler an hour. */
+    Duration retryDelayAfter(long receiveCount) {
+        long doubled = retryDelay.toSeconds() << Math.max(0, Math.min(16, receiveCount - 1));
+        long longest = Math.min(retryDelayMax.toSeconds(), Duration.ofHours(11).toSeconds());
+        return Duration.ofSeconds(Math.max(retryDelay.toSeconds(), Math.min(doubled, longest)));
+    }
+
     private ConsumerSettings with(Consumer<Draft> change) {
         Draft draft = new Draft(this);
         change.accept(draft);
@@ -113,13 +173,15 @@ public record ConsumerSettings(
                 draft.prefetch,
                 draft.visibility,
                 extendMax,
-                retryDelay,
+                draft.retryDelay,
                 answerTimeout,
                 draft.drain,
                 systemAttributes,
                 attributes,
                 draft.heartbeat,
-                draft.name);
+                draft.name,
+                draft.retryDelayMax,
+                draft.handlerTimeout);
     }
 
     /** Mutable copy of the settings, used by the {@code with} methods. */
@@ -129,6 +191,9 @@ public record ConsumerSettings(
         private Duration drain;
         private Duration heartbeat;
         private String name;
+        private Duration retryDelay;
+        private Duration retryDelayMax;
+        private Duration handlerTimeout;
 
         Draft(ConsumerSettings settings) {
             this.prefetch = settings.prefetch;
@@ -136,6 +201,9 @@ public record ConsumerSettings(
             this.drain = settings.drain;
             this.heartbeat = settings.heartbeat;
             this.name = settings.name;
+            this.retryDelay = settings.retryDelay;
+            this.retryDelayMax = settings.retryDelayMax;
+            this.handlerTimeout = settings.handlerTimeout;
         }
     }
 

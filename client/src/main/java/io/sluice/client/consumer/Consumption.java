@@ -8,6 +8,7 @@ import io.sluice.client.QueueClient;
 import io.sluice.client.ReceivedMessage;
 import io.sluice.client.SluiceException;
 import io.sluice.client.consumer.Step.Kind;
+import io.sluice.client.transport.Patience;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ final class Consumption {
     private final Handling handling;
     private final CreditLedger ledger;
     private final Outbound outbound;
+    private final Patience patience;
     private final Reconnect reconnect = new Reconnect();
     private final CompletableFuture<ConsumerStats> stopped = new CompletableFuture<>();
     private Phase phase = Phase.RUNNING;
@@ -41,6 +43,8 @@ final class Consumption {
     private long openedNanos;
     private boolean started;
     private boolean session;
+    private boolean returnsUnseen;
+    private boolean abandoned;
     private long beatNanos;
 
     private enum Phase {
@@ -67,6 +71,7 @@ final class Consumption {
         this.settings = settings;
         this.loop = loop;
         this.tally = tally;
+        this.patience = new Patience(settings.answerTimeout().toNanos());
         this.ledger = new CreditLedger(settings.prefetch(), messagesMax);
         this.outbound = new Outbound(settings, steps, hand, ledger);
         this.handling = new Handling(handlers, loop, steps, hand, tally, () -> phase == Phase.RUNNING, this::flush);
@@ -83,6 +88,8 @@ final class Consumption {
         generation++;
         started = false;
         session = false;
+        returnsUnseen = false;
+        abandoned = false;
         tally.withheld = "";
         openedNanos = System.nanoTime();
         int credit = phase == Phase.RUNNING ? ledger.grantable(hand.size()) : 0;
@@ -127,7 +134,7 @@ final class Consumption {
         if (ofGeneration == generation) {
             ledger.received(messages.size());
         }
-        handling.received(messages);
+        handling.received(messages, returnsUnseen);
         flush();
     }
 
@@ -150,7 +157,7 @@ final class Consumption {
             if (failure != null && !failure.senderFault() && hand.attempts(receipt) < STEP_ATTEMPTS_MAX) {
                 steps.add(step.kind(), receipt);
             } else {
-                hand.remove(receipt);
+                handling.remove(receipt);
                 tally.settled(step.kind(), failure == null);
             }
         }
@@ -183,6 +190,9 @@ final class Consumption {
         }
         long nowNanos = System.nanoTime();
         watch(nowNanos);
+        if (!settings.handlerTimeout().isZero()) {
+            handling.enforce(settings.handlerTimeout(), nowNanos);
+        }
         if (started) {
             if (stream != null) {
                 keep(stream, nowNanos);
@@ -228,13 +238,16 @@ final class Consumption {
     }
 
     private void watch(long nowNanos) {
-        if (stream == null || phase == Phase.FINISHING) {
+        if (stream == null || phase == Phase.FINISHING || abandoned) {
             return;
         }
         long sinceNanos = started ? steps.oldestNanos(nowNanos) : openedNanos;
-        if (nowNanos - sinceNanos > settings.answerTimeout().toNanos()) {
-            stream.abandon(
-                    "the node did not answer within " + settings.answerTimeout().toMillis() + " ms");
+        long limitNanos = patience.limitNanos(nowNanos);
+        if (nowNanos - sinceNanos > limitNanos) {
+            abandoned = true;
+            patience.ranOut(nowNanos);
+            stream.abandon("the node did not answer within "
+                    + Duration.ofNanos(limitNanos).toMillis() + " ms");
         }
     }
 
@@ -262,6 +275,8 @@ final class Consumption {
         enter(Phase.FINISHING, nowNanos, FINISH);
         if (stream == null) {
             stop();
+        } else if (started && returnsUnseen) {
+            stream.finishUnseen();
         } else {
             stream.finish();
         }
@@ -299,6 +314,11 @@ final class Consumption {
         @Override
         public void sessionBegun() {
             loop.post(() -> Consumption.this.sessionBegun(stream));
+        }
+
+        @Override
+        public void returnsUnseen() {
+            loop.post(() -> returnsUnseen |= stream == generation);
         }
 
         @Override

@@ -25,7 +25,7 @@ final class FinalSettlements {
         while (steps.waiting(Kind.ACKNOWLEDGE) > 0) {
             calls.add(queues.deleteBatch(queue, steps.take(Kind.ACKNOWLEDGE, BATCH_MAX)));
         }
-        for (Kind kind : List.of(Kind.RETURN, Kind.RELEASE)) {
+        for (Kind kind : List.of(Kind.UNSEEN, Kind.RETURN, Kind.RELEASE)) {
             while (steps.waiting(kind) > 0) {
                 List<VisibilityChange> changes = steps.take(kind, BATCH_MAX).stream()
                         .map(receipt -> new VisibilityChange(receipt, Duration.ZERO))

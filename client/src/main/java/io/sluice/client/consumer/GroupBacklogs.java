@@ -4,8 +4,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,29 @@ final class GroupBacklogs {
     private static final String SEQUENCE = "SequenceNumber";
 
     private final Map<String, Deque<LeasedMessage>> lines = new HashMap<>();
+
+    /** By message group, the messages whose return to the queue is not confirmed yet. */
+    private final Map<String, Set<LeasedMessage>> returning = new HashMap<>();
+
+    void returning(LeasedMessage item) {
+        @Nullable String group = group(item);
+        if (group != null) {
+            returning.computeIfAbsent(group, unused -> new HashSet<>()).add(item);
+        }
+    }
+
+    void settled(LeasedMessage item) {
+        @Nullable String group = group(item);
+        if (group != null) {
+            returning.computeIfPresent(group, (same, items) -> items.remove(item) && items.isEmpty() ? null : items);
+        }
+    }
+
+    /** Whether a message may have been in transit while an earlier one of its message group was returned. */
+    boolean mayOvertake(LeasedMessage item) {
+        @Nullable String group = group(item);
+        return group != null && returning.containsKey(group);
+    }
 
     /** Adds a message; returns true when it is the first of its group and can be handled now. */
     boolean enter(LeasedMessage item) {

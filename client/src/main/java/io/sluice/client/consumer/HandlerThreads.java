@@ -1,5 +1,7 @@
 package io.sluice.client.consumer;
 
+import io.sluice.client.MessageAttribute;
+import io.sluice.client.trace.TraceContext;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -15,11 +17,17 @@ final class HandlerThreads {
     /** In code points. A node accepts reasons of up to 256 UTF-16 characters, and a code point may take two. */
     private static final int REASON_CHARS_MAX = 128;
 
+    /** So many handlers that ignore their timeout are replaced by further threads. */
+    private static final int ABANDONED_MAX = 100;
+
     private final MessageHandler handler;
+    private final int concurrency;
     private final ThreadPoolExecutor pool;
+    private int abandoned;
 
     HandlerThreads(MessageHandler handler, String queue, int concurrency) {
         this.handler = handler;
+        this.concurrency = concurrency;
         AtomicInteger number = new AtomicInteger();
         this.pool = new ThreadPoolExecutor(
                 concurrency, concurrency, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
@@ -50,7 +58,9 @@ final class HandlerThreads {
         }
         boolean succeeded = false;
         String failure = "";
-        item.handlingOn(Thread.currentThread());
+        item.handlingBegins();
+        Runnable leaveTrace = TraceContext.enter(name ->
+                item.message().attributes().get(name) instanceof MessageAttribute.Text text ? text.value() : "");
         try {
             handler.handle(item.message());
             succeeded = true;
@@ -59,9 +69,22 @@ final class HandlerThreads {
             failure = told(e);
             LOG.warn("handler failed, message {} is given back", item.message().messageId(), e);
         } finally {
-            item.handlingOn(null);
-            ending.handled(item, succeeded, failure);
+            leaveTrace.run();
+            if (item.handlingEnds()) {
+                countAbandoned(-1);
+            } else {
+                ending.handled(item, succeeded, failure);
+            }
         }
+    }
+
+    /** Adds or removes the threads that stand in for handlers which have passed their timeout. */
+    synchronized void countAbandoned(int change) {
+        abandoned += change;
+        int threads = concurrency + Math.max(0, Math.min(ABANDONED_MAX, abandoned));
+        pool.setMaximumPoolSize(Math.max(threads, pool.getCorePoolSize()));
+        pool.setCorePoolSize(threads);
+        pool.setMaximumPoolSize(threads);
     }
 
     /** Formats an exception in one line with its type and message. */

@@ -3,6 +3,7 @@ package io.sluice.client.consumer;
 import io.sluice.client.ReceivedMessage;
 import io.sluice.client.consumer.LeasedMessage.Stage;
 import io.sluice.client.consumer.Step.Kind;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -44,13 +45,14 @@ final class Handling {
         this.flush = flush;
     }
 
-    void received(List<ReceivedMessage> messages) {
+    /** @param freeReturns whether an unseen message can be returned without using up an attempt */
+    void received(List<ReceivedMessage> messages, boolean freeReturns) {
         tally.received.add(messages.size());
         long nowNanos = System.nanoTime();
         for (ReceivedMessage message : messages) {
             LeasedMessage item = new LeasedMessage(message, nowNanos);
             hand.add(item);
-            if (!running.getAsBoolean()) {
+            if (!running.getAsBoolean() || (freeReturns && lines.mayOvertake(item))) {
                 giveBack(item);
             } else if (lines.enter(item)) {
                 handlers.handle(item, this::handled);
@@ -61,7 +63,7 @@ final class Handling {
     /** Interrupts the handlers of messages whose lease is lost, because others may already have received them. */
     void lost(List<String> receipts) {
         for (String receipt : receipts) {
-            @Nullable LeasedMessage item = hand.remove(receipt);
+            @Nullable LeasedMessage item = remove(receipt);
             if (item != null && taken(item)) {
                 item.interrupt();
                 tally.leasesLost.increment();
@@ -70,11 +72,31 @@ final class Handling {
         }
     }
 
+    /** Forgets a message that is settled or lost. */
+    @Nullable
+    LeasedMessage remove(String receipt) {
+        @Nullable LeasedMessage item = hand.remove(receipt);
+        if (item != null) {
+            lines.settled(item);
+        }
+        return item;
+    }
+
+    /** Fails the messages whose handlers have run for longer than this. */
+    void enforce(Duration timeout, long nowNanos) {
+        for (LeasedMessage item : hand.all()) {
+            if (item.abandonAfter(timeout.toNanos(), nowNanos)) {
+                handlers.countAbandoned(1);
+                handled(item, false, "the handler did not finish within " + timeout.toMillis() + " ms");
+            }
+        }
+    }
+
     /** Returns messages to the queue that no handler has started on. */
     void giveBackWaiting() {
         for (LeasedMessage item : hand.all()) {
             if (item.take(Stage.WAITING, Stage.SETTLING)) {
-                steps.add(Kind.RETURN, item.receipt());
+                steps.add(Kind.UNSEEN, item.receipt());
             }
         }
     }
@@ -84,7 +106,7 @@ final class Handling {
         hand.all().forEach(this::giveBack);
     }
 
-    /** Called on a handler thread. */
+    /** May be called on any thread. */
     private void handled(LeasedMessage item, boolean succeeded, String failure) {
         loop.post(() -> {
             if (!item.take(Stage.HANDLED, Stage.SETTLING)) {
@@ -93,6 +115,7 @@ final class Handling {
             item.failed(failure);
             if (!succeeded) {
                 tally.failedHandlings.increment();
+                lines.returning(item);
             }
             steps.add(succeeded ? Kind.ACKNOWLEDGE : Kind.RELEASE, item.receipt());
             goOn(item, succeeded);
@@ -113,9 +136,11 @@ final class Handling {
     }
 
     private void giveBack(LeasedMessage item) {
-        if (taken(item)) {
+        boolean unseen = item.take(Stage.WAITING, Stage.SETTLING);
+        if (unseen || taken(item)) {
             item.interrupt();
-            steps.add(Kind.RETURN, item.receipt());
+            lines.returning(item);
+            steps.add(unseen ? Kind.UNSEEN : Kind.RETURN, item.receipt());
         }
     }
 

@@ -19,7 +19,9 @@ final class LeasedMessage {
     private final ReceivedMessage message;
     private final long receivedNanos;
     private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.WAITING);
-    private volatile @Nullable Thread handlingThread;
+    private @Nullable Thread handlingThread;
+    private long begunNanos;
+    private boolean abandoned;
     // Accessed only on the consumer's event loop.
     private long hiddenSinceNanos;
     private String failure = "";
@@ -71,14 +73,30 @@ final class LeasedMessage {
         failure = why;
     }
 
-    void handlingOn(@Nullable Thread thread) {
-        handlingThread = thread;
+    synchronized void handlingBegins() {
+        handlingThread = Thread.currentThread();
+        begunNanos = System.nanoTime();
     }
 
-    void interrupt() {
-        @Nullable Thread thread = handlingThread;
-        if (thread != null) {
-            thread.interrupt();
+    /** Returns whether the handler was abandoned. No interrupt for this message reaches the thread afterwards. */
+    synchronized boolean handlingEnds() {
+        handlingThread = null;
+        return abandoned;
+    }
+
+    /** Abandons and interrupts a handler that has run for longer than this; false if there is none. */
+    synchronized boolean abandonAfter(long limitNanos, long nowNanos) {
+        if (handlingThread == null || abandoned || nowNanos - begunNanos <= limitNanos) {
+            return false;
+        }
+        abandoned = true;
+        interrupt();
+        return true;
+    }
+
+    synchronized void interrupt() {
+        if (handlingThread != null) {
+            handlingThread.interrupt();
         }
     }
 }

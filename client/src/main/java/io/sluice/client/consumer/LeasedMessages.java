@@ -22,6 +22,14 @@ final class LeasedMessages {
         return item == null ? "" : item.failure();
     }
 
+    /** 1 when unknown. */
+    long receiveCount(String receipt) {
+        LeasedMessage item = items.get(receipt);
+        return item == null
+                ? 1
+                : Long.parseLong(item.message().systemAttributes().getOrDefault("ApproximateReceiveCount", "1"));
+    }
+
     @Nullable
     LeasedMessage remove(String receipt) {
         attempts.remove(receipt);

@@ -4,8 +4,8 @@ import io.sluice.client.ReceivedMessage;
 
 /**
  * Handles a message. When {@link #handle} returns, the message is deleted; when it throws, the message returns to the
- * queue. There is no time limit, because the consumer extends the visibility timeout; see
- * {@link ConsumerSettings#extendMax}. The thread is interrupted when the consumer stops or a session loses the
+ * queue. The consumer extends the visibility timeout meanwhile; see {@link ConsumerSettings#extendMax}. The thread is
+ * interrupted after {@link ConsumerSettings#handlerTimeout}, when the consumer stops, and when a session loses the
  * message's lease. A message may be delivered more than once, as with every standard queue.
  */
 @FunctionalInterface

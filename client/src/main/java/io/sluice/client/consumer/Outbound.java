@@ -30,6 +30,7 @@ final class Outbound {
 
     /** Sends pending acknowledgements and releases. */
     void settle(ConsumeStream stream) {
+        sendAll(stream, Kind.UNSEEN);
         sendAll(stream, Kind.RETURN);
         release(stream);
         // Small batches accumulate while another acknowledgement is in flight, unless they hold back much credit.
@@ -77,18 +78,21 @@ final class Outbound {
         extend(stream, hand.due(nowNanos, 0, Long.MAX_VALUE), nowNanos);
     }
 
-    /** Groups failed messages by reason, because a release has one reason for all its messages. */
+    /** Groups failed messages, because a release has one reason and one delay for all its messages. */
     private void release(ConsumeStream stream) {
         while (steps.waiting(Kind.RELEASE) > 0) {
-            Map<String, List<String>> byFailure = new LinkedHashMap<>();
+            Map<Failure, List<String>> byFailure = new LinkedHashMap<>();
             for (String receipt : steps.take(Kind.RELEASE, Step.RECEIPTS_MAX)) {
                 byFailure
-                        .computeIfAbsent(hand.failure(receipt), any -> new ArrayList<>())
+                        .computeIfAbsent(
+                                new Failure(
+                                        hand.failure(receipt), settings.retryDelayAfter(hand.receiveCount(receipt))),
+                                any -> new ArrayList<>())
                         .add(receipt);
             }
             byFailure.forEach((failure, receipts) -> {
                 long tag = steps.sent(new Step(Kind.RELEASE, receipts, System.nanoTime()));
-                stream.release(receipts, settings.retryDelay(), tag, failure);
+                stream.release(receipts, failure.delay(), tag, failure.reason());
             });
         }
     }
@@ -104,7 +108,10 @@ final class Outbound {
         switch (kind) {
             case ACKNOWLEDGE -> stream.acknowledge(receipts, tag);
             case RELEASE, RETURN -> stream.release(receipts, Duration.ZERO, tag);
+            case UNSEEN -> stream.returnUnseen(receipts, tag);
             case EXTEND -> stream.extend(receipts, settings.visibility(), tag);
         }
     }
+
+    private record Failure(String reason, Duration delay) {}
 }

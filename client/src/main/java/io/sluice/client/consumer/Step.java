@@ -23,6 +23,8 @@ record Step(Kind kind, List<String> receipts, long sentNanos) {
         RELEASE,
         /** Release without the retry delay. */
         RETURN,
+        /** Return of a message that no handler saw, which uses up no attempt. */
+        UNSEEN,
         EXTEND
     }
 }

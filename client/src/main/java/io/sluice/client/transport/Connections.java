@@ -1,5 +1,10 @@
 package io.sluice.client.transport;
 
+import io.grpc.ClientInterceptor;
+import io.grpc.Status;
+import java.net.ConnectException;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
@@ -20,8 +25,12 @@ final class Connections implements AutoCloseable {
     private volatile boolean closed;
 
     Connections(TransportConfig config) {
+        this(config, List.of());
+    }
+
+    Connections(TransportConfig config, List<ClientInterceptor> interceptors) {
         this.config = config;
-        this.endpoints = new Endpoints(config);
+        this.endpoints = new Endpoints(config, interceptors);
         this.backoff = new Backoff(config);
         ScheduledThreadPoolExecutor pool = new ScheduledThreadPoolExecutor(1, work -> {
             Thread thread = new Thread(work, "sluice-client-timer");
@@ -64,6 +73,13 @@ final class Connections implements AutoCloseable {
     void doubt(Endpoint endpoint, String leaderKey) {
         endpoint.failed(System.nanoTime(), config.badFor().toNanos());
         leaders.forget(leaderKey, endpoint.name());
+    }
+
+    /** The text of an error, if this failure shows that the client lacks TLS. */
+    Optional<String> missingTls(Endpoint endpoint, Status status) {
+        return status.getCode() == Status.Code.UNAVAILABLE && !(status.getCause() instanceof ConnectException)
+                ? endpoints.missingTls(endpoint)
+                : Optional.empty();
     }
 
     long pauseNanos(int failedAttempts) {

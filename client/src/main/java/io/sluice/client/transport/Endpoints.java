@@ -12,6 +12,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.WriteBufferWaterMark;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -36,11 +37,13 @@ final class Endpoints {
 
     private final TransportConfig config;
     private final ChannelCredentials credentials;
+    private final List<ClientInterceptor> interceptors;
     private final CopyOnWriteArrayList<Endpoint> all = new CopyOnWriteArrayList<>();
     private final AtomicInteger turn =
             new AtomicInteger(ThreadLocalRandom.current().nextInt(1 << 20));
 
-    Endpoints(TransportConfig config) {
+    Endpoints(TransportConfig config, List<ClientInterceptor> interceptors) {
+        this.interceptors = List.copyOf(interceptors);
         this.config = config;
         this.credentials =
                 LargeFrames.with(config.tls().map(TlsFiles::credentials).orElseGet(InsecureChannelCredentials::create));
@@ -58,12 +61,13 @@ final class Endpoints {
                 .keepAliveTime(config.keepAlive().toMillis(), TimeUnit.MILLISECONDS)
                 .keepAliveTimeout(config.keepAliveTimeout().toMillis(), TimeUnit.MILLISECONDS)
                 .disableRetry()
-                .intercept(interceptors())
+                .intercept(authorization())
+                .intercept(interceptors)
                 .build();
         return new Endpoint(address, channel);
     }
 
-    private List<ClientInterceptor> interceptors() {
+    private List<ClientInterceptor> authorization() {
         if (config.bearer().isEmpty()) {
             return List.of();
         }
@@ -132,6 +136,21 @@ final class Endpoints {
             // Ignore an invalid leader hint.
             return null;
         }
+    }
+
+    /**
+     * After a connection was closed: tells whether this client lacks TLS, as far as is known yet. That needs a node
+     * with TLS and a failure at every node, because some may serve plaintext while TLS is being introduced.
+     */
+    Optional<String> missingTls(Endpoint closed) {
+        if (config.tls().isPresent() || all.stream().anyMatch(Endpoint::hasAnswered)) {
+            return Optional.empty();
+        }
+        boolean known = closed.tlsProbe().speaksTls() && all.stream().allMatch(Endpoint::hasFailed);
+        closed.tlsProbe().start();
+        return known
+                ? Optional.of(closed.name() + " speaks TLS, but this client has no TLS settings")
+                : Optional.empty();
     }
 
     String names() {

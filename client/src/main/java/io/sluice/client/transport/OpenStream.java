@@ -5,6 +5,7 @@ import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A bidirectional stream to one node. Sends are not limited here, but by the credits of the protocol. Thread-safe. */
@@ -70,6 +71,7 @@ public final class OpenStream<Q, R> {
 
     /** Ends the stream because its node does not answer, and avoids the node for a while. */
     public void abandon(String why) {
+        endpoint.reconnect(System.nanoTime());
         connections.doubt(endpoint, leaderKey);
         cancel(why);
     }
@@ -100,7 +102,15 @@ public final class OpenStream<Q, R> {
         }
         if (verdict == Verdict.TRY_ANOTHER && !ours) {
             connections.doubt(endpoint, leaderKey);
+            Optional<String> missingTls = connections.missingTls(endpoint, status);
+            if (missingTls.isPresent()) {
+                listener.ended(new CallFailure.Rejected("TlsRequired", missingTls.get()));
+                return;
+            }
         } else {
+            if (!ours) {
+                endpoint.reconnect(System.nanoTime());
+            }
             connections.leaders().forget(leaderKey, endpoint.name());
         }
         connections.leaders().learn(leaderKey, trailers);

@@ -1,6 +1,8 @@
 package io.sluice.client.transport;
 
+import io.grpc.ClientInterceptor;
 import io.grpc.MethodDescriptor;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -12,13 +14,18 @@ public final class Transport implements Calls, AutoCloseable {
     private final Connections connections;
     private final RequestIds requestIds = RequestIds.random();
 
-    private Transport(TransportConfig config) {
-        this.connections = new Connections(config);
+    private Transport(TransportConfig config, List<ClientInterceptor> interceptors) {
+        this.connections = new Connections(config, interceptors);
     }
 
     /** Creates a transport to these nodes. Connections are opened when first needed. */
     public static Transport open(TransportConfig config) {
-        return new Transport(config);
+        return open(config, List.of());
+    }
+
+    /** The interceptors see each attempt. */
+    public static Transport open(TransportConfig config, List<ClientInterceptor> interceptors) {
+        return new Transport(config, interceptors);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -105,13 +106,25 @@ final class UnaryRun<Q, R> implements Connections.Retry {
             result.completeExceptionally(Verdict.rejection(status, trailers));
             return;
         }
+        long nowNanos = System.nanoTime();
+        boolean leave = verdict == Verdict.TRY_ANOTHER
+                ? status.getCode() == Status.Code.DEADLINE_EXCEEDED
+                : endpoint.onlyRefuses(nowNanos);
+        if (leave) {
+            endpoint.reconnect(nowNanos);
+        }
         if (verdict == Verdict.TRY_ANOTHER) {
             connections.doubt(endpoint, spec.leaderKey());
+            Optional<String> missingTls = connections.missingTls(endpoint, status);
+            if (missingTls.isPresent()) {
+                result.completeExceptionally(new CallFailure.Unavailable(missingTls.get()));
+                return;
+            }
         } else if (verdict == Verdict.TRY_AGAIN) {
             connections.leaders().forget(spec.leaderKey(), endpoint.name());
         }
         connections.leaders().learn(spec.leaderKey(), trailers);
-        avoided = verdict == Verdict.TRY_LATER ? null : endpoint;
+        avoided = verdict == Verdict.TRY_LATER && !leave ? null : endpoint;
         failedAttempts++;
         long pauseNanos = connections.pauseNanos(failedAttempts);
         if (System.nanoTime() + pauseNanos - deadlineNanos >= 0) {
