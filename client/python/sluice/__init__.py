@@ -1,10 +1,26 @@
-"""Queues, topics and streams of a Sluice cluster, with failover. The messages of the API are in `sluice.api.v1`."""
+"""Queues, topics and streams of a Sluice cluster, with failover.
+
+The messages of the API are in `sluice.api.v1`, and the client for asyncio is `sluice.aio`.
+"""
 
 from ._client import Client
+from ._delivery import Delivery, current_delivery
 from ._errors import SluiceError
 from ._member import Batch, GroupMember
 from ._producers import Publisher, Putter, Sender
 from ._settings import Settings
 from ._worker import Worker
 
-__all__ = ["Batch", "Client", "GroupMember", "Publisher", "Putter", "Sender", "Settings", "SluiceError", "Worker"]
+__all__ = [
+    "Batch",
+    "Client",
+    "Delivery",
+    "GroupMember",
+    "Publisher",
+    "Putter",
+    "Sender",
+    "Settings",
+    "SluiceError",
+    "Worker",
+    "current_delivery",
+]

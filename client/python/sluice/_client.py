@@ -2,6 +2,7 @@ from typing import Self, cast
 
 import grpc
 
+from ._channel import FailoverChannel
 from ._failover import Failover
 from ._settings import Settings
 from .api.v1.consumer_group_pb2_grpc import ConsumerGroupServiceStub
@@ -11,19 +12,21 @@ from .api.v1.topic_pb2_grpc import TopicServiceStub
 
 
 class Client:
-    """Stubs whose calls fail over and raise `SluiceError`. Other stubs can be made with `channel`. Thread-safe."""
+    """Stubs whose calls fail over and raise `SluiceError`. Other stubs can be made with `channel`.
+
+    Thread-safe. After a fork, the child opens connections of its own.
+    """
 
     def __init__(self, settings: Settings | None = None) -> None:
         self._failover = Failover(settings or Settings())
-        self.channel = cast(grpc.Channel, self._failover)
+        self.channel = cast(grpc.Channel, FailoverChannel(self._failover))
         self.queues = QueueServiceStub(self.channel)
         self.topics = TopicServiceStub(self.channel)
         self.streams = StreamServiceStub(self.channel)
         self.groups = ConsumerGroupServiceStub(self.channel)
 
     def close(self) -> None:
-        for channel in self._failover.channels:
-            channel.close()
+        self._failover.close()
 
     def __enter__(self) -> Self:
         return self

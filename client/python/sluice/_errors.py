@@ -1,6 +1,7 @@
 import grpc
 
-_PASSING = {"ServiceUnavailable", "RequestTimeout", "RequestThrottled", "ProvisionedThroughputExceededException"}
+LEADER_MISSING = {"ServiceUnavailable", "RequestTimeout"}
+_PASSING = {*LEADER_MISSING, "RequestThrottled", "ProvisionedThroughputExceededException"}
 NODE_FAILED = {"UNAVAILABLE", "DEADLINE_EXCEEDED", "CANCELLED", "INTERNAL", "UNKNOWN"}
 
 
@@ -27,3 +28,7 @@ def convert(cause: grpc.RpcError) -> SluiceError:
     error = SluiceError(codes[0] if codes else cause.code().name, cause.details() or "")
     error.__cause__ = cause
     return error
+
+
+def is_invalid_request(error: Exception) -> bool:
+    return isinstance(error.__cause__, grpc.Call) and error.__cause__.code() == grpc.StatusCode.INVALID_ARGUMENT

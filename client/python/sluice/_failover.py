@@ -1,84 +1,145 @@
-import copy
-import itertools
+"""Chooses the node and the connection for each attempt."""
+
 import random
-import secrets
+import socket
+import ssl
+import threading
 import time
-from collections.abc import Callable
-from functools import partial
+from dataclasses import dataclass, field
 from typing import Any
 
 import grpc
 
-from ._errors import NODE_FAILED, SluiceError, convert
+from ._errors import LEADER_MISSING, NODE_FAILED, SluiceError
+from ._fork import reset_after_fork
 from ._settings import Settings
 
 SILENCE_SECONDS = 5.0
-# A cluster knows a request id for two minutes.
-_RETRY_SECONDS_MAX = 100.0
+_REFUSING_SECONDS_MAX = 3.0
 _FAILED_NODE_PENALTY_SECONDS = 30
+_TLS_PROBE_SECONDS = 2.0
+
+# Closing or collecting a parent's channel would write to its socket.
+_inherited: list["Connection"] = []
 
 
 def pause_seconds(attempt: int) -> float:
     return random.uniform(0.5, 1) * min(1.0, 0.02 * 2.0 ** min(attempt, 6))
 
 
+@dataclass(eq=False)
+class _Node:
+    address: str
+    connection: "Connection | None" = None
+    failed_at: float = 0
+    refusing_since: float | None = None
+
+
+@dataclass(eq=False)
+class Connection:
+    node: _Node
+    channel: grpc.Channel
+    opened_at: float = field(default_factory=time.monotonic)
+    calls: int = 0
+    methods: dict[object, Any] = field(default_factory=dict)
+
+
 class Failover:
-    """Stands in for a channel. Calls go to one node until it fails, and are then repeated at another."""
+    """Calls go to one node until it fails. Each `acquire` needs one `release`. Thread-safe."""
 
     def __init__(self, settings: Settings) -> None:
-        self.timeout = settings.timeout
+        self.settings = settings
         self.headers = settings.headers()
-        self.channels = settings.open_channels()
-        random.shuffle(self.channels)
-        self._failed_at = [0.0] * len(self.channels)
-        self._id_prefix = secrets.token_hex(8)
-        self._ids = itertools.count(1)
+        self._connect = settings._connector()
+        self._open: set[Connection] = set()
+        self._closed = False
+        self._after_fork()
+        reset_after_fork(self)
 
-    def pick(self) -> int:
-        return min(range(len(self.channels)), key=self._failed_at.__getitem__)
+    def _after_fork(self) -> None:
+        _inherited.extend(self._open)
+        self._open = set()
+        self._lock = threading.Lock()
+        self._nodes = [_Node(address) for address in self.settings._addresses()]
+        random.SystemRandom().shuffle(self._nodes)
+        self._may_lack_tls = not self.settings._uses_tls()
+        self._probed_at = -SILENCE_SECONDS
+        self._tls_node: str | None = None
 
-    def report(self, node: int, error: SluiceError) -> None:
-        """A node that does not answer comes after those that only miss a leader."""
-        if error.code in NODE_FAILED:
-            self._failed_at[node] = time.monotonic() + _FAILED_NODE_PENALTY_SECONDS
-        elif error.code in ("ServiceUnavailable", "RequestTimeout"):
-            self._failed_at[node] = time.monotonic()
+    def acquire(self) -> Connection:
+        with self._lock:
+            if self._closed:
+                raise ValueError("the client is closed")
+            node = min(self._nodes, key=lambda node: node.failed_at)
+            if node.connection is None:
+                node.connection = Connection(node, self._connect(node.address))
+                self._open.add(node.connection)
+            node.connection.calls += 1
+            return node.connection
 
-    def unary_unary(self, method: str, **codecs: Any) -> Callable[..., Any]:
-        return partial(self._call, [channel.unary_unary(method, **codecs) for channel in self.channels])
+    def release(self, connection: Connection) -> None:
+        """A replaced connection is closed after its last call."""
+        with self._lock:
+            connection.calls -= 1
+            if connection.calls or connection.node.connection is connection or connection not in self._open:
+                return
+            self._open.remove(connection)
+        # Closing waits for gRPC's thread, which may be the caller.
+        threading.Thread(target=connection.channel.close, name="sluice-close", daemon=True).start()
 
-    def unary_stream(self, method: str, **codecs: Any) -> Callable[..., Any]:
-        return partial(self._open, [channel.unary_stream(method, **codecs) for channel in self.channels])
+    def report(self, connection: Connection, error: SluiceError | None) -> None:
+        """Records how an attempt ended, before its `release`.
 
-    def stream_stream(self, method: str, **codecs: Any) -> Callable[..., Any]:
-        return partial(self._open, [channel.stream_stream(method, **codecs) for channel in self.channels])
+        A node that is silent or only refuses comes after those that miss a leader. Its connection is replaced, because
+        a load balancer may lead a new one to another node.
+        """
+        node, now, code = connection.node, time.monotonic(), error.code if error else ""
+        with self._lock:
+            self._may_lack_tls &= code in NODE_FAILED
+            if code in NODE_FAILED:
+                node.failed_at = now + _FAILED_NODE_PENALTY_SECONDS
+                replace = code == "DEADLINE_EXCEEDED"
+            elif code in LEADER_MISSING or code == "RequestThrottled":
+                node.refusing_since = node.refusing_since or now
+                replace = now - node.refusing_since >= _REFUSING_SECONDS_MAX
+                if replace:
+                    node.failed_at, node.refusing_since = now + _FAILED_NODE_PENALTY_SECONDS, None
+                elif code in LEADER_MISSING:
+                    node.failed_at = max(node.failed_at, now)
+            else:
+                node.refusing_since, replace = None, False
+            # A young connection may still be in its handshake.
+            if replace and node.connection is connection and now - connection.opened_at >= SILENCE_SECONDS:
+                node.connection = None
 
-    def _open(self, methods: list[Any], request: Any, timeout: float | None = None) -> Any:
-        node = self.pick()
-        call = methods[node](request, timeout=timeout, metadata=self.headers)
-        call.add_done_callback(lambda ended: None if ended.cancelled() else self.report(node, convert(ended)))
-        return call
+    def explain(self, error: SluiceError) -> SluiceError:
+        """Names TLS as the cause if no node has ever answered, all have failed, and one speaks TLS. May block."""
+        if error.code != "UNAVAILABLE" or not self._may_lack_tls or not all(node.failed_at for node in self._nodes):
+            return error
+        if time.monotonic() - self._probed_at >= SILENCE_SECONDS:
+            self._probed_at = time.monotonic()
+            self._tls_node = next((node.address for node in self._nodes if _speaks_tls(node.address)), None)
+        if self._tls_node is None:
+            return error
+        return SluiceError("TlsRequired", f"{self._tls_node} speaks TLS; set SLUICE_TLS_CA, tls_ca or tls")
 
-    def _call(self, methods: list[Any], request: Any, timeout: float | None = None) -> Any:
-        if getattr(request, "request_id", None) == "":
-            request = copy.copy(request)
-            request.request_id = f"{self._id_prefix}-{next(self._ids)}"
-        wait = 0
-        if hasattr(request, "wait_time_seconds"):
-            wait = max(0, request.wait_time_seconds) if request.HasField("wait_time_seconds") else 20
-        deadline = time.monotonic() + min(_RETRY_SECONDS_MAX, timeout or self.timeout + wait)
-        patience = SILENCE_SECONDS
-        for attempt in itertools.count():
-            node = self.pick()
-            try:
-                left = deadline - time.monotonic()
-                return methods[node](request, timeout=min(left, wait + patience), metadata=self.headers)
-            except grpc.RpcError as cause:
-                error = convert(cause)
-            self.report(node, error)
-            pause = pause_seconds(attempt)
-            if not error.temporary or time.monotonic() + pause >= deadline:
-                raise error
-            if error.code in ("DEADLINE_EXCEEDED", "RequestTimeout"):
-                patience *= 1.5  # the call may simply be slow
-            time.sleep(pause)
+    def channels(self) -> list[grpc.Channel]:
+        with self._lock:
+            return [connection.channel for connection in self._open]
+
+    def close(self) -> None:
+        self._closed = True
+        for channel in self.channels():
+            channel.close()
+
+
+def _speaks_tls(address: str) -> bool:
+    """Only begins a handshake, and sends no credentials."""
+    host, _, port = address.rpartition(":")
+    host = host.strip("[]")
+    try:
+        with socket.create_connection((host, int(port)), _TLS_PROBE_SECONDS) as plain:
+            ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).wrap_socket(plain, server_hostname=host).close()
+    except OSError as error:
+        return isinstance(error, ssl.SSLCertVerificationError)
+    return True

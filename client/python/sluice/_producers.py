@@ -1,16 +1,46 @@
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from concurrent.futures import Future
-from typing import Any, TypeVar
+from typing import TypedDict, TypeVar, Unpack
 
 from ._batching import Producer
 from ._errors import SluiceError
-from .api.v1.queue_messages_pb2 import BatchResultErrorEntry
+from ._tracing import add_trace_context
+from .api.v1.queue_messages_pb2 import BatchResultErrorEntry, MessageAttributeValue
 from .api.v1.queue_pb2 import SendMessageBatchRequest, SendMessageBatchRequestEntry, SendMessageBatchResultEntry
 from .api.v1.stream_pb2 import PutRecordsRequest
 from .api.v1.stream_types_pb2 import PutRecordsRequestEntry, PutRecordsResultEntry
 from .api.v1.topic_pb2 import PublishBatchRequest, PublishBatchRequestEntry, PublishBatchResultEntry
 
 Stored = TypeVar("Stored", SendMessageBatchResultEntry, PublishBatchResultEntry)
+
+
+class _CommonFields(TypedDict, total=False):
+    message_attributes: Mapping[str, MessageAttributeValue] | None
+    message_deduplication_id: str
+    message_group_id: str
+
+
+class SendFields(_CommonFields, total=False):
+    """The further fields of `SendMessageBatchRequestEntry`."""
+
+    delay_seconds: int | None
+    message_system_attributes: Mapping[str, MessageAttributeValue] | None
+    idempotency_key: str
+    idempotency_window_seconds: int | None
+    time_to_live_seconds: int | None
+    priority: int | None
+
+
+class PublishFields(_CommonFields, total=False):
+    """The further fields of `PublishBatchRequestEntry`."""
+
+    subject: str | None
+    message_structure: str
+
+
+def _require_text(body: object) -> None:
+    if not isinstance(body, str | bytes):
+        raise TypeError(f"a message's body is a str, not {type(body).__name__}; serialize it, as with json.dumps")
 
 
 def _in_order(successful: Iterable[Stored], failed: Iterable[BatchResultErrorEntry]) -> list[Stored | SluiceError]:
@@ -22,31 +52,52 @@ def _in_order(successful: Iterable[Stored], failed: Iterable[BatchResultErrorEnt
 class Sender(Producer[SendMessageBatchRequestEntry, SendMessageBatchResultEntry]):
     """Sends to one queue in batches, each message group in order."""
 
-    def send(self, body: str, **fields: Any) -> Future[SendMessageBatchResultEntry]:
-        """Blocks while the buffer is full. `fields` are those of an entry, such as `message_group_id`."""
-        entry = SendMessageBatchRequestEntry(message_body=body, **fields)
-        return self._add(entry, entry.message_group_id)
+    def send(self, body: str, **fields: Unpack[SendFields]) -> Future[SendMessageBatchResultEntry]:
+        """Blocks while the buffer is full."""
+        return self._add(*self._entry(body, fields))
 
-    def _call(self, entries: list[SendMessageBatchRequestEntry]) -> list[SendMessageBatchResultEntry | SluiceError]:
+    def _entry(self, body: str, fields: SendFields) -> tuple[SendMessageBatchRequestEntry, str]:
+        _require_text(body)
+        entry = SendMessageBatchRequestEntry(message_body=body, **fields)
+        if self._client._failover.settings.trace_context:
+            add_trace_context(entry)
+        return entry, entry.message_group_id
+
+    def _call(
+        self, entries: list[SendMessageBatchRequestEntry], timeout: float
+    ) -> list[SendMessageBatchResultEntry | SluiceError]:
         for index, entry in enumerate(entries):
             entry.id = str(index)
-        response = self._client.queues.SendMessageBatch(SendMessageBatchRequest(queue_url=self._name, entries=entries))
+        request = SendMessageBatchRequest(queue_url=self._name, entries=entries, stop_group_at_failure=True)
+        response = self._client.queues.SendMessageBatch(request, timeout)
+        self._batch_max = response.max_entries or Producer._batch_max
         return _in_order(response.successful, response.failed)
 
 
 class Publisher(Producer[PublishBatchRequestEntry, PublishBatchResultEntry]):
     """Publishes to one topic in batches, each message group in order."""
 
-    def publish(self, message: str, **fields: Any) -> Future[PublishBatchResultEntry]:
-        """Blocks while the buffer is full. `fields` are those of an entry, such as `subject`."""
-        entry = PublishBatchRequestEntry(message=message, **fields)
-        return self._add(entry, entry.message_group_id)
+    def publish(self, message: str, **fields: Unpack[PublishFields]) -> Future[PublishBatchResultEntry]:
+        """Blocks while the buffer is full."""
+        return self._add(*self._entry(message, fields))
 
-    def _call(self, entries: list[PublishBatchRequestEntry]) -> list[PublishBatchResultEntry | SluiceError]:
+    def _entry(self, message: str, fields: PublishFields) -> tuple[PublishBatchRequestEntry, str]:
+        _require_text(message)
+        entry = PublishBatchRequestEntry(message=message, **fields)
+        if self._client._failover.settings.trace_context:
+            add_trace_context(entry)
+        return entry, entry.message_group_id
+
+    def _call(
+        self, entries: list[PublishBatchRequestEntry], timeout: float
+    ) -> list[PublishBatchResultEntry | SluiceError]:
         for index, entry in enumerate(entries):
             entry.id = str(index)
-        request = PublishBatchRequest(topic_arn=self._name, publish_batch_request_entries=entries)
-        response = self._client.topics.PublishBatch(request)
+        request = PublishBatchRequest(
+            topic_arn=self._name, publish_batch_request_entries=entries, stop_group_at_failure=True
+        )
+        response = self._client.topics.PublishBatch(request, timeout)
+        self._batch_max = response.max_entries or Producer._batch_max
         return _in_order(response.successful, response.failed)
 
 
@@ -57,10 +108,18 @@ class Putter(Producer[PutRecordsRequestEntry, PutRecordsResultEntry]):
 
     def put(self, key: str, data: bytes) -> Future[PutRecordsResultEntry]:
         """Blocks while the buffer is full."""
-        if not 1 <= len(key) <= 256:  # or it would fail its whole batch
-            raise ValueError("a partition key has 1 to 256 characters")
-        return self._add(PutRecordsRequestEntry(partition_key=key, data=data), key)
+        return self._add(*self._entry(key, data))
 
-    def _call(self, entries: list[PutRecordsRequestEntry]) -> list[PutRecordsResultEntry | SluiceError]:
-        response = self._client.streams.PutRecords(PutRecordsRequest(stream_name=self._name, records=entries))
+    def _entry(self, key: str, data: bytes) -> tuple[PutRecordsRequestEntry, str]:
+        if not 1 <= len(key) <= 256:
+            raise ValueError("a partition key has 1 to 256 characters")
+        if not isinstance(data, bytes):
+            raise TypeError(f"a record's data is bytes, not {type(data).__name__}")
+        return PutRecordsRequestEntry(partition_key=key, data=data), key
+
+    def _promises_order(self) -> bool:
+        return True
+
+    def _call(self, entries: list[PutRecordsRequestEntry], timeout: float) -> list[PutRecordsResultEntry | SluiceError]:
+        response = self._client.streams.PutRecords(PutRecordsRequest(stream_name=self._name, records=entries), timeout)
         return [SluiceError(one.error_code, one.error_message) if one.error_code else one for one in response.records]

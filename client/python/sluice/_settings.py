@@ -1,9 +1,29 @@
 import os
 import re
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
+from typing import TypeAlias
 
 import grpc
+
+Interceptor: TypeAlias = (
+    grpc.UnaryUnaryClientInterceptor
+    | grpc.UnaryStreamClientInterceptor
+    | grpc.StreamUnaryClientInterceptor
+    | grpc.StreamStreamClientInterceptor
+)
+
+_CHANNEL_OPTIONS: dict[str, int | str] = {
+    "grpc.max_receive_message_length": 32 << 20,
+    "grpc.max_reconnect_backoff_ms": 1000,
+    "grpc.keepalive_time_ms": 10_000,
+    "grpc.keepalive_timeout_ms": 5_000,
+    "grpc.keepalive_permit_without_calls": 1,
+    "grpc.http2.max_pings_without_data": 0,
+    # Or a new channel would share the connection that it is to replace.
+    "grpc.use_local_subchannel_pool": 1,
+}
 
 
 def _variable(name: str, default: str = "") -> str:
@@ -30,7 +50,13 @@ class Settings:
     tls: bool = False
     """Asks for TLS without any of the files, with the system's authorities."""
     timeout: float = 60
-    """Seconds for a call with all its attempts."""
+    """Seconds for a call with all its attempts, and for a message of a producer."""
+    interceptors: Sequence[Interceptor] = ()
+    """Interceptors of `grpc`, also for the asyncio client. They see each attempt."""
+    channel_options: Sequence[tuple[str, int | str]] = ()
+    """Options of gRPC channels, which replace the client's own."""
+    trace_context: bool = True
+    """Whether producers add the current trace context to messages, where OpenTelemetry is installed."""
 
     def headers(self) -> tuple[tuple[str, str], ...]:
         if not self.credentials and not self.credentials_file:
@@ -41,17 +67,34 @@ class Settings:
         return (("authorization", f"Bearer {key}"),)
 
     def open_channels(self) -> list[grpc.Channel]:
+        """A plain channel to each endpoint, without failover."""
+        return list(map(self._connector(), self._addresses()))
+
+    def _addresses(self) -> list[str]:
         addresses = self.endpoints.replace(",", " ").split()
         if not addresses or not all(re.fullmatch(r"[^/]+:\d+", address) for address in addresses):
             raise ValueError(f"endpoints are written HOST:PORT,HOST:PORT, not {self.endpoints!r}")
-        options = [("grpc.max_receive_message_length", 32 << 20), ("grpc.max_reconnect_backoff_ms", 1000)]
-        files = (self.tls_ca, self.tls_key, self.tls_cert)
-        if not self.tls and not any(files):
-            return [grpc.insecure_channel(address, options) for address in addresses]
+        return addresses
+
+    def _uses_tls(self) -> bool:
+        return bool(self.tls or self.tls_ca or self.tls_key or self.tls_cert)
+
+    def _connector(self) -> Callable[[str], grpc.Channel]:
+        """Reads the files now, but leaves gRPC alone until the first call, which is safest before a fork."""
         if bool(self.tls_cert) != bool(self.tls_key):
             raise ValueError("tls_cert and tls_key go together")
+        files = (self.tls_ca, self.tls_key, self.tls_cert)
         for file in filter(None, files):
             if b"-----BEGIN " not in _read(file):
                 raise ValueError(f"{file} is not PEM")
-        credentials = grpc.ssl_channel_credentials(*(_read(file) + b"\n" if file else None for file in files))
-        return [grpc.secure_channel(address, credentials, options) for address in addresses]
+        pems = [_read(file) + b"\n" if file else None for file in files]
+        options = list((_CHANNEL_OPTIONS | dict(self.channel_options)).items())
+
+        def connect(address: str) -> grpc.Channel:
+            if self._uses_tls():
+                channel = grpc.secure_channel(address, grpc.ssl_channel_credentials(*pems), options)
+            else:
+                channel = grpc.insecure_channel(address, options)
+            return grpc.intercept_channel(channel, *self.interceptors)
+
+        return connect

@@ -1,149 +1,128 @@
-import logging
+import inspect
+import queue
 import threading
-from collections import deque
-from collections.abc import Callable, Iterator, Sequence
-from concurrent.futures import FIRST_EXCEPTION, ThreadPoolExecutor, wait
-from contextlib import contextmanager
+from collections.abc import Callable
+from functools import partial
+from typing import Generic, Protocol, TypeVar
 
 from ._client import Client
-from ._errors import SluiceError
-from .api.v1 import queue_pb2 as api
+from ._consumption import Consumption
+from ._delivery import Delivery, current
+from ._failover import Failover
+from ._handling import Options
+from ._tracing import trace_of
+from .api.v1.queue_pb2 import Message
 
-_log = logging.getLogger("sluice")
-_POLL_SECONDS = 2
-
-
-@contextmanager
-def _logged(what: str) -> Iterator[None]:
-    """A message that cannot be settled comes again when its lease ends."""
-    try:
-        yield
-    except SluiceError as error:
-        _log.warning("cannot %s: %s", what, error)
+AnyClient = TypeVar("AnyClient", bound="_HasFailover")
 
 
-class Worker:
-    """Hands the messages of a queue to a function, and keeps them leased while it runs.
+class _HasFailover(Protocol):
+    _failover: Failover
 
-    A message is deleted if the function returns. If it raises, the message comes again after `retry_seconds`, and the
-    exception shows in its trace and dead letter. Each of `concurrency` threads takes `batch` messages at a time.
-    """
 
+class BaseWorker(Generic[AnyClient]):
     def __init__(
         self,
-        client: Client,
+        client: AnyClient,
         queue: str,
         *,
         concurrency: int = 1,
         batch: int = 10,
         lease_seconds: int = 30,
         retry_seconds: int = 5,
+        retry_seconds_max: int | None = None,
+        timeout: float | None = None,
+        drain_seconds: float = 10,
+        name: str | None = None,
     ) -> None:
-        if min(concurrency, batch, lease_seconds) < 1:
-            raise ValueError("concurrency, batch and lease_seconds must be at least 1")
-        self._queues = client.queues
-        self._queue = queue
-        self._concurrency = concurrency
-        self._batch = batch
-        self._lease_seconds = lease_seconds
-        self._retry_seconds = retry_seconds
+        """
+        :param concurrency: handlers that run at once
+        :param batch: the most messages that are held for each handler; fewer while handlers are slow
+        :param retry_seconds: until a failed message comes again
+        :param retry_seconds_max: lets that delay double with each attempt, up to this
+        :param timeout: seconds after which a handler is cancelled and its message has failed
+        :param drain_seconds: after `stop`, until running handlers are cancelled
+        :param name: shown in traces and dead letters
+        """
+        self._failover, self._queue = client._failover, queue
+        self._options = Options(
+            concurrency, batch, lease_seconds, retry_seconds, retry_seconds_max, timeout, drain_seconds, name
+        )
         self._stopped = False
 
-    def run(self, handle: Callable[[api.Message], object]) -> None:
-        """Returns after `stop`. Waits for a cluster that is down, and raises what no retry can mend."""
-        with ThreadPoolExecutor(self._concurrency, "sluice-worker") as threads:
-            try:
-                loops = [threads.submit(self._poll, handle) for _ in range(self._concurrency)]
-                wait(loops, return_when=FIRST_EXCEPTION)
-            finally:
-                self.stop()
-        for loop in loops:
-            loop.result()
-
     def stop(self) -> None:
-        """Lets running functions end, and gives the other messages back. Also for signal handlers."""
+        """Lets running handlers end, and gives the other messages back. Also for signal handlers."""
         self._stopped = True
 
-    def _poll(self, handle: Callable[[api.Message], object]) -> None:
-        request = api.ReceiveMessageRequest(
-            queue_url=self._queue,
-            max_number_of_messages=self._batch,
-            visibility_timeout=self._lease_seconds,
-            wait_time_seconds=_POLL_SECONDS,
-            message_system_attribute_names=["All"],
-            message_attribute_names=["All"],
-        )
-        while not self._stopped:
-            try:
-                messages = self._queues.ReceiveMessage(request).messages
-            except SluiceError as error:
-                if not error.temporary:
-                    raise
-                _log.warning("cannot receive, will retry: %s", error)
-                continue
-            if messages:
-                self._process(messages, handle)
+    def _consumption(self, handle: object, start_handler: Callable[[Delivery], None]) -> Consumption:
+        if not callable(handle) or inspect.isgeneratorfunction(handle) or inspect.isasyncgenfunction(handle):
+            raise TypeError(f"a handler is a function that does not yield, not {handle!r}")
+        return Consumption(self._failover, self._queue, self._options, start_handler, lambda: self._stopped)
 
-    def _process(self, messages: Sequence[api.Message], handle: Callable[[api.Message], object]) -> None:
-        held = {message.receipt_handle for message in messages}
-        done: deque[str] = deque()
-        failures: dict[str, str] = {}
-        failed_groups = set()
-        ended = threading.Event()
 
-        def keep_leases() -> None:
-            while not ended.wait(self._lease_seconds / 3):
-                held.difference_update(self._delete(done))
-                held.difference_update(self._hide(held, self._lease_seconds))
+class Worker(BaseWorker[Client]):
+    """Hands the messages of a queue to a function on threads, and keeps them leased while it runs.
 
-        keeper = threading.Thread(target=keep_leases, daemon=True)
-        keeper.start()
+    A message is deleted if the function returns. If it raises, the message comes again, and the exception shows in its
+    trace and dead letter. A thread cannot be interrupted, so a long handler watches `current_delivery().cancelled`.
+    """
+
+    def run(self, handle: Callable[[Message], object]) -> None:
+        """Returns after `stop`. Waits for a cluster that is down, and raises what no retry can mend."""
+        if inspect.iscoroutinefunction(handle):
+            raise TypeError(_NOT_RUN)
+        threads = _DaemonThreads(lambda delivery: _handle(consumption, handle, delivery))
+        consumption = self._consumption(handle, threads.submit)
+        consumption.start()
         try:
-            for message in messages:
-                fifo = "SequenceNumber" in message.attributes
-                group = message.attributes["MessageGroupId"] if fifo else message.message_id
-                if self._stopped or group in failed_groups or message.receipt_handle not in held:
-                    failed_groups.add(group)
-                    continue
-                try:
-                    handle(message)
-                    done.append(message.receipt_handle)
-                except Exception as error:
-                    _log.exception("message %s failed", message.message_id)
-                    failures[message.receipt_handle] = repr(error)[:256]
-                    failed_groups.add(group)
+            consumption.ended.result()
         finally:
-            ended.set()
-            keeper.join()
-            held.difference_update(self._delete(done))
-            for receipt, reason in failures.items():
-                self._fail(receipt, reason)
-            self._hide(held - failures.keys(), 0)
+            self.stop()
+            consumption.ended.exception()  # after Ctrl-C, running handlers still end
+            threads.close()
 
-    def _delete(self, done: deque[str]) -> list[str]:
-        receipts = [done.popleft() for _ in range(len(done))]
-        request = api.DeleteMessageBatchRequest(queue_url=self._queue)
-        for index, receipt in enumerate(receipts):
-            request.entries.add(id=str(index), receipt_handle=receipt)
-        with _logged("delete messages"):
-            for failed in self._queues.DeleteMessageBatch(request).failed if receipts else ():
-                raise SluiceError(failed.code, failed.message)
-        return receipts
 
-    def _hide(self, receipts: set[str], seconds: int) -> list[str]:
-        """Returns the receipts whose leases are lost."""
-        request = api.ChangeMessageVisibilityBatchRequest(queue_url=self._queue)
-        for index, receipt in enumerate(receipts):
-            request.entries.add(id=str(index), receipt_handle=receipt, visibility_timeout=seconds)
-        if receipts:
-            with _logged("change leases"):
-                failed = self._queues.ChangeMessageVisibilityBatch(request).failed
-                return [request.entries[int(one.id)].receipt_handle for one in failed]
-        return []
+_NOT_RUN = "sluice.Worker does not run coroutines or generators; give an async handler to sluice.aio.Worker"
 
-    def _fail(self, receipt: str, reason: str) -> None:
-        request = api.ChangeMessageVisibilityRequest(
-            queue_url=self._queue, receipt_handle=receipt, visibility_timeout=self._retry_seconds, reason=reason
-        )
-        with _logged("report a failure"):
-            self._queues.ChangeMessageVisibility(request)
+
+def _handle(consumption: Consumption, handle: Callable[[Message], object], delivery: Delivery) -> Callable[[], None]:
+    """Returns what reports the outcome."""
+    current.set(delivery)
+    try:
+        with trace_of(delivery.message):
+            result = handle(delivery.message)
+    except BaseException as error:
+        if not isinstance(error, Exception):
+            consumption.fail(error)
+        return partial(consumption.handled, delivery, error)
+    if inspect.iscoroutine(result):
+        result.close()
+    if inspect.isawaitable(result) or inspect.isgenerator(result) or inspect.isasyncgen(result):
+        return partial(consumption.fail, TypeError(_NOT_RUN), unhandled=delivery)
+    return partial(consumption.handled, delivery, None)
+
+
+class _DaemonThreads:
+    """A pool that grows on demand. Python would wait at its exit for the threads of a `ThreadPoolExecutor`."""
+
+    def __init__(self, task: Callable[[Delivery], Callable[[], None]]) -> None:
+        self._task = task
+        self._deliveries: queue.SimpleQueue[Delivery | None] = queue.SimpleQueue()
+        self._idle = threading.Semaphore(0)
+        self._count = 0
+
+    def submit(self, delivery: Delivery) -> None:
+        self._deliveries.put(delivery)
+        if not self._idle.acquire(blocking=False):
+            self._count += 1
+            threading.Thread(target=self._run, name=f"sluice-handler-{self._count}", daemon=True).start()
+
+    def close(self) -> None:
+        for _ in range(self._count):
+            self._deliveries.put(None)
+
+    def _run(self) -> None:
+        while delivery := self._deliveries.get():
+            report = self._task(delivery)
+            self._idle.release()  # first, or the next message would start another thread
+            report()

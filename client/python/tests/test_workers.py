@@ -1,0 +1,76 @@
+import asyncio
+import logging
+import threading
+import unittest
+
+import sluice
+import sluice.aio
+from fake_node import FakeNode
+from opentelemetry import trace
+from sluice.api.v1.queue_pb2 import Message
+
+
+class WorkersTest(unittest.TestCase):
+    def setUp(self):
+        self.node = FakeNode(self)
+        logging.disable()
+        self.addCleanup(logging.disable, logging.NOTSET)
+
+    def push(self, *bodies, **fields):
+        for body in bodies:
+            self.node.pushed.put(Message(body=body, receipt_handle=body, **fields))
+
+    def run_async(self, handle, **options):
+        async def run():
+            async with sluice.aio.Client(sluice.Settings(self.node.address)) as client:
+                worker = sluice.aio.Worker(client, "q", **options)
+                await worker.run(lambda message: handle(worker, message))
+
+        asyncio.run(run())
+
+    def test_a_coroutine_is_refused_and_its_message_returns_unseen(self):
+        async def handle(message):
+            pass
+
+        self.push("m")
+        for handler in (handle, lambda message: handle(message)):
+            with self.assertRaisesRegex(TypeError, "sluice.aio.Worker"):
+                sluice.Worker(self.node.client(), "q").run(handler)
+
+        self.assertEqual([release.unseen for release in self.node.settled("release")], [True])
+        self.assertEqual(self.node.settled("acknowledge"), [])
+
+    def test_asyncio_refuses_a_plain_function(self):
+        self.push("m")
+        with self.assertRaisesRegex(TypeError, "async handler"):
+            self.run_async(lambda worker, message: None)
+        self.assertEqual(self.node.settled("acknowledge"), [])
+
+    def test_a_handler_that_ignores_its_timeout_leaves_its_place(self):
+        self.push("hang", "next")
+        worker = sluice.Worker(self.node.client(), "q", timeout=0.3)
+
+        worker.run(lambda message: threading.Event().wait() if message.body == "hang" else worker.stop())
+
+        self.assertIn("did not finish", self.node.settled("release")[0].reason)
+        self.assertEqual(self.node.settled("acknowledge")[0].receipt_handles, ["next"])
+
+    def test_a_task_is_cancelled_after_a_stop(self):
+        async def handle(worker, message):
+            worker.stop()
+            await asyncio.Event().wait()
+
+        self.push("m")
+        self.run_async(handle, drain_seconds=0)
+        self.assertEqual([release.reason for release in self.node.settled("release")], ["stop: CancelledError()"])
+
+    def test_a_handler_continues_the_trace_of_its_sender(self):
+        client, traces = self.node.client(), []
+        with trace.use_span(trace.NonRecordingSpan(trace.SpanContext(7, 8, is_remote=False))):
+            sluice.Sender(client, "q").send("m").result()
+        self.push("m", message_attributes=self.node.stored[0].message_attributes)
+        worker = sluice.Worker(client, "q")
+
+        worker.run(lambda _: (traces.append(trace.get_current_span().get_span_context().trace_id), worker.stop()))
+
+        self.assertEqual(traces, [7])
