@@ -8,22 +8,18 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"time"
 
 	"google.golang.org/grpc"
-	"google.golang.org/grpc/backoff"
 	"google.golang.org/grpc/metadata"
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"sluice.io/sluice/apiv1"
 )
 
-const (
-	silenceMax        = 5 * time.Second
-	retryMax          = 100 * time.Second // a cluster knows a request id for two minutes
-	failedNodePenalty = 30 * time.Second
-)
+const retryMax = 100 * time.Second // a cluster knows a request id for two minutes
 
 // Client has stubs whose calls go to one node until it fails, and are then repeated at another. They fail with
 // an [Error]. The client is also the connection for any other stub of apiv1. It is safe for concurrent use.
@@ -33,16 +29,12 @@ type Client struct {
 	Streams apiv1.StreamServiceClient
 	Groups  apiv1.ConsumerGroupServiceClient
 
-	nodes    []*node
+	nodes    *failover
 	headers  []string
 	timeout  time.Duration
+	tracing  *Tracing
 	idPrefix uint64
 	ids      atomic.Uint64
-}
-
-type node struct {
-	conn     *grpc.ClientConn
-	failedAt atomic.Int64
 }
 
 // NewClient checks the settings. The first call connects.
@@ -53,29 +45,19 @@ func NewClient(settings Settings) (*Client, error) {
 	if err := errors.Join(addressErr, headerErr, transportErr); err != nil {
 		return nil, err
 	}
-	c := &Client{headers: headers, timeout: cmp.Or(settings.Timeout, time.Minute), idPrefix: rand.Uint64()}
-	reconnect := grpc.ConnectParams{Backoff: backoff.DefaultConfig, MinConnectTimeout: 4 * silenceMax}
-	reconnect.Backoff.MaxDelay = time.Second
-	for _, i := range rand.Perm(len(addresses)) {
-		conn, err := grpc.NewClient(addresses[i], grpc.WithTransportCredentials(transport),
-			grpc.WithConnectParams(reconnect), grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(32<<20)))
-		if err != nil {
-			return nil, errors.Join(err, c.Close())
-		}
-		c.nodes = append(c.nodes, &node{conn: conn})
+	nodes, err := newFailover(addresses, transport, settings.DialOptions)
+	if err != nil {
+		return nil, err
 	}
+	c := &Client{nodes: nodes, headers: headers, tracing: settings.Tracing, idPrefix: rand.Uint64()}
+	c.timeout = cmp.Or(settings.Timeout, time.Minute)
 	c.Queues, c.Topics = apiv1.NewQueueServiceClient(c), apiv1.NewTopicServiceClient(c)
 	c.Streams, c.Groups = apiv1.NewStreamServiceClient(c), apiv1.NewConsumerGroupServiceClient(c)
 	return c, nil
 }
 
 // Close ends all calls. Flush producers first.
-func (c *Client) Close() (err error) {
-	for _, n := range c.nodes {
-		err = errors.Join(err, n.conn.Close())
-	}
-	return err
-}
+func (c *Client) Close() error { return c.nodes.close() }
 
 // Invoke implements [grpc.ClientConnInterface].
 func (c *Client) Invoke(ctx context.Context, method string, request, response any, options ...grpc.CallOption) error {
@@ -86,23 +68,35 @@ func (c *Client) Invoke(ctx context.Context, method string, request, response an
 	request = c.withRequestID(request.(proto.Message))
 	whole, cancel := context.WithTimeout(c.authorized(ctx), min(retryMax, c.timeout+wait))
 	defer cancel()
+	deadline, _ := whole.Deadline()
+	enough := min(time.Second, time.Until(deadline)/2)
 	var trailer metadata.MD
 	options = append(slices.Clip(options), grpc.Trailer(&trailer))
+	var last *Error
 	for attempt, patience := 0, silenceMax; ; attempt++ {
-		n := c.pick()
+		conn := c.nodes.acquire()
 		trailer = nil
+		cutShort := time.Until(deadline) < enough
 		once, cancelOnce := context.WithTimeout(whole, wait+patience)
-		err := n.conn.Invoke(once, method, request, response, options...)
+		err := conn.Invoke(once, method, request, response, options...)
 		cancelOnce()
 		if err == nil {
+			c.nodes.release(conn, answered)
 			return nil
 		}
 		failure := convert(err, trailer)
 		if _, invalid := proto.Marshal(request.(proto.Message)); invalid != nil {
+			c.nodes.release(conn, nil)
 			return &Error{Code: "InvalidArgument", Message: invalid.Error(), cause: invalid} // gRPC says Internal
 		}
-		n.report(failure)
-		if !failure.Temporary() || !pause(whole, attempt) {
+		if cutShort && failure.is("DeadlineExceeded") { // which is not the node's fault
+			c.nodes.release(conn, nil)
+			failure = cmp.Or(last, failure)
+		} else {
+			c.nodes.release(conn, failure)
+			failure = c.nodes.explain(whole, failure)
+		}
+		if last = failure; !failure.Temporary() || !pause(whole, attempt) {
 			failure.cause = errors.Join(err, ctx.Err())
 			return failure
 		}
@@ -116,10 +110,20 @@ func (c *Client) Invoke(ctx context.Context, method string, request, response an
 func (c *Client) NewStream(
 	ctx context.Context, desc *grpc.StreamDesc, method string, options ...grpc.CallOption,
 ) (grpc.ClientStream, error) {
-	n := c.pick()
-	stream, err := n.conn.NewStream(c.authorized(ctx), desc, method, options...)
+	conn := c.nodes.acquire()
+	var once sync.Once
+	finish := func(err error) {
+		once.Do(func() {
+			if err == nil || ctx.Err() != nil {
+				c.nodes.release(conn, nil)
+			} else {
+				c.nodes.release(conn, convert(err, nil))
+			}
+		})
+	}
+	stream, err := conn.NewStream(c.authorized(ctx), desc, method, append(slices.Clip(options), grpc.OnFinish(finish))...)
 	if err != nil {
-		n.report(convert(err, nil))
+		finish(err)
 	}
 	return stream, err
 }
@@ -142,26 +146,17 @@ func (c *Client) withRequestID(request proto.Message) proto.Message {
 	return own.Interface()
 }
 
-func (c *Client) pick() *node {
-	return slices.MinFunc(c.nodes, func(a, b *node) int { return cmp.Compare(a.failedAt.Load(), b.failedAt.Load()) })
-}
-
-// report puts a node that does not answer after those that only miss a leader.
-func (n *node) report(failure *Error) {
-	if failure.nodeFailed() {
-		n.failedAt.Store(time.Now().Add(failedNodePenalty).UnixNano())
-	} else if failure.leaderMissing() {
-		n.failedAt.Store(time.Now().UnixNano())
-	}
-}
-
 // pause backs off, and returns false if the context ends first.
 func pause(ctx context.Context, attempt int) bool {
-	half := min(time.Second, 20*time.Millisecond<<min(attempt, 6)) / 2
 	select {
 	case <-ctx.Done():
 		return false
-	case <-time.After(half + rand.N(half)):
-		return true
+	case <-time.After(backoffAfter(attempt)):
+		return ctx.Err() == nil
 	}
+}
+
+func backoffAfter(attempt int) time.Duration {
+	half := min(time.Second, 20*time.Millisecond<<min(attempt, 6)) / 2
+	return half + rand.N(half)
 }

@@ -2,8 +2,10 @@ package sluice
 
 import (
 	"errors"
+	"log/slog"
 	"slices"
 
+	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
 )
@@ -37,6 +39,16 @@ func convert(cause error, trailer metadata.MD) *Error {
 	told := status.Convert(cause)
 	codes := append(trailer.Get("sluice-error-code"), told.Code().String())
 	return &Error{Code: codes[0], Message: told.Message(), cause: cause}
+}
+
+func isInvalidRequest(err error) bool {
+	failure, ok := errors.AsType[*Error](err)
+	return ok && status.Code(failure.cause) == codes.InvalidArgument
+}
+
+// warn is enough where a message comes again when its lease ends.
+func warn(what string, err error) {
+	slog.Warn("sluice: "+what, "error", err)
 }
 
 func isTemporary(err error) bool {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"strconv"
+	"strings"
 	"unicode/utf8"
 
 	"sluice.io/sluice/apiv1"
@@ -19,59 +20,78 @@ type (
 	Put         = apiv1.PutRecordsResultEntry
 )
 
+// batchEntries is what every release accepts. Responses tell if this cluster takes more.
+const batchEntries = 10
+
+var errNilEntry = errors.New("the entry is nil")
+
 // Sender sends to one queue in batches, each message group in order.
 func (c *Client) Sender(queue string) *Producer[*Message, *Sent] {
-	call := func(batch []waiting[*Message, *Sent]) error {
-		request := &apiv1.SendMessageBatchRequest{QueueUrl: queue}
+	p := &Producer[*Message, *Sent]{client: c, batchMax: batchEntries, promisesOrder: strings.HasSuffix(queue, ".fifo")}
+	p.prepare = func(ctx context.Context, entry *Message) (string, error) {
+		if entry == nil {
+			return "", errNilEntry
+		}
+		entry.MessageAttributes = c.tracing.added(ctx, entry, entry.MessageAttributes)
+		return entry.MessageGroupId, nil
+	}
+	p.call = func(ctx context.Context, batch []*pending[*Message, *Sent]) (int, error) {
+		request := &apiv1.SendMessageBatchRequest{QueueUrl: queue, StopGroupAtFailure: true}
 		for i, one := range batch {
 			one.entry.Id = strconv.Itoa(i)
 			request.Entries = append(request.Entries, one.entry)
 		}
-		response, err := c.Queues.SendMessageBatch(context.Background(), request)
+		response, err := c.Queues.SendMessageBatch(ctx, request)
 		assign(batch, response.GetSuccessful(), response.GetFailed())
-		return err
+		return int(response.GetMaxEntries()), err
 	}
-	return &Producer[*Message, *Sent]{client: c, batchMax: 10, key: groupOf[*Message], call: call}
+	return p
 }
 
 // Publisher publishes to one topic in batches, each message group in order.
 func (c *Client) Publisher(topic string) *Producer[*Publication, *Published] {
-	call := func(batch []waiting[*Publication, *Published]) error {
-		request := &apiv1.PublishBatchRequest{TopicArn: topic}
+	p := &Producer[*Publication, *Published]{client: c, batchMax: batchEntries}
+	p.promisesOrder = strings.HasSuffix(topic, ".fifo")
+	p.prepare = func(ctx context.Context, entry *Publication) (string, error) {
+		if entry == nil {
+			return "", errNilEntry
+		}
+		entry.MessageAttributes = c.tracing.added(ctx, entry, entry.MessageAttributes)
+		return entry.MessageGroupId, nil
+	}
+	p.call = func(ctx context.Context, batch []*pending[*Publication, *Published]) (int, error) {
+		request := &apiv1.PublishBatchRequest{TopicArn: topic, StopGroupAtFailure: true}
 		for i, one := range batch {
 			one.entry.Id = strconv.Itoa(i)
 			request.PublishBatchRequestEntries = append(request.PublishBatchRequestEntries, one.entry)
 		}
-		response, err := c.Topics.PublishBatch(context.Background(), request)
+		response, err := c.Topics.PublishBatch(ctx, request)
 		assign(batch, response.GetSuccessful(), response.GetFailed())
-		return err
+		return int(response.GetMaxEntries()), err
 	}
-	return &Producer[*Publication, *Published]{client: c, batchMax: 10, key: groupOf[*Publication], call: call}
+	return p
 }
 
 // Putter puts to one stream in batches, each key in order.
 func (c *Client) Putter(stream string) *Producer[*Record, *Put] {
-	call := func(batch []waiting[*Record, *Put]) error {
+	p := &Producer[*Record, *Put]{client: c, batchMax: 500, promisesOrder: true, prepare: partitionKeyOf}
+	p.call = func(ctx context.Context, batch []*pending[*Record, *Put]) (int, error) {
 		request := &apiv1.PutRecordsRequest{StreamName: stream}
 		for _, one := range batch {
 			request.Records = append(request.Records, one.entry)
 		}
-		response, err := c.Streams.PutRecords(context.Background(), request)
+		response, err := c.Streams.PutRecords(ctx, request)
 		for i, put := range response.GetRecords() {
 			if batch[i].value = put; put.ErrorCode != "" {
 				batch[i].err = &Error{Code: put.ErrorCode, Message: put.ErrorMessage}
 			}
 		}
-		return err
+		return 0, err
 	}
-	return &Producer[*Record, *Put]{client: c, batchMax: 500, key: partitionKeyOf, call: call}
+	return p
 }
 
-func groupOf[E interface{ GetMessageGroupId() string }](entry E) (string, error) {
-	return entry.GetMessageGroupId(), nil
-}
-
-func partitionKeyOf(record *Record) (string, error) {
+func partitionKeyOf(_ context.Context, record *Record) (string, error) {
 	if length := utf8.RuneCountInString(record.GetPartitionKey()); length < 1 || length > 256 {
 		return "", errors.New("a partition key has 1 to 256 characters")
 	}
@@ -80,7 +100,7 @@ func partitionKeyOf(record *Record) (string, error) {
 
 type identified interface{ GetId() string }
 
-func assign[E any, R identified](batch []waiting[E, R], successful []R, failed []*apiv1.BatchResultErrorEntry) {
+func assign[E any, R identified](batch []*pending[E, R], successful []R, failed []*apiv1.BatchResultErrorEntry) {
 	for _, one := range successful {
 		batch[indexOf(one)].value = one
 	}

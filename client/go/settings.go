@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/credentials/insecure"
 )
@@ -21,7 +22,12 @@ type Settings struct {
 	Endpoints   []string      // HOST:PORT of each node
 	Credentials string        // ID:SECRET
 	TLS         *tls.Config   // instead of SLUICE_TLS_CA, SLUICE_TLS_CERT and SLUICE_TLS_KEY
-	Timeout     time.Duration // for a call with all its attempts; a minute by default
+	Timeout     time.Duration // for a call with all its attempts, and for a producer's entry; a minute by default
+
+	// DialOptions follow the client's own. Interceptors among them see each attempt.
+	DialOptions []grpc.DialOption
+	// Tracing passes trace context from producers to workers; see [TraceWith].
+	Tracing *Tracing
 }
 
 func (s Settings) addresses() ([]string, error) {

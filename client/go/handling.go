@@ -1,0 +1,222 @@
+package sluice
+
+import (
+	"strconv"
+	"time"
+
+	"sluice.io/sluice/apiv1"
+)
+
+const (
+	creditMax         = 10_000
+	waitingMax        = 2 * time.Second
+	successDecay      = 0.8 // for each tick; what is left counts the successes of about the last half second
+	abandonedMax      = 100 // so many handlers that ignore their timeout leave their place to others
+	failedRequestsMax = 5
+	backoffSecondsMax = 11 * 3600 // a node hides a message for at most 12 hours from its receive
+)
+
+// handling has the rules of a worker, from the arrival of a message until it is settled. It belongs to one goroutine.
+type handling struct {
+	WorkOptions
+	settlements   settlements
+	returnsUnseen bool
+	held          map[*delivery]bool
+	running       int
+
+	startHandler func(*delivery)
+	backlog      backlog
+	waiting      int
+	abandoned    int
+	successes    float64
+	stoppedAt    time.Time
+}
+
+func newHandling(options WorkOptions, startHandler func(*delivery)) *handling {
+	return &handling{
+		WorkOptions:  options,
+		startHandler: startHandler,
+		settlements:  settlements{unsent: map[step][]*delivery{}, unanswered: map[int64]sentStep{}},
+		held:         map[*delivery]bool{},
+		backlog:      backlog{groups: map[string][]*delivery{}, returning: map[string]int{}},
+	}
+}
+
+// wanted is the credit to grant: a message for each handler, and as many as they finish in half a second. So slow
+// handlers leave messages to other workers, and a message that ends the process takes few with it.
+func (h *handling) wanted(openCredit int) int {
+	window := min(h.Concurrency+int(h.successes), h.Concurrency*int(h.Batch), creditMax)
+	unfinished := h.waiting + h.busy()
+	wanted := min(window-unfinished, 2*window-len(h.held)) - openCredit
+	if h.isStopped() || wanted < window/4 && unfinished+openCredit >= h.Concurrency {
+		return 0
+	}
+	return max(0, wanted)
+}
+
+func (h *handling) receive(message *apiv1.Message, now time.Time) {
+	one := &delivery{message: message, receipt: message.ReceiptHandle, since: now, leaseEnd: now.Add(h.lease())}
+	one.receives, _ = strconv.Atoi(message.Attributes["ApproximateReceiveCount"])
+	if message.Attributes["SequenceNumber"] != "" {
+		one.group = message.Attributes["MessageGroupId"]
+	}
+	h.held[one] = true
+	if h.isStopped() || h.returnsUnseen && h.backlog.mayOvertake(one) {
+		h.settle(one, step{kind: unseen})
+	} else {
+		h.waiting++
+		h.backlog.add(one)
+	}
+}
+
+func (h *handling) dispatch(now time.Time) {
+	for h.busy() < h.Concurrency && len(h.backlog.ready) > 0 {
+		one := h.backlog.take()
+		one.stage, one.since = running, now
+		h.waiting--
+		h.running++
+		h.startHandler(one)
+	}
+}
+
+// finish takes the end of a handler. Its failure is empty if it succeeded.
+func (h *handling) finish(one *delivery, failure string) {
+	if one.stage != running {
+		h.abandoned--
+		return
+	}
+	h.running--
+	if failure == "" {
+		h.successes++
+		h.settle(one, step{kind: acknowledge})
+	} else {
+		h.giveBack(one)
+		doubled := int64(h.RetrySeconds) << max(0, min(16, one.receives-1))
+		delay := max(h.RetrySeconds, int32(min(doubled, int64(h.RetrySecondsMax), backoffSecondsMax)))
+		h.settle(one, step{release, delay, failure})
+	}
+	h.backlog.finish(one)
+}
+
+func (h *handling) answered(sent sentStep, outcome *apiv1.ConsumeOutcome) {
+	failures := map[string]*apiv1.BatchResultErrorEntry{}
+	for _, failure := range outcome.Failed {
+		failures[failure.Id] = failure
+	}
+	for _, one := range sent.deliveries {
+		switch failure := failures[one.receipt]; {
+		case sent.kind == extend:
+			if one.extending = false; failure == nil {
+				one.leaseEnd = sent.at.Add(h.lease())
+			} else if failure.SenderFault {
+				h.lose(one)
+			}
+		case failure != nil && !failure.SenderFault && one.failedRequests < failedRequestsMax:
+			one.failedRequests++
+			h.settlements.add(sent.step, one)
+		default:
+			if failure != nil && sent.kind == acknowledge {
+				warn("cannot delete a message", &Error{Code: failure.Code, Message: failure.Message})
+			}
+			h.forget(one)
+		}
+	}
+}
+
+func (h *handling) tick(now time.Time) {
+	h.successes *= successDecay
+	for one := range h.held {
+		if one.stage == running {
+			h.watchHandler(one, now)
+		} else if one.stage == waiting && h.returnsUnseen && now.Sub(one.since) > waitingMax {
+			h.giveBack(one)
+		}
+		switch {
+		case one.stage == settling || one.lost:
+		case !now.Before(one.leaseEnd):
+			h.lose(one)
+		case !one.extending && one.leaseEnd.Sub(now) < h.lease()*2/3:
+			h.extend(one)
+		}
+	}
+}
+
+// streamEnded gives the waiting messages up and extends the others, because the node may have returned them all.
+func (h *handling) streamEnded() {
+	h.settlements.streamEnded()
+	for one := range h.held {
+		if one.stage == waiting && h.returnsUnseen {
+			h.giveBack(one)
+		}
+		if one.stage != settling && !one.lost {
+			h.extend(one)
+		}
+	}
+}
+
+func (h *handling) stop(now time.Time) {
+	if !h.isStopped() {
+		h.stoppedAt = now
+		for one := range h.held {
+			if one.stage == waiting {
+				h.giveBack(one)
+			}
+		}
+	}
+}
+
+func (h *handling) isStopped() bool { return !h.stoppedAt.IsZero() }
+
+func (h *handling) lease() time.Duration { return time.Duration(h.LeaseSeconds) * time.Second }
+
+func (h *handling) busy() int { return h.running + max(0, h.abandoned-abandonedMax) }
+
+func (h *handling) watchHandler(one *delivery, now time.Time) {
+	if h.Timeout > 0 && now.Sub(one.since) > h.Timeout {
+		warn("a message failed", ErrHandlerTimeout)
+		h.abandoned++
+		h.finish(one, ErrHandlerTimeout.Error())
+		one.cancel(ErrHandlerTimeout)
+	} else if h.isStopped() && now.Sub(h.stoppedAt) >= h.Drain {
+		one.cancel(ErrStopped)
+	}
+}
+
+func (h *handling) extend(one *delivery) {
+	one.extending = true
+	h.settlements.add(step{kind: extend, seconds: h.LeaseSeconds}, one)
+}
+
+func (h *handling) lose(one *delivery) {
+	if one.stage == running {
+		one.cancel(ErrLeaseLost)
+	}
+	if one.stage != settling {
+		one.lost = true
+		h.giveBack(one)
+	}
+}
+
+func (h *handling) giveBack(one *delivery) {
+	for _, removed := range h.backlog.removeWaiting(one) {
+		h.waiting--
+		h.settle(removed, step{kind: unseen})
+	}
+}
+
+func (h *handling) settle(one *delivery, what step) {
+	switch one.stage = settling; {
+	case what.kind == acknowledge:
+		h.settlements.add(what, one)
+	case one.lost:
+		h.forget(one) // a release would take the message from its new consumer
+	default:
+		h.backlog.returns(one)
+		h.settlements.add(what, one)
+	}
+}
+
+func (h *handling) forget(one *delivery) {
+	delete(h.held, one)
+	h.backlog.settled(one)
+}
