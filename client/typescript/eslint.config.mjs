@@ -1,4 +1,11 @@
 import js from '@eslint/js';
 import ts from 'typescript-eslint';
 
-export default [{ ignores: ['dist', 'src/generated'] }, js.configs.recommended, ...ts.configs.strict];
+const globals = { AbortController: 'readonly', Buffer: 'readonly' };
+
+export default [
+  { ignores: ['dist', 'src/generated'] },
+  { languageOptions: { globals } },
+  js.configs.recommended,
+  ...ts.configs.strict,
+];

@@ -1,106 +1,196 @@
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises';
+import type { CallOptions } from './calls';
 import type { Client } from './client';
-import { isTemporary } from './errors';
+import { isInvalidRequest, isTemporary, SluiceError } from './errors';
 import { pauseMs } from './failover';
+import { FailedKeys, Flushes } from './failures';
+import { sizeOf } from './sizes';
 
-const LANES = 8;
+const LANES = 4;
 const BATCH_BYTES_MAX = 250_000;
 const ENTRY_OVERHEAD_BYTES = 500;
+/** The messages of a batch share a deadline, so theirs must not lie further apart. */
+const DEADLINE_SPREAD_MS = 1_000;
 
-interface Waiting<Entry, Result> {
+interface Pending<Entry, Result> {
   entry: Entry;
+  key: string;
   size: number;
+  number: number;
+  deadline: number;
+  /** The size of a batch that begins with it. */
+  batchMax: number;
+  throttled?: Error;
   resolve(result: Result): void;
   reject(error: Error): void;
 }
 
-/** Sends what has gathered while the last call was under way. Each key has one call at a time. */
+/** Sends what has gathered while the last calls were in flight. Each key has one call at a time. */
 export abstract class Producer<Entry, Result> {
   protected readonly batchMax: number = 10;
-  private readonly lanes = new Map<number, Waiting<Entry, Result>[]>();
-  private readonly waiters: (() => void)[] = [];
-  private usedBytes = 0;
-  private count = 0;
-  private failure?: Error;
+  readonly #lanes = new Map<number, Pending<Entry, Result>[]>();
+  readonly #waiters: (() => void)[] = [];
+  readonly #failedKeys = new FailedKeys();
+  readonly #flushes = new Flushes();
+  readonly #bufferBytes: number;
+  #usedBytes = 0;
+  #filling = 0;
+  #allowedBatch = 0;
+  /** The lane that waits for the end of this turn of the event loop before its first call. */
+  #gathering?: number;
 
   constructor(
     protected readonly client: Client,
     protected readonly name: string,
-    private readonly bufferBytes = 8 << 20,
-  ) {}
+    bufferBytes = 8 << 20,
+  ) {
+    this.#bufferBytes = bufferBytes;
+  }
 
   /**
    * Resolves once the buffer has room for more, so await it. `stored` tells the outcome, and so does `flush`. Do not
    * change the entry until then.
    */
-  async add(entry: Entry): Promise<{ stored: Promise<Result> }> {
-    const key = this.keyOf(entry);
-    const lane = (key ? hash(key) : Math.floor(this.count++ / this.batchMax)) % LANES;
-    const queue = this.lanes.get(lane) ?? [];
-    const size = sizeOf(entry);
-    const stored = new Promise<Result>((resolve, reject) => queue.push({ entry, size, resolve, reject }));
-    stored.catch((error: Error) => (this.failure ??= error));
-    this.usedBytes += size + ENTRY_OVERHEAD_BYTES;
-    if (!this.lanes.has(lane)) void this.drain(lane, queue);
-    await this.usedAtMost(this.bufferBytes);
+  async add(given: Entry): Promise<{ stored: Promise<Result> }> {
+    const entry = this.prepare(given);
+    const [key, size] = [String(this.keyOf(entry) ?? ''), sizeOf(entry)];
+    const stored = new Promise<Result>((resolve, reject) => {
+      const deadline = performance.now() + this.client.failover.timeoutMs;
+      this.#enqueue({ entry, key, size, number: this.#flushes.add(), deadline, batchMax: Infinity, resolve, reject });
+    });
+    stored.catch(() => {}); // flush reports it
+    while (this.#usedBytes > this.#bufferBytes) await new Promise<void>((wake) => this.#waiters.push(wake));
     return { stored };
   }
 
-  /** Waits until nothing is buffered, and rejects with the first failure since the last flush. */
+  /** Waits for all messages so far. Rejects if one of them fails, or has failed since the last flush. */
   async flush(): Promise<void> {
-    await this.usedAtMost(0);
-    const failure = this.failure;
-    this.failure = undefined;
-    if (failure) throw failure;
+    await this.#flushes.begin();
+  }
+
+  /** Accepts messages of a failed key again, or of all keys. Add its failed messages again first. */
+  resume(key?: string): void {
+    this.#failedKeys.resume(key);
   }
 
   protected abstract keyOf(entry: Entry): string | undefined;
 
-  protected abstract call(entries: Entry[]): Promise<(Result | Error)[]>;
+  protected abstract call(entries: Entry[], options?: CallOptions): Promise<(Result | Error)[]>;
 
-  private async usedAtMost(bytes: number) {
-    while (this.usedBytes > bytes) await new Promise<void>((wake) => this.waiters.push(wake));
+  /** Checks an entry, and returns what is sent. */
+  protected prepare(entry: Entry): Entry {
+    return entry;
   }
 
-  private async drain(lane: number, queue: Waiting<Entry, Result>[]) {
-    this.lanes.set(lane, queue);
+  /** Whether a failure stops its key. */
+  protected promisesOrder(): boolean {
+    return false;
+  }
+
+  /** Takes what a response tells about the size of batches; 0 for `batchMax`. */
+  protected allowBatchesOf(entries: number): void {
+    this.#allowedBatch = entries;
+  }
+
+  #enqueue(one: Pending<Entry, Result>) {
+    this.#usedBytes += one.size + ENTRY_OVERHEAD_BYTES;
+    const refusal = this.#failedKeys.refusal(one.key);
+    if (refusal) return this.#finish(one, refusal);
+    const lane = one.key ? hash(one.key) % LANES : this.#anyLane();
+    const queue = this.#lanes.get(lane);
+    if (queue) queue.push(one);
+    else void this.#drain(lane, [one]);
+  }
+
+  /** Fills one batch after the other, but uses an idle lane rather than wait for a call. */
+  #anyLane(): number {
+    const full = this.#allowedBatch || this.batchMax;
+    const current = Math.floor(this.#filling++ / full) % LANES;
+    if (this.#lanes.size === LANES || this.#gathering === current) return current;
+    let idle = current;
+    while (this.#lanes.has(idle)) idle = (idle + 1) % LANES;
+    this.#filling = idle * full + 1;
+    return idle;
+  }
+
+  async #drain(lane: number, queue: Pending<Entry, Result>[]) {
+    this.#lanes.set(lane, queue);
+    this.#gathering = lane;
     await setImmediate();
-    while (queue.length) {
-      let [count, size] = [1, queue[0].size];
-      while (count < Math.min(this.batchMax, queue.length) && size + queue[count].size <= BATCH_BYTES_MAX) {
-        size += queue[count++].size;
-      }
-      await this.send(queue.splice(0, count));
-      this.usedBytes -= size + count * ENTRY_OVERHEAD_BYTES;
-      this.waiters.splice(0).forEach((wake) => wake());
+    this.#gathering = undefined;
+    for (let throttles = 0; queue.length;) {
+      await this.#send(this.#nextBatch(queue), queue);
+      if (queue[0]?.deadline <= performance.now()) this.#dropHopeless(queue);
+      this.#flushes.endFinished();
+      this.#waiters.splice(0).forEach((wake) => wake());
+      throttles = queue[0]?.throttled ? throttles + 1 : 0;
+      if (throttles) await sleep(pauseMs(throttles));
     }
-    this.lanes.delete(lane);
+    this.#lanes.delete(lane);
   }
 
-  /** Repeats the entries that were throttled, and so are not stored. */
-  private async send(batch: Waiting<Entry, Result>[]) {
-    const end = performance.now() + this.client.failover.timeoutMs;
-    try {
-      for (let attempt = 0; batch.length; attempt++) {
-        if (attempt) await sleep(pauseMs(attempt));
-        const outcomes = await this.call(batch.map((one) => one.entry));
-        const throttled = [];
-        for (const [index, outcome] of outcomes.entries()) {
-          if (!(outcome instanceof Error)) batch[index].resolve(outcome);
-          else if (isTemporary(outcome) && performance.now() < end) throttled.push(batch[index]);
-          else batch[index].reject(outcome);
-        }
-        batch = throttled;
-      }
-    } catch (error) {
-      batch.forEach((one) => one.reject(error as Error));
+  #nextBatch(queue: Pending<Entry, Result>[]) {
+    const [first] = queue;
+    const countMax = Math.min(this.#allowedBatch || this.batchMax, first.batchMax, queue.length);
+    let count = 1;
+    for (let size = first.size; count < countMax; count++) {
+      size += queue[count].size;
+      if (size > BATCH_BYTES_MAX || queue[count].deadline - first.deadline > DEADLINE_SPREAD_MS) break;
     }
+    return queue.splice(0, count);
+  }
+
+  /** Puts back what is certainly not stored and must be sent again. */
+  async #send(batch: Pending<Entry, Result>[], queue: Pending<Entry, Result>[]) {
+    const leftMs = batch[batch.length - 1].deadline - performance.now();
+    const timeoutMs = Math.max(leftMs, Math.min(DEADLINE_SPREAD_MS, this.client.failover.timeoutMs));
+    let outcomes: (Result | Error)[];
+    try {
+      outcomes = await this.call(
+        batch.map(({ entry }) => entry),
+        { timeoutMs },
+      );
+    } catch (error) {
+      // An invalid batch is sent again in halves, until the message at fault is alone.
+      const split = batch.length > 1 && isInvalidRequest(error);
+      if (split) queue.unshift(...batch.map((one) => ({ ...one, batchMax: Math.floor(batch.length / 2) })));
+      else batch.forEach((one) => this.#finish(one, error instanceof Error ? error : new Error(String(error))));
+      if (!split) this.#dropHopeless(queue);
+      return;
+    }
+    const throttled = [];
+    for (const [index, one] of batch.entries()) {
+      const outcome = index in outcomes ? outcomes[index] : new Error('the response does not mention the message');
+      if (isTemporary(outcome)) throttled.push({ ...one, throttled: outcome });
+      else this.#finish(one, outcome);
+    }
+    queue.unshift(...throttled);
+    if (outcomes.some((outcome) => outcome instanceof Error)) this.#dropHopeless(queue);
+  }
+
+  /** A failed key loses its waiting messages at once, before anyone can resume it. */
+  #dropHopeless(queue: Pending<Entry, Result>[]) {
+    const [now, { timeoutMs }] = [performance.now(), this.client.failover];
+    const late = new SluiceError('DEADLINE_EXCEEDED', `the message was not sent within ${timeoutMs} ms`);
+    for (const one of queue.splice(0)) {
+      const failure = this.#failedKeys.refusal(one.key) ?? (one.deadline <= now ? (one.throttled ?? late) : undefined);
+      if (failure) this.#finish(one, failure);
+      else queue.push(one);
+    }
+  }
+
+  #finish(one: Pending<Entry, Result>, outcome: Result | Error) {
+    this.#usedBytes -= one.size + ENTRY_OVERHEAD_BYTES;
+    if (!(outcome instanceof Error)) {
+      one.resolve(outcome);
+      return this.#flushes.finish(one.number);
+    }
+    // After a temporary error the message may be stored, which a refusal would deny.
+    const failure = isTemporary(outcome) ? outcome : (this.#failedKeys.refusal(one.key) ?? outcome);
+    if (this.promisesOrder()) this.#failedKeys.add(one.key, failure);
+    one.reject(failure);
+    this.#flushes.finish(one.number, failure);
   }
 }
 
 const hash = (key: string) => Buffer.from(key).reduce((sum, byte) => (sum * 31 + byte) % 65_521, 0);
-
-function sizeOf(value: unknown): number {
-  if (typeof value === 'string' || value instanceof Uint8Array) return Buffer.byteLength(value);
-  return Object.entries(value ?? {}).reduce((sum, [name, part]) => sum + name.length + sizeOf(part), 0);
-}

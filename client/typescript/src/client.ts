@@ -1,19 +1,11 @@
-import { join } from 'node:path';
-import {
-  credentials,
-  InterceptingCall,
-  type Interceptor,
-  loadPackageDefinition,
-  type ServiceDefinition,
-} from '@grpc/grpc-js';
-import { loadSync } from '@grpc/proto-loader';
-import { type CallOptions, Failover, type Node } from './failover';
-import type { ProtoGrpcType } from './generated/all';
+import type { ServiceDefinition } from '@grpc/grpc-js';
+import { type Api, api } from './contracts';
+import { type CallOptions, call } from './calls';
+import { Failover, type Node } from './failover';
 import type { Settings } from './settings';
 
 export type { CallOptions };
 
-type Api = ProtoGrpcType['sluice']['api']['v1'];
 type ServiceName = Extract<keyof Api, `${string}Service`>;
 type Streaming = 'Consume' | 'ConsumeStream' | 'SubscribeToShard';
 
@@ -28,14 +20,6 @@ export type Service<Name extends ServiceName, Methods = Api[Name]['service']> = 
     ? (request: Request, options?: CallOptions) => Promise<Response>
     : never;
 };
-
-const contracts = loadSync('all.proto', {
-  includeDirs: [join(__dirname, 'proto')],
-  longs: Number,
-  enums: String,
-  defaults: true,
-});
-const api = (loadPackageDefinition(contracts) as unknown as ProtoGrpcType).sluice.api.v1;
 
 /** Calls fail over, and reject with a `SluiceError`. */
 export class Client {
@@ -56,27 +40,18 @@ export class Client {
       .filter(([, method]) => !method.responseStream)
       .map(([verb, method]) => [
         verb[0].toLowerCase() + verb.slice(1),
-        (request: object, options?: CallOptions) => this.failover.call(method, request, options),
+        (request: object, options?: CallOptions) => call(this.failover, method, request, options),
       ]);
     return Object.fromEntries(calls);
   }
 
   /** A plain stub of one node, for streaming calls. Do not close it. */
   stub<Name extends ServiceName>(name: Name, node: Node = this.failover.pick()): InstanceType<Api[Name]> {
-    const authorize: Interceptor = (options, nextCall) =>
-      new InterceptingCall(nextCall(options), {
-        start: (headers, listener, next) => {
-          headers.merge(this.failover.headers);
-          next(headers, listener);
-        },
-      });
-    // With a channel of its own, a stub ignores address and credentials.
-    const options = { channelOverride: node.connection.getChannel(), interceptors: [authorize] };
-    return new api[name]('', credentials.createInsecure(), options) as InstanceType<Api[Name]>;
+    return this.failover.stub<unknown>(api[name], () => node.connection) as InstanceType<Api[Name]>;
   }
 
   /** Flush producers first. */
   close(): void {
-    this.failover.nodes.forEach((node) => node.connection.close());
+    this.failover.close();
   }
 }

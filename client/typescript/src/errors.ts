@@ -1,3 +1,4 @@
+import { inspect } from 'node:util';
 import { type ServiceError, status } from '@grpc/grpc-js';
 
 export const NODE_FAILED = ['UNAVAILABLE', 'DEADLINE_EXCEEDED', 'CANCELLED', 'INTERNAL', 'UNKNOWN'];
@@ -28,5 +29,14 @@ export function convert(cause: ServiceError): SluiceError {
 }
 
 export const isTemporary = (error: unknown): error is SluiceError => error instanceof SluiceError && error.temporary;
+
+export const isInvalidRequest = (error: unknown) =>
+  error instanceof SluiceError && (error.cause as ServiceError | undefined)?.code === status.INVALID_ARGUMENT;
+
+/** Text that a node accepts as the reason of a failure, whatever was thrown. */
+export function reasonOf(thrown: unknown, charactersMax: number): string {
+  const text = thrown instanceof Error || typeof thrown === 'string' ? String(thrown) : inspect(thrown);
+  return Buffer.from([...text.slice(0, 2 * charactersMax)].slice(0, charactersMax).join('')).toString() || 'failed';
+}
 
 export const warn = (what: string, error: unknown) => process.emitWarning(`${what}: ${error}`, 'SluiceWarning');

@@ -1,101 +1,168 @@
 import { randomBytes } from 'node:crypto';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { Client as Connection, type Metadata, type MethodDefinition } from '@grpc/grpc-js';
-import { convert, isTemporary, LEADER_MISSING, NODE_FAILED, type SluiceError } from './errors';
+import { connect as connectTls } from 'node:tls';
+import {
+  type Channel,
+  type ChannelCredentials,
+  type ChannelOptions,
+  Client as PlainClient,
+  type ClientOptions,
+  credentials,
+  InterceptingCall,
+  type Interceptor,
+} from '@grpc/grpc-js';
+import { LEADER_MISSING, NODE_FAILED, SluiceError } from './errors';
 import { addressesOf, headersOf, type Settings, transportOf } from './settings';
 
 export const SILENCE_MS = 5_000;
-/** A cluster knows a request id for two minutes. */
-const RETRY_MS_MAX = 100_000;
+const REFUSING_MS_MAX = 3_000;
 const FAILED_NODE_PENALTY_MS = 30_000;
+const TLS_PROBE_MS = 2_000;
 
-export interface CallOptions {
-  signal?: AbortSignal;
+const CHANNEL_OPTIONS: ChannelOptions = {
+  'grpc.max_receive_message_length': 32 << 20,
+  'grpc.max_reconnect_backoff_ms': 1_000,
+  'grpc.enable_retries': 0,
+  'grpc.keepalive_time_ms': 10_000,
+  'grpc.keepalive_timeout_ms': SILENCE_MS,
+  'grpc.keepalive_permit_without_calls': 1,
+  // Or a new channel would share the connection that it is to replace.
+  'grpc.use_local_subchannel_pool': 1,
+};
+
+export interface Connection {
+  client: PlainClient;
+  firstUsedAt?: number;
 }
 
 export interface Node {
+  address: string;
   connection: Connection;
   failedAt: number;
+  refusingSince?: number;
 }
 
 export const pauseMs = (attempt: number) => (Math.min(1_000, 20 * 2 ** attempt) * (1 + Math.random())) / 2;
 
-/** Calls go to one node until it fails, and are then repeated at another. */
+/** Chooses the node and the connection for each attempt. Calls go to one node until it fails. */
 export class Failover {
-  readonly nodes: Node[];
-  readonly headers: Metadata;
   readonly timeoutMs: number;
+  readonly traceContext: boolean;
+  private readonly nodes: Node[];
+  private readonly transport: ChannelCredentials;
+  private readonly options: ClientOptions;
   private readonly idPrefix = randomBytes(8).toString('hex');
   private ids = 0;
+  private closed = false;
+  private mayLackTls: boolean;
+  private tlsProbe?: { at: number; found: Promise<string | undefined> };
 
   constructor(settings: Settings) {
-    this.headers = headersOf(settings);
+    const headers = headersOf(settings);
+    const authorize: Interceptor = (options, nextCall) =>
+      new InterceptingCall(nextCall(options), {
+        start: (own, listener, next) => {
+          own.merge(headers);
+          next(own, listener);
+        },
+      });
+    const interceptors = [...(settings.interceptors ?? []), authorize];
+    this.options = { ...CHANNEL_OPTIONS, ...settings.channelOptions, interceptors };
     this.timeoutMs = settings.timeoutMs ?? 60_000;
-    const transport = transportOf(settings);
-    const options = {
-      'grpc.max_receive_message_length': 32 << 20,
-      'grpc.max_reconnect_backoff_ms': 1_000,
-      'grpc.enable_retries': 0,
-    };
+    this.traceContext = settings.traceContext ?? true;
+    this.transport = transportOf(settings);
+    this.mayLackTls = !this.transport._isSecure();
     this.nodes = addressesOf(settings).map((address) => ({
-      connection: new Connection(address, transport, options),
+      address,
+      connection: this.connect(address),
       failedAt: -Math.random(),
     }));
   }
 
+  /** Nodes remember ids of this form for longer than others. */
+  nextRequestId(): string {
+    return `${this.idPrefix}-${++this.ids}`;
+  }
+
   pick(): Node {
-    return this.nodes.reduce((best, node) => (node.failedAt < best.failedAt ? node : best));
+    const node = this.nodes.reduce((best, node) => (node.failedAt < best.failedAt ? node : best));
+    node.connection.firstUsedAt ??= performance.now();
+    return node;
   }
 
-  /** A node that does not answer comes after those that only miss a leader. */
-  report(node: Node, { code }: SluiceError): void {
-    if (NODE_FAILED.includes(code)) node.failedAt = performance.now() + FAILED_NODE_PENALTY_MS;
-    if (LEADER_MISSING.includes(code)) node.failedAt = performance.now();
+  /** A stub whose calls use whatever connection `current` gives at the time. */
+  stub<Stub>(
+    kind: new (address: string, transport: ChannelCredentials, options: ClientOptions) => Stub,
+    current: () => Connection,
+  ): Stub {
+    const channelOverride = new Proxy({} as Channel, {
+      get: (_, name: keyof Channel) => {
+        const channel = current().client.getChannel();
+        return channel[name]?.bind(channel);
+      },
+    });
+    // With a channel of its own, a stub ignores address and credentials.
+    return new kind('', credentials.createInsecure(), { channelOverride, interceptors: this.options.interceptors });
   }
 
-  async call<R>(
-    method: MethodDefinition<object, R>,
-    request: { requestId?: string; waitTimeSeconds?: number },
-    { signal }: CallOptions = {},
-  ): Promise<R> {
-    const requestId = request.requestId || `${this.idPrefix}-${++this.ids}`;
-    const bytes = method.requestSerialize({ ...request, requestId });
-    const waitMs = method.path.endsWith('/ReceiveMessage') ? 1_000 * Math.max(0, request.waitTimeSeconds ?? 20) : 0;
-    const end = performance.now() + Math.min(RETRY_MS_MAX, this.timeoutMs + waitMs);
-    for (let attempt = 0, patienceMs = SILENCE_MS; ; attempt++) {
-      const node = this.pick();
-      try {
-        return await this.attempt(node, method, bytes, Math.min(end - performance.now(), waitMs + patienceMs), signal);
-      } catch (error) {
-        signal?.throwIfAborted();
-        if (!isTemporary(error)) throw error;
-        this.report(node, error);
-        const pause = pauseMs(attempt);
-        if (performance.now() + pause >= end) throw error;
-        if (['DEADLINE_EXCEEDED', 'RequestTimeout'].includes(error.code)) patienceMs *= 1.5; // it may simply be slow
-        await sleep(pause);
-      }
+  /**
+   * Records how an attempt ended. A node that is silent or only refuses comes after those that miss a leader. Its
+   * connection is replaced, because a load balancer may lead a new one to another node.
+   */
+  report(node: Node, connection: Connection, code = 'OK'): void {
+    const now = performance.now();
+    let replace = false;
+    this.mayLackTls &&= NODE_FAILED.includes(code);
+    if (NODE_FAILED.includes(code)) {
+      node.failedAt = now + FAILED_NODE_PENALTY_MS;
+      replace = code === 'DEADLINE_EXCEEDED';
+    } else if (LEADER_MISSING.includes(code) || code === 'RequestThrottled') {
+      replace = now - (node.refusingSince ??= now) >= REFUSING_MS_MAX;
+      if (replace) [node.failedAt, node.refusingSince] = [now + FAILED_NODE_PENALTY_MS, undefined];
+      else if (LEADER_MISSING.includes(code)) node.failedAt = Math.max(node.failedAt, now);
+    } else {
+      node.refusingSince = undefined;
+    }
+    // A young connection may still be in its handshake.
+    const isOld = now - (connection.firstUsedAt ?? now) >= SILENCE_MS;
+    if (replace && isOld && node.connection === connection && !this.closed) {
+      node.connection = this.connect(node.address);
+      connection.client.close(); // calls in flight go on
     }
   }
 
-  private attempt<R>(node: Node, method: MethodDefinition<object, R>, bytes: Buffer, ms: number, signal?: AbortSignal) {
-    signal?.throwIfAborted();
-    return new Promise<R>((resolve, reject) => {
-      const cancel = () => call.cancel();
-      const call = node.connection.makeUnaryRequest(
-        method.path,
-        () => bytes,
-        method.responseDeserialize,
-        bytes,
-        this.headers.clone(),
-        { deadline: Date.now() + Math.ceil(ms) },
-        (error, response) => {
-          signal?.removeEventListener('abort', cancel);
-          if (error) reject(convert(error));
-          else resolve(response as R);
-        },
-      );
-      signal?.addEventListener('abort', cancel);
-    });
+  /** Names TLS as the cause if no node has ever answered, all have failed, and one speaks TLS. */
+  async explain(error: SluiceError): Promise<SluiceError> {
+    if (error.code !== 'UNAVAILABLE' || !this.mayLackTls || this.nodes.some((node) => node.failedAt <= 0)) return error;
+    if (!this.tlsProbe || performance.now() - this.tlsProbe.at >= SILENCE_MS) {
+      const probes = Promise.all(this.nodes.map((node) => speaksTls(node.address)));
+      this.tlsProbe = { at: performance.now(), found: probes.then((all) => this.nodes[all.indexOf(true)]?.address) };
+    }
+    const address = await this.tlsProbe.found;
+    return address ? new SluiceError('TlsRequired', `${address} speaks TLS; set SLUICE_TLS_CA or tls`) : error;
   }
+
+  close(): void {
+    this.closed = true;
+    this.nodes.forEach((node) => node.connection.client.close());
+  }
+
+  private connect(address: string): Connection {
+    return { client: new PlainClient(address, this.transport, this.options) };
+  }
+}
+
+/** Only makes a handshake, and sends no credentials. */
+function speaksTls(address: string): Promise<boolean> {
+  const colon = address.lastIndexOf(':');
+  const target = { host: address.slice(0, colon).replace(/[[\]]/g, ''), port: Number(address.slice(colon + 1)) };
+  return new Promise<boolean>((resolve) => {
+    const socket = connectTls({ ...target, timeout: TLS_PROBE_MS });
+    // Before a certificate is refused as untrusted, the socket notes why.
+    const end = (secure: boolean) => {
+      resolve(secure || Boolean(socket.authorizationError));
+      socket.destroy();
+    };
+    socket.on('secureConnect', () => end(true));
+    for (const event of ['error', 'timeout', 'close']) socket.on(event, () => end(false));
+  }).catch(() => false);
 }

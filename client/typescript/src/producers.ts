@@ -1,12 +1,15 @@
 import { Producer } from './batching';
+import type { CallOptions } from './calls';
+import { requireValid } from './contracts';
 import { SluiceError } from './errors';
 import type * as api from './generated/api';
+import { withTraceContext } from './tracing';
 
 type Message = api.SendMessageBatchRequestEntryInit;
 type Publication = api.PublishBatchRequestEntryInit;
 type StreamRecord = { partitionKey: string; data: Uint8Array };
 
-export const numbered = <Entry>(entries: Entry[]) => entries.map((entry, index) => ({ ...entry, id: `${index}` }));
+const numbered = <Entry>(entries: Entry[]) => entries.map((entry, index) => ({ ...entry, id: `${index}` }));
 
 function inOrder<Result extends { id: string }>(response: {
   successful: Result[];
@@ -20,24 +23,47 @@ function inOrder<Result extends { id: string }>(response: {
 
 /** Sends to one queue in batches, each message group in order. */
 export class Sender extends Producer<Message, api.SendMessageBatchResultEntry> {
+  protected override promisesOrder() {
+    return this.name.endsWith('.fifo');
+  }
+
+  protected override prepare(entry: Message) {
+    requireValid('SendMessageBatchRequestEntry', entry);
+    return this.client.failover.traceContext ? withTraceContext(entry) : entry;
+  }
+
   protected keyOf(entry: Message) {
     return entry.messageGroupId;
   }
 
-  protected async call(entries: Message[]) {
-    return inOrder(await this.client.queues.sendMessageBatch({ queueUrl: this.name, entries: numbered(entries) }));
+  protected async call(entries: Message[], options?: CallOptions) {
+    const request = { queueUrl: this.name, entries: numbered(entries), stopGroupAtFailure: true };
+    const response = await this.client.queues.sendMessageBatch(request, options);
+    this.allowBatchesOf(response.maxEntries);
+    return inOrder(response);
   }
 }
 
 /** Publishes to one topic in batches, each message group in order. */
 export class Publisher extends Producer<Publication, api.PublishBatchResultEntry> {
+  protected override promisesOrder() {
+    return this.name.endsWith('.fifo');
+  }
+
+  protected override prepare(entry: Publication) {
+    requireValid('PublishBatchRequestEntry', entry);
+    return this.client.failover.traceContext ? withTraceContext(entry) : entry;
+  }
+
   protected keyOf(entry: Publication) {
     return entry.messageGroupId;
   }
 
-  protected async call(entries: Publication[]) {
-    const request = { topicArn: this.name, publishBatchRequestEntries: numbered(entries) };
-    return inOrder(await this.client.topics.publishBatch(request));
+  protected async call(entries: Publication[], options?: CallOptions) {
+    const request = { topicArn: this.name, publishBatchRequestEntries: numbered(entries), stopGroupAtFailure: true };
+    const response = await this.client.topics.publishBatch(request, options);
+    this.allowBatchesOf(response.maxEntries);
+    return inOrder(response);
   }
 }
 
@@ -45,15 +71,24 @@ export class Publisher extends Producer<Publication, api.PublishBatchResultEntry
 export class Putter extends Producer<StreamRecord, api.PutRecordsResultEntry> {
   protected override readonly batchMax = 500;
 
-  /** A bad key would fail its whole batch, and a string would be taken for base64. */
+  protected override promisesOrder() {
+    return true;
+  }
+
+  protected override prepare(record: StreamRecord) {
+    requireValid('PutRecordsRequestEntry', record);
+    return record;
+  }
+
+  /** A string would be taken for base64. */
   protected keyOf({ partitionKey, data }: StreamRecord) {
     if (!/^.{1,256}$/su.test(partitionKey ?? '')) throw new RangeError('a partition key has 1 to 256 characters');
     if (!ArrayBuffer.isView(data)) throw new TypeError('data must be a Buffer or a Uint8Array');
     return partitionKey;
   }
 
-  protected async call(records: StreamRecord[]) {
-    const response = await this.client.streams.putRecords({ streamName: this.name, records });
+  protected async call(records: StreamRecord[], options?: CallOptions) {
+    const response = await this.client.streams.putRecords({ streamName: this.name, records }, options);
     return response.records.map((one) => (one.errorCode ? new SluiceError(one.errorCode, one.errorMessage) : one));
   }
 }

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { type ChannelCredentials, credentials, Metadata } from '@grpc/grpc-js';
+import { type ChannelCredentials, type ChannelOptions, credentials, type Interceptor, Metadata } from '@grpc/grpc-js';
 
 /** How to reach a cluster. What is left out comes from the variables of the command line. */
 export interface Settings {
@@ -9,8 +9,14 @@ export interface Settings {
   credentials?: string;
   /** Paths of PEM files. Without `ca`, the system's authorities are trusted. */
   tls?: { ca?: string; cert?: string; key?: string };
-  /** For a call with all its attempts; a minute by default. */
+  /** For a call with all its attempts, and for a message of a producer; a minute by default. */
   timeoutMs?: number;
+  /** Interceptors of `@grpc/grpc-js`. They see each attempt. */
+  interceptors?: Interceptor[];
+  /** Options of gRPC channels, which replace the client's own. */
+  channelOptions?: ChannelOptions;
+  /** Whether producers add the current trace context to messages, where OpenTelemetry is set up; true by default. */
+  traceContext?: boolean;
 }
 
 const { env } = process;

@@ -1,21 +1,39 @@
+import { types } from 'node:util';
+import type { Delivery } from './backlog';
 import type { Client } from './client';
-import { isTemporary, warn } from './errors';
+import { Consumption } from './consumption';
+import { reasonOf, warn } from './errors';
 import type { Message } from './generated/api';
-import { numbered } from './producers';
+import { Handling, type Limits } from './handling';
+import { traceRunner } from './tracing';
 
-const POLL_SECONDS = 2;
+const REASON_CHARACTERS_MAX = 256;
+const WRONG_HANDLER = 'a handler is a function that does not yield';
 
 export interface WorkOptions {
   /** Lets running functions end, gives the other messages back, and resolves. */
   signal?: AbortSignal;
   /** Functions that run at once; 1 by default. */
   concurrency?: number;
-  /** Messages that each takes at a time; 10 by default. */
+  /** The most messages that are held for each, fewer while they are slow; 10 by default. */
   batch?: number;
   /** 30 by default. */
   leaseSeconds?: number;
   /** Until a failed message comes again; 5 by default. */
   retrySeconds?: number;
+  /** Lets that delay double with each attempt, up to this. */
+  retrySecondsMax?: number;
+  /** After this a function is aborted and its message has failed; no limit by default. */
+  timeoutMs?: number;
+  /** From a stop until running functions are aborted; 10 s by default. */
+  drainMs?: number;
+  /** Shown in traces and dead letters. */
+  name?: string;
+}
+
+export interface HandlerContext {
+  /** Its reason is a `SluiceError` with the code `HandlerTimeout`, `LeaseLost` or `Stopped`. Throw to give up. */
+  readonly signal: AbortSignal;
 }
 
 /**
@@ -26,112 +44,53 @@ export interface WorkOptions {
 export async function work(
   client: Client,
   queueUrl: string,
-  handle: (message: Message) => unknown,
-  { signal, concurrency = 1, batch = 10, leaseSeconds = 30, retrySeconds = 5 }: WorkOptions = {},
+  handle: (message: Message, context: HandlerContext) => unknown,
+  options: WorkOptions = {},
 ): Promise<void> {
+  if (typeof handle !== 'function' || types.isGeneratorFunction(handle)) throw new TypeError(WRONG_HANDLER);
+  const limits = limitsOf(options);
+  const inTrace = traceRunner();
+  const handling = new Handling(limits, (delivery) => void run(delivery));
+  const start = {
+    queueUrl,
+    visibilityTimeout: limits.leaseSeconds,
+    messageSystemAttributeNames: ['All'],
+    messageAttributeNames: ['All'],
+    consumerName: options.name ?? `node-${process.pid}`,
+  };
+  const consumption = new Consumption(client.failover, start, handling, options.signal);
+
+  async function run(delivery: Delivery) {
+    const context = {
+      get signal() {
+        return delivery.controller.signal;
+      },
+    };
+    try {
+      const result = await inTrace(delivery.message, () => handle(delivery.message, context));
+      const notRun = types.isGeneratorObject(result);
+      if (notRun) consumption.fail(new TypeError(WRONG_HANDLER));
+      handling.finish(delivery, notRun ? WRONG_HANDLER : undefined, !notRun);
+    } catch (error) {
+      const reason = reasonOf(error, REASON_CHARACTERS_MAX);
+      if (delivery.stage === 'running') warn(`message ${delivery.message.messageId} failed`, reason);
+      handling.finish(delivery, reason);
+    }
+    consumption.wake();
+  }
+
+  await consumption.run();
+}
+
+function limitsOf(options: WorkOptions): Limits {
+  const { concurrency = 1, batch = 10, leaseSeconds = 30, retrySeconds = 5, retrySecondsMax = 0 } = options;
+  const { timeoutMs = Infinity, drainMs = 10_000 } = options;
   if (!(Math.min(concurrency, batch, leaseSeconds) >= 1)) {
     throw new RangeError('concurrency, batch and leaseSeconds must be at least 1');
   }
-  const failures: unknown[] = [];
-  const stopped = () => signal?.aborted || failures.length > 0;
-  const request = {
-    queueUrl,
-    maxNumberOfMessages: batch,
-    visibilityTimeout: leaseSeconds,
-    waitTimeSeconds: POLL_SECONDS,
-    messageSystemAttributeNames: ['All'],
-    messageAttributeNames: ['All'],
-  };
-
-  async function poll() {
-    while (!stopped()) {
-      try {
-        await handleAll((await client.queues.receiveMessage(request)).messages);
-      } catch (error) {
-        if (isTemporary(error)) warn('cannot receive, will retry', error);
-        else failures.push(error);
-      }
-    }
-  }
-
-  async function handleAll(messages: Message[]) {
-    const leases = new Leases(client, queueUrl, messages, leaseSeconds);
-    const failedGroups = new Set<string>();
-    for (const message of messages) {
-      const group = message.attributes.SequenceNumber ? message.attributes.MessageGroupId : message.messageId;
-      if (stopped() || failedGroups.has(group) || !leases.held.has(message.receiptHandle)) {
-        failedGroups.add(group);
-        continue;
-      }
-      try {
-        await handle(message);
-        leases.done.push(message.receiptHandle);
-      } catch (error) {
-        warn(`message ${message.messageId} failed`, error);
-        leases.failures.set(message.receiptHandle, [...String(error)].slice(0, 256).join(''));
-        failedGroups.add(group);
-      }
-    }
-    await leases.settle(retrySeconds);
-  }
-
-  await Promise.all(Array.from({ length: concurrency }, poll));
-  if (failures.length) throw failures[0];
-}
-
-/** The leases of one batch. A message that cannot be settled comes again when its lease ends. */
-class Leases {
-  readonly held: Set<string>;
-  readonly done: string[] = [];
-  readonly failures = new Map<string, string>();
-  private readonly timer: NodeJS.Timeout;
-  private renewal?: Promise<void>;
-
-  constructor(
-    private readonly client: Client,
-    private readonly queueUrl: string,
-    messages: Message[],
-    seconds: number,
-  ) {
-    this.held = new Set(messages.map((message) => message.receiptHandle));
-    this.timer = setInterval(() => (this.renewal ??= this.renew(seconds)), (seconds * 1_000) / 3);
-  }
-
-  async settle(visibilityTimeout: number) {
-    clearInterval(this.timer);
-    await this.renewal;
-    await this.deleteDone();
-    for (const [receiptHandle, reason] of this.failures) {
-      this.held.delete(receiptHandle);
-      await this.client.queues
-        .changeMessageVisibility({ queueUrl: this.queueUrl, receiptHandle, visibilityTimeout, reason })
-        .catch((error) => warn('cannot report a failure', error));
-    }
-    await this.hide(0);
-  }
-
-  private async renew(seconds: number) {
-    await this.deleteDone();
-    await this.hide(seconds);
-    this.renewal = undefined;
-  }
-
-  private async deleteDone() {
-    this.done.forEach((receipt) => this.held.delete(receipt));
-    const entries = numbered(this.done.splice(0).map((receiptHandle) => ({ receiptHandle })));
-    if (!entries.length) return;
-    await this.client.queues.deleteMessageBatch({ queueUrl: this.queueUrl, entries }).then(
-      ({ failed }) => failed.forEach((one) => warn('cannot delete a message', one.message)),
-      (error) => warn('cannot delete messages', error),
-    );
-  }
-
-  private async hide(visibilityTimeout: number) {
-    const entries = numbered([...this.held].map((receiptHandle) => ({ receiptHandle, visibilityTimeout })));
-    if (!entries.length) return;
-    await this.client.queues.changeMessageVisibilityBatch({ queueUrl: this.queueUrl, entries }).then(
-      ({ failed }) => failed.forEach((lost) => this.held.delete(entries[Number(lost.id)].receiptHandle)),
-      (error) => warn('cannot change leases', error),
-    );
-  }
+  if (!(retrySeconds >= 0 && retrySeconds <= 43_200)) throw new RangeError('retrySeconds is 0 to 43200');
+  if (!(timeoutMs > 0)) throw new RangeError('timeoutMs must be positive');
+  // Plain JavaScript may pass what an environment variable holds.
+  const whole = { concurrency: Math.floor(concurrency), leaseSeconds: Math.floor(leaseSeconds) };
+  return { ...whole, batch, retrySeconds, retrySecondsMax, timeoutMs, drainMs };
 }

@@ -1,0 +1,196 @@
+import { Backlog, Delivery } from './backlog';
+import { SluiceError, warn } from './errors';
+import type { ConsumeOutcome, Message } from './generated/api';
+import { type Sent, Settlements, type Step } from './settlements';
+
+const CREDIT_MAX = 10_000;
+const WAITING_MS_MAX = 2_000;
+/** For each tick; what is left counts the successes of about the last half second. */
+const SUCCESS_DECAY = 0.8;
+/** So many handlers that ignore their timeout leave their place to others. */
+const ABANDONED_MAX = 100;
+const FAILED_REQUESTS_MAX = 5;
+/** A node hides a message for at most 12 hours from its receive. */
+const BACKOFF_SECONDS_MAX = 11 * 3_600;
+
+export interface Limits {
+  concurrency: number;
+  batch: number;
+  leaseSeconds: number;
+  retrySeconds: number;
+  retrySecondsMax: number;
+  timeoutMs: number;
+  drainMs: number;
+}
+
+/** The rules of a worker, from the arrival of a message until it is settled. */
+export class Handling {
+  readonly settlements = new Settlements();
+  readonly held = new Set<Delivery>();
+  returnsUnseen = false;
+  running = 0;
+  private readonly backlog = new Backlog();
+  private waiting = 0;
+  private abandoned = 0;
+  private successes = 0;
+  private stoppedAt?: number;
+
+  constructor(
+    private readonly limits: Limits,
+    private readonly startHandler: (delivery: Delivery) => void,
+  ) {}
+
+  get stopped(): boolean {
+    return this.stoppedAt !== undefined;
+  }
+
+  /**
+   * Credit to grant: a message for each handler, and as many as they finish in half a second. So slow handlers leave
+   * messages to other workers, and a message that ends the process takes few with it.
+   */
+  wanted(openCredit: number): number {
+    const { concurrency, batch } = this.limits;
+    const window = Math.floor(Math.min(concurrency + this.successes, concurrency * batch, CREDIT_MAX));
+    const unfinished = this.waiting + this.busy();
+    const wanted = Math.min(window - unfinished, 2 * window - this.held.size) - openCredit;
+    const isWorthwhile = wanted >= Math.floor(window / 4) || unfinished + openCredit < concurrency;
+    return isWorthwhile && !this.stopped ? Math.max(0, wanted) : 0;
+  }
+
+  receive(message: Message, now: number): void {
+    const delivery = new Delivery(message, now, now + this.limits.leaseSeconds * 1_000);
+    this.held.add(delivery);
+    if (this.stopped || (this.returnsUnseen && this.backlog.mayOvertake(delivery))) {
+      this.settle(delivery, { kind: 'unseen' });
+    } else {
+      this.waiting++;
+      this.backlog.add(delivery);
+    }
+  }
+
+  /** Starts one handler if it can. */
+  dispatch(now: number): boolean {
+    const delivery = this.busy() < this.limits.concurrency ? this.backlog.take() : undefined;
+    if (!delivery) return false;
+    [delivery.stage, delivery.since] = ['running', now];
+    this.waiting--;
+    this.running++;
+    this.startHandler(delivery);
+    return true;
+  }
+
+  /** A handler has ended. */
+  finish(delivery: Delivery, failure?: string, seen = true): void {
+    if (delivery.stage !== 'running') return void this.abandoned--;
+    this.running--;
+    if (failure === undefined) {
+      this.successes++;
+      this.settle(delivery, { kind: 'acknowledge' });
+    } else {
+      this.giveBack(delivery);
+      const { retrySeconds, retrySecondsMax } = this.limits;
+      const doubled = retrySeconds * 2 ** Math.max(0, Math.min(16, delivery.receives - 1));
+      const seconds = Math.max(retrySeconds, Math.min(doubled, retrySecondsMax, BACKOFF_SECONDS_MAX));
+      this.settle(delivery, seen ? { kind: 'release', seconds, reason: failure } : { kind: 'unseen' });
+    }
+    this.backlog.finish(delivery);
+  }
+
+  answered({ step, deliveries, at }: Sent, outcome: ConsumeOutcome): void {
+    const failures = new Map(outcome.failed.map((failure) => [failure.id, failure]));
+    for (const delivery of deliveries) {
+      const failure = failures.get(delivery.receipt);
+      if (step.kind === 'extend') {
+        delivery.extending = false;
+        if (!failure) delivery.leaseEnd = at + this.limits.leaseSeconds * 1_000;
+        else if (failure.senderFault) this.lose(delivery);
+      } else if (failure && !failure.senderFault && delivery.failedRequests++ < FAILED_REQUESTS_MAX) {
+        this.settlements.add(step, delivery);
+      } else {
+        if (failure && step.kind === 'acknowledge') warn('cannot delete a message', failure.message);
+        this.forget(delivery);
+      }
+    }
+  }
+
+  tick(now: number): void {
+    this.successes *= SUCCESS_DECAY;
+    for (const delivery of this.held) {
+      if (delivery.stage === 'running') this.watchHandler(delivery, now);
+      else if (this.returnsUnseen && now - delivery.since > WAITING_MS_MAX) this.giveBackIfWaiting(delivery);
+      if (delivery.stage === 'settling' || delivery.lost) continue;
+      if (now >= delivery.leaseEnd) this.lose(delivery);
+      else if (!delivery.extending && delivery.leaseEnd - now < (this.limits.leaseSeconds * 2_000) / 3)
+        this.extend(delivery);
+    }
+  }
+
+  /** The node may have returned all messages: those that wait are given up, and the others are extended. */
+  streamEnded(): void {
+    this.settlements.streamEnded();
+    for (const delivery of this.held) {
+      if (this.returnsUnseen) this.giveBackIfWaiting(delivery);
+      if (delivery.stage !== 'settling' && !delivery.lost) this.extend(delivery);
+    }
+  }
+
+  stop(now: number): void {
+    if (this.stopped) return;
+    this.stoppedAt = now;
+    this.held.forEach((delivery) => this.giveBackIfWaiting(delivery));
+  }
+
+  private busy() {
+    return this.running + Math.max(0, this.abandoned - ABANDONED_MAX);
+  }
+
+  private watchHandler(delivery: Delivery, now: number) {
+    const { timeoutMs, drainMs } = this.limits;
+    if (now - delivery.since > timeoutMs) {
+      const reason = `the handler did not finish within ${timeoutMs} ms`;
+      warn(`message ${delivery.message.messageId} failed`, reason);
+      this.abandoned++;
+      this.finish(delivery, reason);
+      delivery.controller.abort(new SluiceError('HandlerTimeout', reason));
+    } else if (now - (this.stoppedAt ?? Infinity) >= drainMs && !delivery.controller.signal.aborted) {
+      delivery.controller.abort(new SluiceError('Stopped', 'the worker stops'));
+    }
+  }
+
+  private extend(delivery: Delivery) {
+    delivery.extending = true;
+    this.settlements.add({ kind: 'extend', seconds: this.limits.leaseSeconds }, delivery);
+  }
+
+  private lose(delivery: Delivery) {
+    if (delivery.stage === 'settling') return;
+    delivery.lost = true;
+    this.giveBack(delivery);
+    delivery.controller.abort(new SluiceError('LeaseLost', 'another consumer may get the message'));
+  }
+
+  private giveBackIfWaiting(delivery: Delivery) {
+    if (delivery.stage === 'waiting') this.giveBack(delivery);
+  }
+
+  private giveBack(delivery: Delivery) {
+    for (const removed of this.backlog.removeWaiting(delivery)) {
+      this.waiting--;
+      this.settle(removed, { kind: 'unseen' });
+    }
+  }
+
+  private settle(delivery: Delivery, step: Step) {
+    delivery.stage = 'settling';
+    if (step.kind !== 'acknowledge') {
+      if (delivery.lost) return this.forget(delivery); // a release would take the message from its new consumer
+      this.backlog.returns(delivery);
+    }
+    this.settlements.add(step, delivery);
+  }
+
+  private forget(delivery: Delivery) {
+    this.held.delete(delivery);
+    this.backlog.settled(delivery);
+  }
+}
