@@ -9,7 +9,8 @@ example() { awk '/^```/ { code = !code; next } code' "client/$1/README.md"; }
 
 rm -rf "$out"
 mkdir -p "$out"
-cp $tests/python/{group_consumer,scenario}.py $tests/node/{group_consumer,scenario}.mjs "$out"
+cp $tests/python/{asgi_service,behaviour,group_consumer,scenario,wsgi_service}.py "$out"
+cp $tests/node/{behaviour,group_consumer,scenario,service}.mjs "$out"
 example python >"$out/example.py"
 example typescript >"$out/example.mjs"
 example go >"$out/example.go"
@@ -22,4 +23,5 @@ npm ci --prefix client/typescript --ignore-scripts --no-audit --no-fund
 npm install --prefix "$out" --no-audit --no-fund "$out"/*.tgz
 
 go build -C $tests/go -buildvcs=false -o "$out/scenario" .
+go build -C $tests/go -buildvcs=false -o "$out" ./behaviour ./service
 go build -C $tests/go -buildvcs=false -o "$out/example" "$out/example.go"

@@ -1,16 +1,20 @@
 #!/usr/bin/env bash
 # Checks the types and the style of the clients, that programs for their released APIs still compile, and that Go's
-# generated code is current. Needs build.sh.
+# generated code is current. Then runs their unit tests. Needs build.sh.
 set -euo pipefail
 cd "$(dirname "$0")/../../../.."
 readonly target=$PWD/cluster-tests/target
 
-(cd client/python && PYTHONPATH=$target/python python3 -m mypy --cache-dir "$target/mypy" sluice/*.py \
+(cd client/python && PYTHONPATH=$target/python python3 -m mypy --cache-dir "$target/mypy" sluice/{,aio/}*.py \
     ../../cluster-tests/src/test/releases/released_api.py)
 npm run --silent --prefix client/typescript lint
 for module in client/go cluster-tests/src/test/go; do
-    diff <(gofmt -l $module/*.go) /dev/null
-    go vet -C $module .
+    diff <(gofmt -l $module) /dev/null
+    go vet -C $module ./...
 done
 client/go/generate "$target"
 diff -rq client/go/apiv1 "$target/apiv1" || { echo "Run client/go/generate." >&2 && false; }
+
+(cd client/python && PYTHONPATH=$target/clients:$target/python python3 -m unittest discover --quiet tests)
+npm test --silent --prefix client/typescript
+go test -C client/go .

@@ -10,7 +10,8 @@ mkdir -p "$target"
 [[ -d $target/conda ]] || micromamba create --yes --quiet --prefix "$target/conda" --channel conda-forge \
     opentofu terraform-provider-aws kubernetes-helm
 python3 -m pip install --quiet --upgrade --target "$target/python" 'async-kinesis[dynamodb]==3.0.1'
-npm install --silent --no-audit --no-fund --prefix "$target/node" lifion-kinesis@1.3.3
+python3 -m pip install --quiet --upgrade --target "$target/web" fastapi==0.170.4 gunicorn==27.0.1 uvicorn==0.58.0
+npm install --silent --no-audit --no-fund --prefix "$target/node" lifion-kinesis@1.3.3 esbuild@0.28.2
 
 ../../../../mvnw -B -q -f "$PWD/pom.xml" -DoutputDirectory="$target/binder" "$plugin:copy-dependencies"
 javac -proc:none -cp "$target/binder/*" -d "$target/binder" BinderConsumer.java

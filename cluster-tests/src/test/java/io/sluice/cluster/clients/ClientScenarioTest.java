@@ -1,6 +1,7 @@
 package io.sluice.cluster.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.client.AccessCredentials;
@@ -15,6 +16,7 @@ import io.sluice.cluster.harness.Certificates;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.ClusterPlan;
+import io.sluice.cluster.harness.Commands;
 import io.sluice.cluster.harness.Endpoint;
 import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.Topics;
@@ -89,6 +91,19 @@ final class ClientScenarioTest {
     void theExamplesOfTheReadmesRun() {
         for (ClientPackage language : ClientPackage.values()) {
             assertThat(language.program("example", environment).output()).contains("a job");
+        }
+    }
+
+    @Test
+    void aClientWithoutTlsIsToldSo() {
+        for (ClientPackage language : ClientPackage.values()) {
+            ProcessBuilder example =
+                    new ProcessBuilder(language.program("example").command());
+            example.environment().put("SLUICE_ENDPOINTS", String.join(",", addresses));
+            assertThat(Commands.attempt(example, PATIENCE).output()).contains("TlsRequired", "speaks TLS");
+        }
+        try (SluiceClient plain = SluiceClient.builder(addresses).build()) {
+            assertThatThrownBy(() -> plain.queues().createQueue("never")).hasMessageContaining("has no TLS settings");
         }
     }
 

@@ -7,21 +7,27 @@ import java.net.Socket;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Forwards connections to a port on loopback. While it is cut they stay open, and nothing passes. */
 final class CuttableLink implements AutoCloseable {
     private final ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     private volatile CompletableFuture<Void> healed = CompletableFuture.allOf();
 
+    private volatile AtomicBoolean silent = new AtomicBoolean();
+    private volatile long bytesPerSecond = Long.MAX_VALUE;
+
     CuttableLink(int port) throws IOException {
         run(() -> {
             while (!server.isClosed()) {
                 Socket near = server.accept();
+                AtomicBoolean silenced = silent;
                 run(() -> {
                     try (near;
                             Socket far = new Socket(server.getInetAddress(), port)) {
-                        run(() -> copy(far, near));
-                        return copy(near, far);
+                        run(() -> copy(far, near, silenced));
+                        return copy(near, far, silenced);
                     }
                 });
             }
@@ -37,6 +43,17 @@ final class CuttableLink implements AutoCloseable {
         healed = new CompletableFuture<>();
     }
 
+    /** The connections so far never pass anything again. New ones work, as behind a load balancer. */
+    void silenceConnections() {
+        AtomicBoolean old = silent;
+        silent = new AtomicBoolean();
+        old.set(true);
+    }
+
+    void slowDown(long newBytesPerSecond) {
+        bytesPerSecond = newBytesPerSecond;
+    }
+
     void heal() {
         healed.complete(null);
     }
@@ -47,12 +64,15 @@ final class CuttableLink implements AutoCloseable {
         server.close();
     }
 
-    private boolean copy(Socket from, Socket to) throws IOException {
+    private boolean copy(Socket from, Socket to, AtomicBoolean silenced) throws IOException, InterruptedException {
         byte[] buffer = new byte[8_192];
         try (to) {
             for (int read = 0; read >= 0; read = from.getInputStream().read(buffer)) {
                 healed.join();
-                to.getOutputStream().write(buffer, 0, read);
+                if (!silenced.get()) {
+                    to.getOutputStream().write(buffer, 0, read);
+                    TimeUnit.MILLISECONDS.sleep(1_000L * read / bytesPerSecond);
+                }
             }
         }
         return true;
