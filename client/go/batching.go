@@ -101,7 +101,7 @@ func (p *Producer[E, R]) Add(ctx context.Context, entry E) (*Result[R], error) {
 	return &one.Result, nil
 }
 
-// Flush waits for all entries so far. It fails if one of them fails, or has failed since the last flush.
+// Flush waits for all entries so far. It fails if one fails, or has failed and not been reported yet.
 func (p *Producer[E, R]) Flush(ctx context.Context) error {
 	if ctx.Err() != nil {
 		return ctx.Err()

@@ -88,6 +88,7 @@ func (c *consumption) connect(ctx context.Context) {
 		VisibilityTimeout:           &c.handling.LeaseSeconds,
 		MessageSystemAttributeNames: []string{"All"},
 		MessageAttributeNames:       []string{"All"},
+		KeepLeases:                  true,
 		Credit:                      int32(c.credit),
 		ConsumerName:                c.handling.Name,
 	}}})

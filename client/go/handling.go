@@ -2,18 +2,21 @@ package sluice
 
 import (
 	"strconv"
+	"strings"
 	"time"
 
 	"sluice.io/sluice/apiv1"
 )
 
 const (
-	creditMax         = 10_000
-	waitingMax        = 2 * time.Second
-	successDecay      = 0.8 // for each tick; what is left counts the successes of about the last half second
-	abandonedMax      = 100 // so many handlers that ignore their timeout leave their place to others
-	failedRequestsMax = 5
-	backoffSecondsMax = 11 * 3600 // a node hides a message for at most 12 hours from its receive
+	creditMax                 = 10_000
+	heldPerHandlerForIdleOnes = 10
+	waitingMax                = 2 * time.Second
+	successDecay              = 0.8 // for each tick; what is left counts the successes of about the last half second
+	abandonedMax              = 100 // so many handlers that ignore their timeout leave their place to others
+	failedRequestsMax         = 5
+	hiddenSecondsMax          = 12 * 3600
+	backoffSecondsMax         = 11 * 3600 // a node hides a message for at most 12 hours from its receive
 )
 
 // handling has the rules of a worker, from the arrival of a message until it is settled. It belongs to one goroutine.
@@ -43,12 +46,15 @@ func newHandling(options WorkOptions, startHandler func(*delivery)) *handling {
 }
 
 // wanted is the credit to grant: a message for each handler, and as many as they finish in half a second. So slow
-// handlers leave messages to other workers, and a message that ends the process takes few with it.
+// handlers leave messages to other workers, and a message that ends the process takes few with it. An idle handler gets
+// credit even so, if what waits is all behind running messages of the same message groups.
 func (h *handling) wanted(openCredit int) int {
 	window := min(h.Concurrency+int(h.successes), h.Concurrency*int(h.Batch), creditMax)
+	room := min(h.Concurrency*max(int(h.Batch), heldPerHandlerForIdleOnes), creditMax)
 	unfinished := h.waiting + h.busy()
-	wanted := min(window-unfinished, 2*window-len(h.held)) - openCredit
-	if h.isStopped() || wanted < window/4 && unfinished+openCredit >= h.Concurrency {
+	idle := min(h.Concurrency-h.busy()-len(h.backlog.ready), room-unfinished)
+	wanted := min(max(window-unfinished, idle), 2*room-len(h.held)) - openCredit
+	if h.isStopped() || wanted < window/4 && idle <= openCredit {
 		return 0
 	}
 	return max(0, wanted)
@@ -92,7 +98,7 @@ func (h *handling) finish(one *delivery, failure string) {
 	} else {
 		h.giveBack(one)
 		doubled := int64(h.RetrySeconds) << max(0, min(16, one.receives-1))
-		delay := max(h.RetrySeconds, int32(min(doubled, int64(h.RetrySecondsMax), backoffSecondsMax)))
+		delay := max(0, min(h.RetrySeconds, hiddenSecondsMax), int32(min(doubled, int64(h.RetrySecondsMax), backoffSecondsMax)))
 		h.settle(one, step{release, delay, failure})
 	}
 	h.backlog.finish(one)
@@ -106,9 +112,10 @@ func (h *handling) answered(sent sentStep, outcome *apiv1.ConsumeOutcome) {
 	for _, one := range sent.deliveries {
 		switch failure := failures[one.receipt]; {
 		case sent.kind == extend:
-			if one.extending = false; failure == nil {
+			// Without the permission to extend it, a lease simply runs out.
+			if one.extending = strings.HasPrefix(failure.GetCode(), "AccessDenied"); failure == nil {
 				one.leaseEnd = sent.at.Add(h.lease())
-			} else if failure.SenderFault {
+			} else if failure.SenderFault && !one.extending {
 				h.lose(one)
 			}
 		case failure != nil && !failure.SenderFault && one.failedRequests < failedRequestsMax:
@@ -141,7 +148,7 @@ func (h *handling) tick(now time.Time) {
 	}
 }
 
-// streamEnded gives the waiting messages up and extends the others, because the node may have returned them all.
+// streamEnded gives the waiting messages up and extends the others, because a node of release 0.1.0 returns them all.
 func (h *handling) streamEnded() {
 	h.settlements.streamEnded()
 	for one := range h.held {

@@ -1,6 +1,7 @@
 package sluice
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"strconv"
@@ -32,7 +33,10 @@ func (c *Client) Sender(queue string) *Producer[*Message, *Sent] {
 		if entry == nil {
 			return "", errNilEntry
 		}
-		entry.MessageAttributes = c.tracing.added(ctx, entry, entry.MessageAttributes)
+		if header := c.tracing.header(ctx); header != "" && len(entry.MessageSystemAttributes) == 0 {
+			value := &apiv1.MessageAttributeValue{DataType: "String", StringValue: &header}
+			entry.MessageSystemAttributes = map[string]*apiv1.MessageAttributeValue{traceHeader: value}
+		}
 		return entry.MessageGroupId, nil
 	}
 	p.call = func(ctx context.Context, batch []*pending[*Message, *Sent]) (int, error) {
@@ -56,7 +60,7 @@ func (c *Client) Publisher(topic string) *Producer[*Publication, *Published] {
 		if entry == nil {
 			return "", errNilEntry
 		}
-		entry.MessageAttributes = c.tracing.added(ctx, entry, entry.MessageAttributes)
+		entry.TraceHeader = cmp.Or(entry.TraceHeader, c.tracing.header(ctx))
 		return entry.MessageGroupId, nil
 	}
 	p.call = func(ctx context.Context, batch []*pending[*Publication, *Published]) (int, error) {

@@ -2,19 +2,28 @@ package sluice
 
 import (
 	"context"
+	"fmt"
 	"maps"
+	"regexp"
 	"slices"
+	"strings"
 
-	"google.golang.org/protobuf/proto"
 	"sluice.io/sluice/apiv1"
 )
 
 const (
-	attributesMax  = 10
-	tracedBytesMax = 250_000 // below the smallest default limit, which is that of topics
+	traceHeader        = "AWSTraceHeader"
+	traceState         = ";TraceState="
+	traceStateBytesMax = 512
 )
 
-// Tracing carries trace context in the attributes of messages.
+var (
+	traceParent = regexp.MustCompile(`^..-([0-9a-f]{8})([0-9a-f]{24})-([0-9a-f]{16})-.(?:([13579bdf])|.)`)
+	headerRoot  = regexp.MustCompile(`Root=1-([0-9a-f]{8})-([0-9a-f]{24})`)
+	headerSpan  = regexp.MustCompile(`Parent=([0-9a-f]{16})`)
+)
+
+// Tracing carries W3C trace context in the form of AWS's trace header, which is no part of a message's content.
 type Tracing struct {
 	inject  func(context.Context, carrier)
 	extract func(context.Context, carrier) context.Context
@@ -26,7 +35,7 @@ type Propagator[Carrier any] interface {
 	Extract(context.Context, Carrier) context.Context
 }
 
-// TraceWith takes a propagator of OpenTelemetry: TraceWith(propagation.TraceContext{}).
+// TraceWith takes OpenTelemetry's propagator for W3C: TraceWith(propagation.TraceContext{}).
 func TraceWith[Carrier any](propagator Propagator[Carrier]) *Tracing {
 	_ = any(carrier{}).(Carrier) // another kind of carrier panics here, and not in a handler
 	return &Tracing{
@@ -43,34 +52,35 @@ func (c carrier) Get(name string) string { return c[name] }
 func (c carrier) Set(name, value string) { c[name] = value }
 func (c carrier) Keys() []string         { return slices.Collect(maps.Keys(c)) }
 
-type attributes = map[string]*apiv1.MessageAttributeValue
-
-// added returns the attributes of an entry with the trace context, unless that could make the entry invalid.
-func (t *Tracing) added(ctx context.Context, entry proto.Message, own attributes) attributes {
-	if t == nil || own["traceparent"] != nil {
-		return own
+// header is empty outside a trace.
+func (t *Tracing) header(ctx context.Context) string {
+	if t == nil {
+		return ""
 	}
 	fields := carrier{}
 	t.inject(ctx, fields)
-	maps.DeleteFunc(fields, func(_, value string) bool { return value == "" })
-	if len(fields) == 0 || len(own)+len(fields) > attributesMax || proto.Size(entry) > tracedBytesMax {
-		return own
+	ids := traceParent.FindStringSubmatch(fields["traceparent"])
+	if ids == nil {
+		return ""
 	}
-	all := attributes{}
-	for name, value := range fields {
-		all[name] = &apiv1.MessageAttributeValue{DataType: "String", StringValue: &value}
+	header := fmt.Sprintf("Root=1-%s-%s;Parent=%s;Sampled=%d", ids[1], ids[2], ids[3], len(ids[4]))
+	if state := fields["tracestate"]; state != "" && len(state) <= traceStateBytesMax {
+		header += traceState + state
 	}
-	maps.Copy(all, own)
-	return all
+	return header
 }
 
 func (t *Tracing) continued(ctx context.Context, message *apiv1.Message) context.Context {
-	if t == nil {
+	header := message.Attributes[traceHeader]
+	root, span := headerRoot.FindStringSubmatch(header), headerSpan.FindStringSubmatch(header)
+	if t == nil || root == nil || span == nil {
 		return ctx
 	}
-	fields := carrier{}
-	for name, value := range message.MessageAttributes {
-		fields[name] = value.GetStringValue()
+	flags := "00"
+	if strings.Contains(header, "Sampled=1") {
+		flags = "01"
 	}
-	return t.extract(ctx, fields)
+	_, state, _ := strings.Cut(header, traceState)
+	parent := "00-" + root[1] + root[2] + "-" + span[1] + "-" + flags
+	return t.extract(ctx, carrier{"traceparent": parent, "tracestate": state})
 }

@@ -62,7 +62,7 @@ func (c *Client) WorkContext(
 	options.LeaseSeconds, options.RetrySeconds = cmp.Or(options.LeaseSeconds, 30), cmp.Or(options.RetrySeconds, 5)
 	options.Drain = cmp.Or(options.Drain, 10*time.Second)
 	options.Name = cmp.Or(options.Name, fmt.Sprintf("go-%d", os.Getpid()))
-	if min(options.Batch, options.LeaseSeconds, options.RetrySeconds) < 0 || options.Timeout < 0 {
+	if min(options.Batch, options.LeaseSeconds) < 0 || options.Timeout < 0 {
 		return errors.New("the options of a worker must not be negative")
 	}
 	worker := &consumption{client: c, queue: queue, events: newMailbox[func()]()}

@@ -48,6 +48,8 @@ func TestHandlersThatPanicExitOrHangFailOnlyTheirOwnMessage(t *testing.T) {
 	equal(t, node.deleted, "last")
 }
 
+const parent = "00-0123456789abcdef0123456789abcdef-0123456789abcdef-01"
+
 type traceKey struct{}
 
 type otherCarrier interface {
@@ -68,9 +70,10 @@ func (propagator) Extract(ctx context.Context, fields otherCarrier) context.Cont
 func TestAHandlerHasItsSendersTraceAndLearnsOfAStop(t *testing.T) {
 	node, client := startFake(t, Settings{Tracing: TraceWith(propagator{})})
 	sender := client.Sender("q")
-	_, err := sender.Add(context.WithValue(t.Context(), traceKey{}, "the trace"), &Message{MessageBody: "m"})
+	_, err := sender.Add(context.WithValue(t.Context(), traceKey{}, parent), &Message{MessageBody: "m"})
 	must(t, errors.Join(err, sender.Flush(t.Context())))
-	node.pushed = []*apiv1.Message{{MessageAttributes: node.stored[0].MessageAttributes}}
+	header := node.stored[0].MessageSystemAttributes[traceHeader].GetStringValue()
+	node.pushed = []*apiv1.Message{{Attributes: map[string]string{traceHeader: header}}}
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
 	var seen []any
@@ -82,7 +85,7 @@ func TestAHandlerHasItsSendersTraceAndLearnsOfAStop(t *testing.T) {
 		return own.Err()
 	}))
 
-	equal(t, seen, "the trace", any(ErrStopped))
+	equal(t, seen, parent, any(ErrStopped))
 }
 
 // rules drives those of a worker with a clock of its own.
@@ -152,4 +155,10 @@ func TestALostLeaseCancelsItsHandlerAndIsNeverReleased(t *testing.T) {
 	r.finish(r.started[0], "cancelled")
 	equal(t, r.causes, ErrLeaseLost)
 	equal(t, r.requests())
+}
+
+func TestAnIdleHandlerGetsCreditWhileMessagesWaitBehindTheirMessageGroup(t *testing.T) {
+	r := newRules()
+	r.push(messages("g", "a", "b"))
+	equal(t, []int{r.wanted(0)}, 1)
 }

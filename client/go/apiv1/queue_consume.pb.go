@@ -212,7 +212,11 @@ type ConsumeStart struct {
 	// the session. An exception is `extend`, which moves a message from another session of the same consumer to this one.
 	HeartbeatSeconds int32 `protobuf:"varint,80,opt,name=heartbeat_seconds,json=heartbeatSeconds,proto3" json:"heartbeat_seconds,omitempty"`
 	// Consumer name shown in traces, browse results and dead letters, up to 80 characters.
-	ConsumerName  string `protobuf:"bytes,81,opt,name=consumer_name,json=consumerName,proto3" json:"consumer_name,omitempty"`
+	ConsumerName string `protobuf:"bytes,81,opt,name=consumer_name,json=consumerName,proto3" json:"consumer_name,omitempty"`
+	// Without a session: if the stream breaks, its messages stay leased until their visibility timeout ends, so that the
+	// client can go on with them on another stream. Otherwise they return at once. Such a stream also opens for a caller
+	// that may not change visibility; its extensions and releases fail then. Release 0.1.0 ignores this.
+	KeepLeases    bool `protobuf:"varint,82,opt,name=keep_leases,json=keepLeases,proto3" json:"keep_leases,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -294,6 +298,13 @@ func (x *ConsumeStart) GetConsumerName() string {
 		return x.ConsumerName
 	}
 	return ""
+}
+
+func (x *ConsumeStart) GetKeepLeases() bool {
+	if x != nil {
+		return x.KeepLeases
+	}
+	return false
 }
 
 // The consumer is alive.
@@ -632,7 +643,7 @@ const file_sluice_api_v1_queue_consume_proto_rawDesc = "" +
 	"\arelease\x18\x05 \x01(\v2\x1d.sluice.api.v1.ConsumeReleaseH\x00R\arelease\x12?\n" +
 	"\theartbeat\x18P \x01(\v2\x1f.sluice.api.v1.ConsumeHeartbeatH\x00R\theartbeat\x126\n" +
 	"\x06finish\x18Q \x01(\v2\x1c.sluice.api.v1.ConsumeFinishH\x00R\x06finishB\x06\n" +
-	"\x04step\"\xdd\x02\n" +
+	"\x04step\"\xfe\x02\n" +
 	"\fConsumeStart\x12\x1b\n" +
 	"\tqueue_url\x18\x01 \x01(\tR\bqueueUrl\x122\n" +
 	"\x12visibility_timeout\x18\x02 \x01(\x05H\x00R\x11visibilityTimeout\x88\x01\x01\x12C\n" +
@@ -640,7 +651,9 @@ const file_sluice_api_v1_queue_consume_proto_rawDesc = "" +
 	"\x17message_attribute_names\x18\x04 \x03(\tR\x15messageAttributeNames\x12\x16\n" +
 	"\x06credit\x18\x05 \x01(\x05R\x06credit\x12+\n" +
 	"\x11heartbeat_seconds\x18P \x01(\x05R\x10heartbeatSeconds\x12#\n" +
-	"\rconsumer_name\x18Q \x01(\tR\fconsumerNameB\x15\n" +
+	"\rconsumer_name\x18Q \x01(\tR\fconsumerName\x12\x1f\n" +
+	"\vkeep_leases\x18R \x01(\bR\n" +
+	"keepLeasesB\x15\n" +
 	"\x13_visibility_timeout\"\x12\n" +
 	"\x10ConsumeHeartbeat\"\x0f\n" +
 	"\rConsumeFinish\"+\n" +

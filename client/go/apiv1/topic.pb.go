@@ -2026,8 +2026,10 @@ type PublishBatchRequestEntry struct {
 	MessageDeduplicationId string `protobuf:"bytes,6,opt,name=message_deduplication_id,json=messageDeduplicationId,proto3" json:"message_deduplication_id,omitempty"`
 	// Required on FIFO topics; on standard topics the tenant in fair queues.
 	MessageGroupId string `protobuf:"bytes,7,opt,name=message_group_id,json=messageGroupId,proto3" json:"message_group_id,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// Extension: replaces PublishBatchRequest.trace_header for this entry. Release 0.1.0 ignores it.
+	TraceHeader   string `protobuf:"bytes,90,opt,name=trace_header,json=traceHeader,proto3" json:"trace_header,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *PublishBatchRequestEntry) Reset() {
@@ -2105,6 +2107,13 @@ func (x *PublishBatchRequestEntry) GetMessageDeduplicationId() string {
 func (x *PublishBatchRequestEntry) GetMessageGroupId() string {
 	if x != nil {
 		return x.MessageGroupId
+	}
+	return ""
+}
+
+func (x *PublishBatchRequestEntry) GetTraceHeader() string {
+	if x != nil {
+		return x.TraceHeader
 	}
 	return ""
 }
@@ -2338,7 +2347,7 @@ const file_sluice_api_v1_topic_proto_rawDesc = "" +
 	"\x05owner\x18\x02 \x01(\tR\x05owner\x12\x1a\n" +
 	"\bprotocol\x18\x03 \x01(\tR\bprotocol\x12\x1a\n" +
 	"\bendpoint\x18\x04 \x01(\tR\bendpoint\x12\x1b\n" +
-	"\ttopic_arn\x18\x05 \x01(\tR\btopicArn\"\xdb\x03\n" +
+	"\ttopic_arn\x18\x05 \x01(\tR\btopicArn\"\xfe\x03\n" +
 	"\x18PublishBatchRequestEntry\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x18\n" +
 	"\amessage\x18\x02 \x01(\tR\amessage\x12\x1d\n" +
@@ -2346,7 +2355,8 @@ const file_sluice_api_v1_topic_proto_rawDesc = "" +
 	"\x11message_structure\x18\x04 \x01(\tR\x10messageStructure\x12m\n" +
 	"\x12message_attributes\x18\x05 \x03(\v2>.sluice.api.v1.PublishBatchRequestEntry.MessageAttributesEntryR\x11messageAttributes\x128\n" +
 	"\x18message_deduplication_id\x18\x06 \x01(\tR\x16messageDeduplicationId\x12(\n" +
-	"\x10message_group_id\x18\a \x01(\tR\x0emessageGroupId\x1aj\n" +
+	"\x10message_group_id\x18\a \x01(\tR\x0emessageGroupId\x12!\n" +
+	"\ftrace_header\x18Z \x01(\tR\vtraceHeader\x1aj\n" +
 	"\x16MessageAttributesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12:\n" +
 	"\x05value\x18\x02 \x01(\v2$.sluice.api.v1.MessageAttributeValueR\x05value:\x028\x01B\n" +

@@ -66,7 +66,7 @@ class Producer(ABC, Generic[Entry, Result]):
         self._flushes = Flushes()
 
     def flush(self) -> None:
-        """Waits for all messages so far. Raises if one of them fails, or has failed since the last flush."""
+        """Waits for all messages so far. Raises if one fails, or has failed and not been reported yet."""
         self._flush(closing=False).result()
 
     def resume(self, key: str | None = None) -> None:

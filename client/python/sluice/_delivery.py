@@ -64,6 +64,9 @@ class Backlog:
                 return
         self._ready.append(delivery)
 
+    def ready(self) -> int:
+        return len(self._ready)
+
     def take(self) -> Delivery | None:
         return self._ready.popleft() if self._ready else None
 

@@ -13,6 +13,7 @@ TICK_SECONDS = 0.1
 
 _log = logging.getLogger("sluice")
 _CREDIT_MAX = 10_000
+_HELD_PER_HANDLER_FOR_IDLE_ONES = 10
 _WAITING_SECONDS_MAX = 2.0
 # For each tick; what is left counts the successes of about the last half second.
 _SUCCESS_DECAY = 0.8
@@ -20,6 +21,7 @@ _SUCCESS_DECAY = 0.8
 _ABANDONED_MAX = 100
 _FAILED_REQUESTS_MAX = 5
 # A node hides a message for at most 12 hours from its receive.
+_HIDDEN_SECONDS_MAX = 12 * 3600
 _BACKOFF_SECONDS_MAX = 11 * 3600
 
 
@@ -37,8 +39,6 @@ class Options:
     def __post_init__(self) -> None:
         if min(self.concurrency, self.batch, self.lease_seconds) < 1:
             raise ValueError("concurrency, batch and lease_seconds must be at least 1")
-        if not 0 <= self.retry_seconds <= 43_200:
-            raise ValueError("retry_seconds is 0 to 43200")
         if self.timeout is not None and self.timeout <= 0:
             raise ValueError("timeout must be positive")
 
@@ -46,6 +46,7 @@ class Options:
         return api.ConsumeStart(
             queue_url=queue,
             visibility_timeout=self.lease_seconds,
+            keep_leases=True,
             message_system_attribute_names=["All"],
             message_attribute_names=["All"],
             consumer_name=self.name or f"python-{os.getpid()}",
@@ -53,8 +54,8 @@ class Options:
 
     def retry_delay(self, message: api.Message) -> int:
         doublings = max(0, min(16, int(message.attributes.get("ApproximateReceiveCount", "1")) - 1))
-        longest = min(self.retry_seconds_max or 0, _BACKOFF_SECONDS_MAX)
-        return max(self.retry_seconds, min(self.retry_seconds << doublings, longest))
+        doubled = min(self.retry_seconds << doublings, self.retry_seconds_max or 0, _BACKOFF_SECONDS_MAX)
+        return max(0, min(self.retry_seconds, _HIDDEN_SECONDS_MAX), doubled)
 
 
 class Handling:
@@ -72,13 +73,16 @@ class Handling:
     def wanted(self, open_credit: int) -> int:
         """Credit to grant: a message for each handler, and as many as they finish in half a second.
 
-        So slow handlers leave messages to other workers, and a message that ends the process takes few with it.
+        So slow handlers leave messages to other workers, and a message that ends the process takes few with it. An idle
+        handler gets credit even so, if what waits is all behind running messages of the same message groups.
         """
-        concurrency = self._options.concurrency
-        window = min(concurrency + int(self._successes), concurrency * self._options.batch, _CREDIT_MAX)
+        concurrency, batch = self._options.concurrency, self._options.batch
+        window = min(concurrency + int(self._successes), concurrency * batch, _CREDIT_MAX)
+        room = min(concurrency * max(batch, _HELD_PER_HANDLER_FOR_IDLE_ONES), _CREDIT_MAX)
         unfinished = self._waiting + self._busy()
-        wanted = min(window - unfinished, 2 * window - len(self.held)) - open_credit
-        is_worthwhile = wanted >= window // 4 or unfinished + open_credit < concurrency
+        idle = min(concurrency - self._busy() - self._backlog.ready(), room - unfinished)
+        wanted = min(max(window - unfinished, idle), 2 * room - len(self.held)) - open_credit
+        is_worthwhile = wanted >= window // 4 or idle > open_credit
         return max(0, wanted) if is_worthwhile and self._stopped_at is None else 0
 
     def receive(self, message: api.Message, now: float) -> None:
@@ -117,10 +121,11 @@ class Handling:
         for delivery in sent.deliveries:
             failure = failures.get(delivery.message.receipt_handle) if failures else None
             if sent.step.kind is Kind.EXTEND:
-                delivery._extending = False
+                # Without the permission to extend it, a lease simply runs out.
+                delivery._extending = failure is not None and failure.code.startswith("AccessDenied")
                 if failure is None:
                     delivery._lease_end = sent.at + sent.step.seconds
-                elif failure.sender_fault:
+                elif failure.sender_fault and not delivery._extending:
                     self._lose(delivery)
             elif failure and not failure.sender_fault and delivery._failed_requests < _FAILED_REQUESTS_MAX:
                 delivery._failed_requests += 1
@@ -141,7 +146,7 @@ class Handling:
                 self._keep_lease(delivery, now)
 
     def stream_ended(self) -> None:
-        """The node may have returned all messages: those that wait are given up, and the others are extended."""
+        """Waiting messages are given up and the others extended, because a node of release 0.1.0 returns them all."""
         self.settlements.stream_ended()
         for delivery in list(self.held):
             if self.returns_unseen:

@@ -4,7 +4,7 @@ from typing import TypedDict, TypeVar, Unpack
 
 from ._batching import Producer
 from ._errors import SluiceError
-from ._tracing import add_trace_context
+from ._tracing import HEADER, current_header
 from .api.v1.queue_messages_pb2 import BatchResultErrorEntry, MessageAttributeValue
 from .api.v1.queue_pb2 import SendMessageBatchRequest, SendMessageBatchRequestEntry, SendMessageBatchResultEntry
 from .api.v1.stream_pb2 import PutRecordsRequest
@@ -59,8 +59,10 @@ class Sender(Producer[SendMessageBatchRequestEntry, SendMessageBatchResultEntry]
     def _entry(self, body: str, fields: SendFields) -> tuple[SendMessageBatchRequestEntry, str]:
         _require_text(body)
         entry = SendMessageBatchRequestEntry(message_body=body, **fields)
-        if self._client._failover.settings.trace_context:
-            add_trace_context(entry)
+        if not entry.message_system_attributes and (header := current_header()):
+            entry.message_system_attributes[HEADER].CopyFrom(
+                MessageAttributeValue(data_type="String", string_value=header)
+            )
         return entry, entry.message_group_id
 
     def _call(
@@ -84,8 +86,7 @@ class Publisher(Producer[PublishBatchRequestEntry, PublishBatchResultEntry]):
     def _entry(self, message: str, fields: PublishFields) -> tuple[PublishBatchRequestEntry, str]:
         _require_text(message)
         entry = PublishBatchRequestEntry(message=message, **fields)
-        if self._client._failover.settings.trace_context:
-            add_trace_context(entry)
+        entry.trace_header = current_header()
         return entry, entry.message_group_id
 
     def _call(

@@ -55,8 +55,6 @@ class Settings:
     """Interceptors of `grpc`, also for the asyncio client. They see each attempt."""
     channel_options: Sequence[tuple[str, int | str]] = ()
     """Options of gRPC channels, which replace the client's own."""
-    trace_context: bool = True
-    """Whether producers add the current trace context to messages, where OpenTelemetry is installed."""
 
     def headers(self) -> tuple[tuple[str, str], ...]:
         if not self.credentials and not self.credentials_file:

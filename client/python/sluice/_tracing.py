@@ -1,17 +1,19 @@
-"""Passes W3C trace context in message attributes, where OpenTelemetry is installed."""
+"""Carries W3C trace context in the form of AWS's trace header, which is no part of a message's content."""
 
 import functools
 import importlib
+import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
 
-from .api.v1.queue_pb2 import Message, SendMessageBatchRequestEntry
-from .api.v1.topic_pb2 import PublishBatchRequestEntry
+from .api.v1.queue_pb2 import Message
 
-_ATTRIBUTES_MAX = 10
-# Below the smallest default limit, which is that of topics.
-_BYTES_MAX = 250_000
+HEADER = "AWSTraceHeader"
+
+_STATE = ";TraceState="
+_STATE_CHARS_MAX = 512
+_IDS = re.compile("(?=.*Root=1-([0-9a-f]{8})-([0-9a-f]{24}))(?=.*Parent=([0-9a-f]{16}))")
 
 
 @functools.cache
@@ -22,27 +24,29 @@ def _propagator() -> Any:
         return None
 
 
-def add_trace_context(entry: SendMessageBatchRequestEntry | PublishBatchRequestEntry) -> None:
-    """Adds nothing that could make the message invalid."""
+def current_header() -> str:
+    """Empty outside a trace, and without OpenTelemetry."""
     fields: dict[str, str] = {}
     if _propagator():
         _propagator().inject(fields)
-    if not fields or "traceparent" in entry.message_attributes:
-        return
-    if len(entry.message_attributes) + len(fields) <= _ATTRIBUTES_MAX and entry.ByteSize() <= _BYTES_MAX:
-        for name, value in fields.items():
-            entry.message_attributes[name].data_type = "String"
-            entry.message_attributes[name].string_value = value
+    if not fields:
+        return ""
+    _, trace, span, flags = fields["traceparent"].split("-")
+    state = fields.get("tracestate", "")
+    header = f"Root=1-{trace[:8]}-{trace[8:]};Parent={span};Sampled={int(flags, 16) % 2}"
+    return header + _STATE + state if 0 < len(state) <= _STATE_CHARS_MAX else header
 
 
 @contextmanager
 def trace_of(message: Message) -> Iterator[None]:
-    attributes = message.message_attributes
-    if "traceparent" not in attributes or not _propagator():
+    header = message.attributes.get(HEADER, "")
+    ids = _IDS.match(header)
+    if not ids or not _propagator():
         yield
         return
+    parent = f"00-{ids[1]}{ids[2]}-{ids[3]}-0{int('Sampled=1' in header)}"
     context = importlib.import_module("opentelemetry.context")
-    token = context.attach(_propagator().extract({name: value.string_value for name, value in attributes.items()}))
+    token = context.attach(_propagator().extract({"traceparent": parent, "tracestate": header.partition(_STATE)[2]}))
     try:
         yield
     finally:

@@ -62,6 +62,10 @@ class HandlingTest(unittest.TestCase):
             self.handling.tick(1)
         self.assertEqual(self.handling.wanted(0), 2)
 
+    def test_an_idle_handler_gets_credit_while_messages_wait_behind_their_message_group(self):
+        self.receive("a", "b", group="g")
+        self.assertEqual(self.handling.wanted(0), 1)
+
     def test_a_message_that_waits_for_long_goes_to_other_workers(self):
         self.receive("a", "b", "c")
         self.handling.tick(3)

@@ -55,6 +55,18 @@ class WorkersTest(unittest.TestCase):
         self.assertIn("did not finish", self.node.settled("release")[0].reason)
         self.assertEqual(self.node.settled("acknowledge")[0].receipt_handles, ["next"])
 
+    def test_a_coroutine_that_a_wrapper_returns_is_awaited(self):
+        async def handle(worker):
+            worker.stop()
+            raise ValueError("it ran")
+
+        async def wrapper(worker, message):
+            return handle(worker)
+
+        self.push("m")
+        self.run_async(wrapper)
+        self.assertEqual([release.reason for release in self.node.settled("release")], ["ValueError('it ran')"])
+
     def test_a_task_is_cancelled_after_a_stop(self):
         async def handle(worker, message):
             worker.stop()
@@ -68,7 +80,10 @@ class WorkersTest(unittest.TestCase):
         client, traces = self.node.client(), []
         with trace.use_span(trace.NonRecordingSpan(trace.SpanContext(7, 8, is_remote=False))):
             sluice.Sender(client, "q").send("m").result()
-        self.push("m", message_attributes=self.node.stored[0].message_attributes)
+        self.push(
+            "m",
+            attributes={name: one.string_value for name, one in self.node.stored[0].message_system_attributes.items()},
+        )
         worker = sluice.Worker(client, "q")
 
         worker.run(lambda _: (traces.append(trace.get_current_span().get_span_context().trace_id), worker.stop()))

@@ -35,6 +35,10 @@ export class Backlog {
   private readonly groups = new Map<string, Delivery[]>();
   private readonly returning = new Map<string, number>();
 
+  get readyCount(): number {
+    return this.ready.size;
+  }
+
   add(delivery: Delivery): void {
     const line = this.groups.get(delivery.group);
     if (line) return void line.push(delivery);

@@ -4,7 +4,6 @@ import type { Client } from './client';
 import { isInvalidRequest, isTemporary, SluiceError } from './errors';
 import { pauseMs } from './failover';
 import { FailedKeys, Flushes } from './failures';
-import { sizeOf } from './sizes';
 
 const LANES = 4;
 const BATCH_BYTES_MAX = 250_000;
@@ -63,7 +62,7 @@ export abstract class Producer<Entry, Result> {
     return { stored };
   }
 
-  /** Waits for all messages so far. Rejects if one of them fails, or has failed since the last flush. */
+  /** Waits for all messages so far. Rejects if one fails, or has failed and not been reported yet. */
   async flush(): Promise<void> {
     await this.#flushes.begin();
   }
@@ -194,3 +193,9 @@ export abstract class Producer<Entry, Result> {
 }
 
 const hash = (key: string) => Buffer.from(key).reduce((sum, byte) => (sum * 31 + byte) % 65_521, 0);
+
+/** About the bytes of a message's content. */
+function sizeOf(value: unknown): number {
+  if (typeof value === 'string' || value instanceof Uint8Array) return Buffer.byteLength(value);
+  return Object.entries(value ?? {}).reduce((sum, [name, part]) => sum + name.length + sizeOf(part), 0);
+}

@@ -46,7 +46,6 @@ export const pauseMs = (attempt: number) => (Math.min(1_000, 20 * 2 ** attempt) 
 /** Chooses the node and the connection for each attempt. Calls go to one node until it fails. */
 export class Failover {
   readonly timeoutMs: number;
-  readonly traceContext: boolean;
   private readonly nodes: Node[];
   private readonly transport: ChannelCredentials;
   private readonly options: ClientOptions;
@@ -68,7 +67,6 @@ export class Failover {
     const interceptors = [...(settings.interceptors ?? []), authorize];
     this.options = { ...CHANNEL_OPTIONS, ...settings.channelOptions, interceptors };
     this.timeoutMs = settings.timeoutMs ?? 60_000;
-    this.traceContext = settings.traceContext ?? true;
     this.transport = transportOf(settings);
     this.mayLackTls = !this.transport._isSecure();
     this.nodes = addressesOf(settings).map((address) => ({

@@ -4,6 +4,7 @@ import type { ConsumeOutcome, Message } from './generated/api';
 import { type Sent, Settlements, type Step } from './settlements';
 
 const CREDIT_MAX = 10_000;
+const HELD_PER_HANDLER_FOR_IDLE_ONES = 10;
 const WAITING_MS_MAX = 2_000;
 /** For each tick; what is left counts the successes of about the last half second. */
 const SUCCESS_DECAY = 0.8;
@@ -11,6 +12,7 @@ const SUCCESS_DECAY = 0.8;
 const ABANDONED_MAX = 100;
 const FAILED_REQUESTS_MAX = 5;
 /** A node hides a message for at most 12 hours from its receive. */
+const HIDDEN_SECONDS_MAX = 12 * 3_600;
 const BACKOFF_SECONDS_MAX = 11 * 3_600;
 
 export interface Limits {
@@ -46,14 +48,17 @@ export class Handling {
 
   /**
    * Credit to grant: a message for each handler, and as many as they finish in half a second. So slow handlers leave
-   * messages to other workers, and a message that ends the process takes few with it.
+   * messages to other workers, and a message that ends the process takes few with it. An idle handler gets credit even
+   * so, if what waits is all behind running messages of the same message groups.
    */
   wanted(openCredit: number): number {
     const { concurrency, batch } = this.limits;
     const window = Math.floor(Math.min(concurrency + this.successes, concurrency * batch, CREDIT_MAX));
     const unfinished = this.waiting + this.busy();
-    const wanted = Math.min(window - unfinished, 2 * window - this.held.size) - openCredit;
-    const isWorthwhile = wanted >= Math.floor(window / 4) || unfinished + openCredit < concurrency;
+    const room = Math.floor(Math.min(concurrency * Math.max(batch, HELD_PER_HANDLER_FOR_IDLE_ONES), CREDIT_MAX));
+    const idle = Math.min(concurrency - this.busy() - this.backlog.readyCount, room - unfinished);
+    const wanted = Math.min(Math.max(window - unfinished, idle), 2 * room - this.held.size) - openCredit;
+    const isWorthwhile = wanted >= Math.floor(window / 4) || idle > openCredit;
     return isWorthwhile && !this.stopped ? Math.max(0, wanted) : 0;
   }
 
@@ -90,7 +95,11 @@ export class Handling {
       this.giveBack(delivery);
       const { retrySeconds, retrySecondsMax } = this.limits;
       const doubled = retrySeconds * 2 ** Math.max(0, Math.min(16, delivery.receives - 1));
-      const seconds = Math.max(retrySeconds, Math.min(doubled, retrySecondsMax, BACKOFF_SECONDS_MAX));
+      const seconds = Math.max(
+        0,
+        Math.min(retrySeconds, HIDDEN_SECONDS_MAX),
+        Math.min(doubled, retrySecondsMax, BACKOFF_SECONDS_MAX),
+      );
       this.settle(delivery, seen ? { kind: 'release', seconds, reason: failure } : { kind: 'unseen' });
     }
     this.backlog.finish(delivery);
@@ -101,9 +110,10 @@ export class Handling {
     for (const delivery of deliveries) {
       const failure = failures.get(delivery.receipt);
       if (step.kind === 'extend') {
-        delivery.extending = false;
+        // Without the permission to extend it, a lease simply runs out.
+        delivery.extending = Boolean(failure?.code.startsWith('AccessDenied'));
         if (!failure) delivery.leaseEnd = at + this.limits.leaseSeconds * 1_000;
-        else if (failure.senderFault) this.lose(delivery);
+        else if (failure.senderFault && !delivery.extending) this.lose(delivery);
       } else if (failure && !failure.senderFault && delivery.failedRequests++ < FAILED_REQUESTS_MAX) {
         this.settlements.add(step, delivery);
       } else {
@@ -125,7 +135,7 @@ export class Handling {
     }
   }
 
-  /** The node may have returned all messages: those that wait are given up, and the others are extended. */
+  /** Waiting messages are given up and the others extended, because a node of release 0.1.0 returns them all. */
   streamEnded(): void {
     this.settlements.streamEnded();
     for (const delivery of this.held) {

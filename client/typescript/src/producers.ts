@@ -3,7 +3,7 @@ import type { CallOptions } from './calls';
 import { requireValid } from './contracts';
 import { SluiceError } from './errors';
 import type * as api from './generated/api';
-import { withTraceContext } from './tracing';
+import { currentHeader } from './tracing';
 
 type Message = api.SendMessageBatchRequestEntryInit;
 type Publication = api.PublishBatchRequestEntryInit;
@@ -29,7 +29,10 @@ export class Sender extends Producer<Message, api.SendMessageBatchResultEntry> {
 
   protected override prepare(entry: Message) {
     requireValid('SendMessageBatchRequestEntry', entry);
-    return this.client.failover.traceContext ? withTraceContext(entry) : entry;
+    const stringValue = currentHeader();
+    if (!stringValue) return entry;
+    const trace = { AWSTraceHeader: { dataType: 'String', stringValue } };
+    return { ...entry, messageSystemAttributes: { ...trace, ...entry.messageSystemAttributes } };
   }
 
   protected keyOf(entry: Message) {
@@ -52,7 +55,7 @@ export class Publisher extends Producer<Publication, api.PublishBatchResultEntry
 
   protected override prepare(entry: Publication) {
     requireValid('PublishBatchRequestEntry', entry);
-    return this.client.failover.traceContext ? withTraceContext(entry) : entry;
+    return { ...entry, traceHeader: entry.traceHeader || currentHeader() };
   }
 
   protected keyOf(entry: Publication) {

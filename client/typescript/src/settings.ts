@@ -15,8 +15,6 @@ export interface Settings {
   interceptors?: Interceptor[];
   /** Options of gRPC channels, which replace the client's own. */
   channelOptions?: ChannelOptions;
-  /** Whether producers add the current trace context to messages, where OpenTelemetry is set up; true by default. */
-  traceContext?: boolean;
 }
 
 const { env } = process;

@@ -1,12 +1,11 @@
-// Passes W3C trace context in message attributes. OpenTelemetry's API keeps what an application has set up under a
-// global symbol, so that all copies of it agree; reading that needs no import and survives a bundler.
+// Carries W3C trace context in the form of AWS's trace header, which is no part of a message's content. OpenTelemetry's
+// API keeps what an application has set up under a global symbol, so that all copies of it agree; reading that needs no
+// import and survives a bundler.
 import type * as api from './generated/api';
-import { sizeOf } from './sizes';
 
-const FIELDS = ['traceparent', 'tracestate'];
-const ATTRIBUTES_MAX = 10;
-/** Below the smallest default limit, which is that of topics. */
-const BYTES_MAX = 250_000;
+const STATE = ';TraceState=';
+const STATE_CHARACTERS_MAX = 512;
+const IDS = /^(?=.*Root=1-([0-9a-f]{8})-([0-9a-f]{24}))(?=.*Parent=([0-9a-f]{16}))/;
 
 interface OpenTelemetry {
   context?: { active(): unknown; with<T>(context: unknown, run: () => T): T };
@@ -22,20 +21,15 @@ interface OpenTelemetry {
 
 const openTelemetry = (): OpenTelemetry => Reflect.get(globalThis, Symbol.for('opentelemetry.js.api.1')) ?? {};
 
-type Attributes = Record<string, api.MessageAttributeValueInit>;
-
-/** Adds nothing that could make the message invalid. */
-export function withTraceContext<Entry extends { messageAttributes?: Attributes }>(entry: Entry): Entry {
+/** Empty outside a trace, and without OpenTelemetry. */
+export function currentHeader(): string {
   const { context, propagation } = openTelemetry();
-  if (!context || !propagation || entry.messageAttributes?.traceparent) return entry;
-  const messageAttributes = { ...entry.messageAttributes };
-  propagation.inject(context.active(), null, {
-    set(_, name, stringValue) {
-      if (FIELDS.includes(name) && stringValue) messageAttributes[name] = { dataType: 'String', stringValue };
-    },
-  });
-  const fits = Object.keys(messageAttributes).length <= ATTRIBUTES_MAX && sizeOf(entry) <= BYTES_MAX;
-  return fits ? { ...entry, messageAttributes } : entry;
+  const fields: Record<string, string | undefined> = {};
+  if (context) propagation?.inject(context.active(), null, { set: (_, name, value) => (fields[name] = value) });
+  if (!fields.traceparent) return '';
+  const [[, trace, span, flags], state] = [fields.traceparent.split('-'), fields.tracestate];
+  const header = `Root=1-${trace.slice(0, 8)}-${trace.slice(8)};Parent=${span};Sampled=${parseInt(flags, 16) % 2}`;
+  return state && state.length <= STATE_CHARACTERS_MAX ? header + STATE + state : header;
 }
 
 /** Returns what runs a function in the trace of a message, or else in the context that is active now. */
@@ -44,7 +38,13 @@ export function traceRunner(): <T>(message: api.Message, run: () => T) => T {
   return (message, run) => {
     const { context, propagation } = openTelemetry();
     if (!context || !propagation) return run();
-    const getter = { keys: () => FIELDS, get: (_: null, name: string) => message.messageAttributes[name]?.stringValue };
+    const header = message.attributes.AWSTraceHeader ?? '';
+    const ids = IDS.exec(header);
+    const fields: Record<string, string | undefined> = {
+      traceparent: ids ? `00-${ids[1]}${ids[2]}-${ids[3]}-${header.includes('Sampled=1') ? '01' : '00'}` : undefined,
+      tracestate: header.split(STATE)[1],
+    };
+    const getter = { keys: () => Object.keys(fields), get: (_: null, name: string) => fields[name] };
     return context.with(propagation.extract(base ?? context.active(), null, getter), run);
   };
 }

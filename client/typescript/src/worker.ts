@@ -54,6 +54,7 @@ export async function work(
   const start = {
     queueUrl,
     visibilityTimeout: limits.leaseSeconds,
+    keepLeases: true,
     messageSystemAttributeNames: ['All'],
     messageAttributeNames: ['All'],
     consumerName: options.name ?? `node-${process.pid}`,
@@ -88,7 +89,6 @@ function limitsOf(options: WorkOptions): Limits {
   if (!(Math.min(concurrency, batch, leaseSeconds) >= 1)) {
     throw new RangeError('concurrency, batch and leaseSeconds must be at least 1');
   }
-  if (!(retrySeconds >= 0 && retrySeconds <= 43_200)) throw new RangeError('retrySeconds is 0 to 43200');
   if (!(timeoutMs > 0)) throw new RangeError('timeoutMs must be positive');
   // Plain JavaScript may pass what an environment variable holds.
   const whole = { concurrency: Math.floor(concurrency), leaseSeconds: Math.floor(leaseSeconds) };

@@ -50,7 +50,7 @@ test("a handler has its sender's trace, and learns of a stop", async (t) => {
   await (
     await context.with(trace.setSpanContext(context.active(), span), add)
   ).stored;
-  node.pushed = [{ messageAttributes: node.stored[0].messageAttributes }];
+  node.pushed = [{ attributes: { AWSTraceHeader: node.stored[0].messageSystemAttributes.AWSTraceHeader.stringValue } }];
   const stop = new AbortController();
   let seen;
 
@@ -112,4 +112,10 @@ test('a lost lease aborts its handler, and is never released', () => {
   handling.finish(started[0], 'aborted');
   assert.equal(started[0].controller.signal.reason.code, 'LeaseLost');
   assert.deepEqual(releases(), []);
+});
+
+test('an idle handler gets credit while messages wait behind their message group', () => {
+  const { handling, push } = rules();
+  push(messages('g', 'a', 'b'));
+  assert.equal(handling.wanted(0), 1);
 });

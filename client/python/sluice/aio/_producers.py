@@ -18,7 +18,7 @@ class _Producer(Generic[Entry, Result]):
         self._turn = asyncio.Lock()
 
     async def flush(self) -> None:
-        """Waits for all messages so far. Raises if one of them fails, or has failed since the last flush."""
+        """Waits for all messages so far. Raises if one fails, or has failed and not been reported yet."""
         await asyncio.wrap_future(self._producer._flush(closing=False))
 
     def resume(self, key: str | None = None) -> None:

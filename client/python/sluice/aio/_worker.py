@@ -53,10 +53,13 @@ class Worker(BaseWorker[Client]):
 async def _handle(handle: Callable[[Message], Awaitable[object]], delivery: Delivery) -> None:
     current.set(delivery)
     with trace_of(delivery.message):
-        result = handle(delivery.message)
+        result: object = handle(delivery.message)
         if not inspect.isawaitable(result):
             raise _NotAwaitable("sluice.aio.Worker needs an async handler; give a plain function to sluice.Worker")
-        await result
+        while inspect.isawaitable(result):  # a wrapper may return a coroutine instead of awaiting it
+            result = await result
+        if inspect.isgenerator(result) or inspect.isasyncgen(result):
+            raise _NotAwaitable("a handler is a function that does not yield")
 
 
 def _report(consumption: Consumption, delivery: Delivery, task: asyncio.Task[None]) -> None:

@@ -43,7 +43,7 @@ final class MessageCalls {
     Pending<?, SentMessage> send(String queue, OutgoingMessage message) {
         return calls.call(
                 QueueServiceGrpc.getSendMessageMethod(),
-                Wire.sendRequest(queue, TraceAttributes.addTo(message), calls.requestId()),
+                Wire.sendRequest(queue, message.traced(), calls.requestId()),
                 queue,
                 Wire::sent);
     }
@@ -53,7 +53,7 @@ final class MessageCalls {
                 QueueServiceGrpc.getSendMessageBatchMethod(),
                 batchRequest(
                                 queue,
-                                messages.stream().map(TraceAttributes::addTo).toList())
+                                messages.stream().map(OutgoingMessage::traced).toList())
                         .build(),
                 queue,
                 MessageCalls::sentBatch);

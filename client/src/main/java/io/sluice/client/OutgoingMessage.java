@@ -1,5 +1,6 @@
 package io.sluice.client;
 
+import io.sluice.client.trace.TraceContext;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -101,6 +102,16 @@ public record OutgoingMessage(
     public OutgoingMessage withPriority(int newPriority) {
         return new OutgoingMessage(
                 body, delay, attributes, systemAttributes, groupId, deduplicationId, key, timeToLive, newPriority);
+    }
+
+    /** Returns a copy with the trace context of this thread, unless it has a trace header. */
+    OutgoingMessage traced() {
+        String header = systemAttributes.isEmpty() ? TraceContext.currentHeader() : "";
+        if (header.isEmpty()) {
+            return this;
+        }
+        Map<String, MessageAttribute> trace = Map.of(TraceContext.HEADER, MessageAttribute.text(header));
+        return new OutgoingMessage(body, delay, attributes, trace, groupId, deduplicationId, key, timeToLive, priority);
     }
 
     /** Size in bytes as counted towards the size limits: body and attributes in UTF-8. */

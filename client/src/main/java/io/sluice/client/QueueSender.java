@@ -100,7 +100,7 @@ public final class QueueSender implements AutoCloseable {
      * @throws SluiceException.Closed when the sender is closed or the thread is interrupted
      */
     public CompletableFuture<SentMessage> send(OutgoingMessage message) {
-        OutgoingMessage traced = TraceAttributes.addTo(message);
+        OutgoingMessage traced = message.traced();
         int bytes = batchBytes(traced);
         CompletableFuture<SentMessage> future = new CompletableFuture<>();
         lock.lock();

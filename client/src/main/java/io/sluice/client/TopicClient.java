@@ -32,6 +32,7 @@ import io.sluice.api.v1.TopicSummary;
 import io.sluice.api.v1.TopicTag;
 import io.sluice.api.v1.UnsubscribeRequest;
 import io.sluice.api.v1.UntagTopicRequest;
+import io.sluice.client.trace.TraceContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -227,9 +228,10 @@ public final class TopicClient {
 
     private Pending<?, PublishedMessage> one(String topic, TopicMessage message) {
         var request = PublishRequest.newBuilder()
+                .setTraceHeader(TraceContext.currentHeader())
                 .setTopicArn(topic)
                 .setMessage(message.body())
-                .putAllMessageAttributes(Wire.attributeValues(TraceAttributes.attributesOf(message)))
+                .putAllMessageAttributes(Wire.attributeValues(message.attributes()))
                 .setMessageGroupId(message.groupId())
                 .setMessageDeduplicationId(message.deduplicationId())
                 .setRequestId(calls.requestId());
@@ -244,13 +246,16 @@ public final class TopicClient {
     }
 
     private Pending<?, BatchResult<PublishedMessage>> batch(String topic, List<TopicMessage> messages) {
-        var request = PublishBatchRequest.newBuilder().setTopicArn(topic).setRequestId(calls.requestId());
+        var request = PublishBatchRequest.newBuilder()
+                .setTraceHeader(TraceContext.currentHeader())
+                .setTopicArn(topic)
+                .setRequestId(calls.requestId());
         for (int i = 0; i < messages.size(); i++) {
             TopicMessage message = messages.get(i);
             var entry = PublishBatchRequestEntry.newBuilder()
                     .setId(Integer.toString(i))
                     .setMessage(message.body())
-                    .putAllMessageAttributes(Wire.attributeValues(TraceAttributes.attributesOf(message)))
+                    .putAllMessageAttributes(Wire.attributeValues(message.attributes()))
                     .setMessageGroupId(message.groupId())
                     .setMessageDeduplicationId(message.deduplicationId());
             request.addPublishBatchRequestEntries(
@@ -353,7 +358,7 @@ public final class TopicClient {
                 .setFilterPolicy(policy)
                 .setFilterPolicyScope(onBody ? "MessageBody" : "")
                 .setMessage(message.body())
-                .putAllMessageAttributes(Wire.attributeValues(TraceAttributes.attributesOf(message)));
+                .putAllMessageAttributes(Wire.attributeValues(message.attributes()));
         return call(TopicServiceGrpc.getTestFilterPolicyMethod(), request.build(), "")
                 .getMatches();
     }

@@ -1,6 +1,5 @@
 package io.sluice.client.consumer;
 
-import io.sluice.client.MessageAttribute;
 import io.sluice.client.trace.TraceContext;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -59,8 +58,8 @@ final class HandlerThreads {
         boolean succeeded = false;
         String failure = "";
         item.handlingBegins();
-        Runnable leaveTrace = TraceContext.enter(name ->
-                item.message().attributes().get(name) instanceof MessageAttribute.Text text ? text.value() : "");
+        Runnable leaveTrace =
+                TraceContext.enter(item.message().systemAttributes().getOrDefault(TraceContext.HEADER, ""));
         try {
             handler.handle(item.message());
             succeeded = true;

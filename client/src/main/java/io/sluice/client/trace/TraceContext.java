@@ -6,28 +6,53 @@ import io.opentelemetry.context.Scope;
 import io.opentelemetry.context.propagation.TextMapGetter;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The W3C trace context of the current thread. Does nothing unless OpenTelemetry's API is on the class path. */
+/**
+ * Carries the W3C trace context of the current thread in the form of AWS's trace header, which is no part of a
+ * message's content. Does nothing unless OpenTelemetry's API is on the class path.
+ */
 public final class TraceContext {
+    /** The system attribute of a message. */
+    public static final String HEADER = "AWSTraceHeader";
+
     private static final boolean PRESENT = isPresent();
+    private static final String STATE = ";TraceState=";
+    private static final int STATE_CHARS_MAX = 512;
+    private static final Pattern IDS =
+            Pattern.compile("(?=.*Root=1-([0-9a-f]{8})-([0-9a-f]{24}))(?=.*Parent=([0-9a-f]{16}))");
 
     private TraceContext() {}
 
-    /** {@code traceparent} and perhaps {@code tracestate}; empty outside a trace. */
-    public static Map<String, String> current() {
-        return PRESENT ? OpenTelemetry.current() : Map.of();
+    /** Empty outside a trace. */
+    public static String currentHeader() {
+        Map<String, String> fields = PRESENT ? OpenTelemetry.current() : Map.of();
+        String parent = fields.get("traceparent");
+        if (parent == null) {
+            return "";
+        }
+        String state = fields.getOrDefault("tracestate", "");
+        return "Root=1-" + parent.substring(3, 11) + "-" + parent.substring(11, 35) + ";Parent="
+                + parent.substring(36, 52)
+                + ";Sampled=" + Integer.parseInt(parent.substring(53, 55), 16) % 2
+                + (state.isEmpty() || state.length() > STATE_CHARS_MAX ? "" : STATE + state);
     }
 
-    /**
-     * Continues a trace on this thread, until the result is run.
-     *
-     * @param fields gives the value of a field by its name; empty if there is none
-     */
-    public static Runnable enter(UnaryOperator<String> fields) {
-        return PRESENT ? OpenTelemetry.enter(fields) : () -> {};
+    /** Continues the trace of a header on this thread, until the result is run. */
+    public static Runnable enter(String header) {
+        Matcher ids = PRESENT && !header.isEmpty() ? IDS.matcher(header) : null;
+        if (ids == null || !ids.lookingAt()) {
+            return () -> {};
+        }
+        String flags = header.contains("Sampled=1") ? "01" : "00";
+        int state = header.indexOf(STATE);
+        return OpenTelemetry.enter(Map.of(
+                "traceparent",
+                "00-" + ids.group(1) + ids.group(2) + "-" + ids.group(3) + "-" + flags,
+                "tracestate",
+                state < 0 ? "" : header.substring(state + STATE.length())));
     }
 
     private static boolean isPresent() {
@@ -40,7 +65,7 @@ public final class TraceContext {
     }
 
     /** A class of its own, so that it is loaded only if OpenTelemetry is present. */
-    private static final class OpenTelemetry implements TextMapGetter<UnaryOperator<String>> {
+    private static final class OpenTelemetry implements TextMapGetter<Map<String, String>> {
         private static final W3CTraceContextPropagator W3C = W3CTraceContextPropagator.getInstance();
 
         static Map<String, String> current() {
@@ -50,21 +75,20 @@ public final class TraceContext {
         }
 
         @SuppressWarnings("MustBeClosedChecker") // the caller runs the result
-        static Runnable enter(UnaryOperator<String> fields) {
+        static Runnable enter(Map<String, String> fields) {
             Scope scope =
                     W3C.extract(Context.current(), fields, new OpenTelemetry()).makeCurrent();
             return scope::close;
         }
 
         @Override
-        public Iterable<String> keys(UnaryOperator<String> fields) {
-            return W3C.fields();
+        public Iterable<String> keys(Map<String, String> fields) {
+            return fields.keySet();
         }
 
         @Override
-        public @Nullable String get(@Nullable UnaryOperator<String> fields, String name) {
-            String value = Objects.requireNonNull(fields).apply(name);
-            return value.isEmpty() ? null : value;
+        public @Nullable String get(@Nullable Map<String, String> fields, String name) {
+            return fields == null ? null : fields.get(name);
         }
     }
 }

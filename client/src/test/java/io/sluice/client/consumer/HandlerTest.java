@@ -3,19 +3,11 @@ package io.sluice.client.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.opentelemetry.api.trace.Span;
-import io.opentelemetry.api.trace.SpanContext;
-import io.opentelemetry.api.trace.TraceFlags;
-import io.opentelemetry.api.trace.TraceState;
-import io.opentelemetry.context.Context;
 import io.sluice.client.OutgoingMessage;
-import io.sluice.client.QueueSender;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.fake.FakeCluster;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
@@ -24,11 +16,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A handler's time limit, retry delay and trace context. */
+/** A handler's time limit and retry delay. */
 @Timeout(60)
 final class HandlerTest {
-    private static final String TRACE_ID = "0123456789abcdef0123456789abcdef";
-
     private FakeCluster cluster;
     private SluiceClient client;
 
@@ -72,29 +62,5 @@ final class HandlerTest {
                         .mapToObj(settings::retryDelayAfter)
                         .map(Duration::toSeconds))
                 .containsExactly(2L, 4L, 8L, 9L, 9L);
-    }
-
-    @Test
-    void aHandlerContinuesTheTraceOfItsSender() {
-        Span span = Span.wrap(
-                SpanContext.create(TRACE_ID, "0123456789abcdef", TraceFlags.getSampled(), TraceState.getDefault()));
-        Map<String, String> traces = new ConcurrentHashMap<>();
-
-        try (QueueSender sender = QueueSender.open(client.queues(), "q", QueueSender.Limits.inOrder());
-                QueueConsumer consumer = QueueConsumer.start(
-                        client.queues(),
-                        "q",
-                        ConsumerSettings.of(1),
-                        message -> traces.put(
-                                message.body(), Span.current().getSpanContext().getTraceId()))) {
-            Runnable traced = () -> sender.send(OutgoingMessage.of("traced")).join();
-            Context.root().with(span).wrap(traced).run();
-            sender.send(OutgoingMessage.of("plain")).join();
-            await().until(() -> consumer.stats().acknowledged() == 2);
-        }
-
-        assertThat(traces)
-                .isEqualTo(Map.of(
-                        "traced", TRACE_ID, "plain", SpanContext.getInvalid().getTraceId()));
     }
 }

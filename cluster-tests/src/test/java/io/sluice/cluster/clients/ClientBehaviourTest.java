@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.client.OutgoingRecord;
+import io.sluice.client.ReceiveOptions;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.StartPosition;
 import io.sluice.client.StreamReader;
@@ -13,6 +14,7 @@ import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.ClusterPlan;
 import io.sluice.cluster.harness.Topics;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +98,26 @@ final class ClientBehaviourTest {
 
             assertThat(caller.awaitSaid("called", 2)).containsOnly("ok");
             await().atMost(PATIENCE).until(() -> worker.said("end").contains("after"));
+        });
+    }
+
+    /** Java's consumer has its messages returned at once instead. */
+    @TestFactory
+    Stream<DynamicTest> aBrokenConnectionTakesNoMessageFromItsHandler() {
+        return inLanguages(LANGUAGES.subList(0, 3), run -> {
+            String queue = run.createQueue(false, 10);
+            run.send(queue, List.of("hang"));
+            Program worker = run.start("work", queue, 2, 0);
+            worker.awaitSaid("begin", 1);
+
+            run.link.closeConnections();
+            assertThat(run.client.queues().receive(queue, ReceiveOptions.upTo(1).withWait(Duration.ofSeconds(8))))
+                    .isEmpty();
+            run.send(queue, List.of("next"));
+
+            worker.awaitSaid("end", 1);
+            assertThat(worker.said("begin")).containsExactly("hang", "next");
+            assertThat(worker.said("cancelled")).isEmpty();
         });
     }
 

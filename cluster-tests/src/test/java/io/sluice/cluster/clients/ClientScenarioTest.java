@@ -95,6 +95,38 @@ final class ClientScenarioTest {
     }
 
     @Test
+    void aWorkerNeedsOnlyToReceiveAndDelete() throws IOException {
+        Map<String, String> narrow = new TreeMap<>(environment);
+        List<String> actions = List.of("sqs:ReceiveMessage", "sqs:DeleteMessage");
+        narrow.put(
+                "SLUICE_CREDENTIALS",
+                root.keys()
+                        .create("111111111111", "narrow", actions, List.of("*"))
+                        .credentials()
+                        .written());
+        narrow.put("TIMEOUT_SECONDS", "60");
+        for (ClientPackage language : ClientPackage.values()) {
+            String queue = language + "-narrow";
+            client.queues().createQueue(queue);
+            client.queues().sendBatch(queue, List.of(OutgoingMessage.of("fail"), OutgoingMessage.of("good")));
+            List<String> ended = new CopyOnWriteArrayList<>();
+            Path log = cluster.directory().resolve(queue + ".log");
+            applications.put(
+                    queue,
+                    language.program("behaviour", narrow)
+                            .start(
+                                    log,
+                                    line -> ended.add(line.path("event").asText() + " "
+                                            + line.path("text").asText()),
+                                    "work",
+                                    queue,
+                                    "1",
+                                    "0"));
+            await(queue).atMost(PATIENCE).until(() -> ended.contains("end good"));
+        }
+    }
+
+    @Test
     void aClientWithoutTlsIsToldSo() {
         for (ClientPackage language : ClientPackage.values()) {
             ProcessBuilder example =

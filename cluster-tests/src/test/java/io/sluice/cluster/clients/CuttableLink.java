@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -13,6 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** Forwards connections to a port on loopback. While it is cut they stay open, and nothing passes. */
 final class CuttableLink implements AutoCloseable {
     private final ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+    private final List<Socket> accepted = new CopyOnWriteArrayList<>();
     private volatile CompletableFuture<Void> healed = CompletableFuture.allOf();
 
     private volatile AtomicBoolean silent = new AtomicBoolean();
@@ -23,6 +26,7 @@ final class CuttableLink implements AutoCloseable {
             while (!server.isClosed()) {
                 Socket near = server.accept();
                 AtomicBoolean silenced = silent;
+                accepted.add(near);
                 run(() -> {
                     try (near;
                             Socket far = new Socket(server.getInetAddress(), port)) {
@@ -48,6 +52,13 @@ final class CuttableLink implements AutoCloseable {
         AtomicBoolean old = silent;
         silent = new AtomicBoolean();
         old.set(true);
+    }
+
+    /** Closes the connections so far, as a load balancer does when it restarts. */
+    void closeConnections() throws IOException {
+        for (Socket socket : accepted) {
+            socket.close();
+        }
     }
 
     void slowDown(long newBytesPerSecond) {

@@ -3,6 +3,7 @@ package io.sluice.node.edge.call;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.sluice.api.v1.PublishBatchRequest;
 import io.sluice.api.v1.SendMessageBatchRequest;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -42,6 +43,13 @@ final class RequestChecksum {
             for (int i = 0; i < batch.getEntriesCount(); i++) {
                 if (batch.getEntries(i).getMessageSystemAttributesCount() > 0) {
                     batch.getEntriesBuilder(i).clearMessageSystemAttributes();
+                }
+            }
+        }
+        if (content instanceof PublishBatchRequest.Builder batch) {
+            for (int i = 0; i < batch.getPublishBatchRequestEntriesCount(); i++) {
+                if (!batch.getPublishBatchRequestEntries(i).getTraceHeader().isEmpty()) {
+                    batch.getPublishBatchRequestEntriesBuilder(i).clearTraceHeader();
                 }
             }
         }

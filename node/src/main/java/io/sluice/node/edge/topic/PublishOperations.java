@@ -97,8 +97,8 @@ final class PublishOperations {
         for (int i = 0; i < entries.size(); i++) {
             PublishBatchRequestEntry entry = entries.get(i);
             String path = "publishBatchRequestEntries." + (i + 1) + ".member.";
-            Publication message =
-                    publications.of(entry, topic.isFifo(), call.account(), path, request.getTraceHeader());
+            String trace = entry.getTraceHeader().isEmpty() ? request.getTraceHeader() : entry.getTraceHeader();
+            Publication message = publications.of(entry, topic.isFifo(), call.account(), path, trace);
             if (topic.isFifo() && request.getStopGroupAtFailure() && stopped.contains(entry.getMessageGroupId())) {
                 response.addFailed(BatchRules.failed(
                         entry.getId(),

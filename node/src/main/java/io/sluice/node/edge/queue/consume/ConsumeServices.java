@@ -85,19 +85,26 @@ public final class ConsumeServices {
         return receipts;
     }
 
-    /** Finds the queue, and checks that the caller may receive, delete and change the visibility of messages. */
+    /** Finds the queue, and checks that the caller may receive and delete messages. */
     CompletableFuture<LocatedResource> locate(Caller caller, String queueUrl) {
-        ApiCall call = new ApiCall(
+        ApiCall call = check(caller);
+        return routing.locate(call, queueUrl)
+                .thenCompose(queue -> routing.find(call, DELETE, queue.name()).thenApply(found -> queue));
+    }
+
+    /** Fails unless the caller may change the visibility of messages. */
+    CompletableFuture<?> requireHiding(Caller caller, LocatedResource queue) {
+        return routing.find(check(caller), HIDE, queue.name());
+    }
+
+    private ApiCall check(Caller caller) {
+        return new ApiCall(
                 System.nanoTime() + QUERY_NANOS,
                 caller,
                 RECEIVE,
                 Optional.empty(),
                 true,
                 memory.open(caller.account()));
-        return routing.locate(call, queueUrl)
-                .thenCompose(queue -> routing.find(call, DELETE, queue.name())
-                        .thenCompose(found -> routing.find(call, HIDE, queue.name()))
-                        .thenApply(found -> queue));
     }
 
     CompletableFuture<MessageView> view(ConsumeStart start) {

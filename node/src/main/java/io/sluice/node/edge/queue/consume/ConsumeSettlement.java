@@ -7,6 +7,7 @@ import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueCommand.VisibilityChange;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
+import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.queue.message.SettleBatch;
 import io.sluice.node.edge.queue.routing.QueueErrors;
@@ -51,7 +52,7 @@ final class ConsumeSettlement {
     void release(List<String> handles, int seconds, long tag, String reason) {
         SettleBatch batch = hiding(handles, seconds);
         held.settle(batch.receipts());
-        settle(batch, batch.hiding(held.isSession(), reason), batch::hidden, tag);
+        hide(batch, reason, tag);
     }
 
     void returnUnseen(List<String> handles, long tag) {
@@ -67,7 +68,16 @@ final class ConsumeSettlement {
             long nowNanos = System.nanoTime();
             batch.receipts().forEach(receipt -> held.add(receipt, nowNanos));
         }
-        settle(batch, batch.hiding(held.isSession(), ""), batch::hidden, tag);
+        hide(batch, "", tag);
+    }
+
+    private void hide(SettleBatch batch, String reason, long tag) {
+        ApiError refusal = stream.hidingRefusal();
+        if (refusal == null) {
+            settle(batch, batch.hiding(held.isSession(), reason), batch::hidden, tag);
+        } else {
+            tell(batch.failed(refusal), tag);
+        }
     }
 
     private SettleBatch hiding(List<String> handles, int seconds) {

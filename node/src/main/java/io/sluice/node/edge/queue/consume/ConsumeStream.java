@@ -2,6 +2,7 @@ package io.sluice.node.edge.queue.consume;
 
 import io.sluice.api.v1.ConsumeResponse;
 import io.sluice.node.edge.call.ApiError;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the parts of a consumer's stream need from it. All methods except {@link #inOrder} must be called in the
@@ -27,4 +28,8 @@ interface ConsumeStream {
 
     /** Continues polling and reading requests after a change of state. */
     void proceed();
+
+    /** Why the caller may not extend or release messages; null if it may. */
+    @Nullable
+    ApiError hidingRefusal();
 }

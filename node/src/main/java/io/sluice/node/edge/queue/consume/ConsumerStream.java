@@ -10,6 +10,7 @@ import io.sluice.api.v1.ConsumeStart;
 import io.sluice.api.v1.ConsumeStarted;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.call.StatusMapping;
@@ -50,6 +51,11 @@ final class ConsumerStream implements StreamObserver<ConsumeRequest>, ConsumeStr
 
     /** Whether the client has said that no handler saw the messages that it has not settled. */
     private boolean restIsUnseen;
+
+    /** See {@link ConsumeStart#getKeepLeases}. */
+    private volatile boolean keepsLeases;
+
+    private volatile @Nullable ApiError hidingRefusal;
 
     private State state = State.OPEN;
 
@@ -254,6 +260,7 @@ final class ConsumerStream implements StreamObserver<ConsumeRequest>, ConsumeStr
 
     private void start(ConsumeStart start) {
         begun = true;
+        keepsLeases = start.getKeepLeases() && start.getHeartbeatSeconds() == 0;
         ApiError wrong = ConsumeRequests.start(start);
         ApiError error = wrong == null ? shared.receipts().unready() : wrong;
         if (error != null) {
@@ -271,8 +278,30 @@ final class ConsumerStream implements StreamObserver<ConsumeRequest>, ConsumeStr
     private CompletableFuture<LocatedResource> locate(String queueUrl) {
         return caller.get().thenCompose(known -> {
             judged = !known.identity().trusted();
-            return shared.locate(known, queueUrl);
+            return shared.locate(known, queueUrl).thenCompose(queue -> checkHiding(known, queue));
         });
+    }
+
+    /** A refusal lasts for the stream, or each review would log it again. */
+    private CompletableFuture<LocatedResource> checkHiding(Caller known, LocatedResource queue) {
+        if (hidingRefusal != null) {
+            return CompletableFuture.completedFuture(queue);
+        }
+        return shared.requireHiding(known, queue).handle((allowed, thrown) -> {
+            if (thrown != null) {
+                ApiError error = Failures.error(thrown);
+                if (!keepsLeases || !StatusMapping.refusesCaller(error)) {
+                    throw new ApiFailure(error);
+                }
+                hidingRefusal = error;
+            }
+            return queue;
+        });
+    }
+
+    @Override
+    public @Nullable ApiError hidingRefusal() {
+        return hidingRefusal;
     }
 
     private void reviewLater(String queueUrl) {
@@ -325,7 +354,7 @@ final class ConsumerStream implements StreamObserver<ConsumeRequest>, ConsumeStr
         proceed();
     }
 
-    /** The client has disconnected: returns its messages to the queue. */
+    /** The client has disconnected: returns its messages to the queue, unless it keeps its leases. */
     private void abandon() {
         if (end()) {
             release();
@@ -356,7 +385,7 @@ final class ConsumerStream implements StreamObserver<ConsumeRequest>, ConsumeStr
 
     private void release() {
         Session current = session;
-        if (current != null) {
+        if (current != null && (!keepsLeases || restIsUnseen)) {
             var unused = shared.release(current.queue(), current.held(), restIsUnseen);
         }
     }
