@@ -148,7 +148,7 @@ func (h *handling) tick(now time.Time) {
 	}
 }
 
-// streamEnded gives the waiting messages up and extends the others, because a node of release 0.1.0 returns them all.
+// streamEnded gives waiting messages up and extends the others, because a node of release 0.1.0 returns them all.
 func (h *handling) streamEnded() {
 	h.settlements.streamEnded()
 	for one := range h.held {
