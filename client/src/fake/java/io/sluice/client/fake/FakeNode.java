@@ -66,6 +66,7 @@ public final class FakeNode {
         return NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), listenPort))
                 .executor(threads)
                 .permitKeepAliveTime(1, TimeUnit.SECONDS)
+                .permitKeepAliveWithoutCalls(true)
                 .intercept(new LeaderHint())
                 .addService(new FakeQueueService(this, cluster))
                 .addService(new FakeAdminService(cluster))

@@ -60,6 +60,7 @@ final class Endpoints {
                 .maxInboundMessageSize(config.inboundBytesMax())
                 .keepAliveTime(config.keepAlive().toMillis(), TimeUnit.MILLISECONDS)
                 .keepAliveTimeout(config.keepAliveTimeout().toMillis(), TimeUnit.MILLISECONDS)
+                .keepAliveWithoutCalls(true)
                 .disableRetry()
                 .intercept(authorization())
                 .intercept(interceptors)

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param backoffMax upper bound of later pauses
  * @param badFor how long a node that did not answer is avoided
  * @param inboundBytesMax largest response accepted, in bytes
- * @param keepAlive idle time after which a connection with open calls is probed
+ * @param keepAlive idle time after which a connection is probed
  * @param keepAliveTimeout how long a probe may remain unanswered before the connection is closed; on Linux also the TCP
  *     user timeout
  * @param tls TLS settings; empty for plaintext
