@@ -150,8 +150,7 @@ type SendMessageRequest struct {
 	RequestId string `protobuf:"bytes,8,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	// Extension: 0 to 9, highest first; absent for 4. Requires a standard queue with MessagePriorities=true.
 	Priority *int32 `protobuf:"varint,70,opt,name=priority,proto3,oneof" json:"priority,omitempty"`
-	// Extension: 1 to 128 letters, digits and punctuation. While the queue remembers the key, repeating the send returns
-	// the first result and stores no further message; with other content it fails with IdempotentParameterMismatch.
+	// Extension: 1 to 128 letters, digits and punctuation. A repeated send gets the first result; other content fails.
 	IdempotencyKey string `protobuf:"bytes,90,opt,name=idempotency_key,json=idempotencyKey,proto3" json:"idempotency_key,omitempty"`
 	// Extension: how long the key is remembered, 1 to 604800; absent for the queue's IdempotencyWindow, 86400 by default.
 	IdempotencyWindowSeconds *int32 `protobuf:"varint,91,opt,name=idempotency_window_seconds,json=idempotencyWindowSeconds,proto3,oneof" json:"idempotency_window_seconds,omitempty"`
@@ -501,8 +500,7 @@ type SendMessageBatchRequest struct {
 	Entries []*SendMessageBatchRequestEntry `protobuf:"bytes,2,rep,name=entries,proto3" json:"entries,omitempty"`
 	// See CreateQueueRequest.request_id.
 	RequestId string `protobuf:"bytes,3,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
-	// Extension for FIFO queues: an entry that fails also fails the later entries of its message group, so that the
-	// group gets no gap. Release 0.1.0 ignores it.
+	// Extension, ignored by release 0.1.0: in a FIFO queue a failed entry also fails later ones of its message group.
 	StopGroupAtFailure bool `protobuf:"varint,90,opt,name=stop_group_at_failure,json=stopGroupAtFailure,proto3" json:"stop_group_at_failure,omitempty"`
 	unknownFields      protoimpl.UnknownFields
 	sizeCache          protoimpl.SizeCache
@@ -856,9 +854,7 @@ type ReceiveMessageResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Up to max_number_of_messages.
 	Messages []*Message `protobuf:"bytes,1,rep,name=messages,proto3" json:"messages,omitempty"`
-	// Extension: why available messages were held back; empty when none were. `paused`, `rate` and `in-flight`: see
-	// SetDeliveryRequest. `queue-in-flight`: the FIFO queue has 120000 messages in flight, a limit that SQS does not
-	// report. `groups`: the remaining messages are in message groups that are parked or have reached a limit.
+	// Extension: why available messages were held back; empty when none were. ConsumeWithheld.reason lists the values.
 	Withheld      string `protobuf:"bytes,70,opt,name=withheld,proto3" json:"withheld,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1678,6 +1674,571 @@ func (*PurgeQueueResponse) Descriptor() ([]byte, []int) {
 	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{22}
 }
 
+// A request on a consumer stream.
+type ConsumeRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Exactly one is set.
+	//
+	// Types that are valid to be assigned to Step:
+	//
+	//	*ConsumeRequest_Start
+	//	*ConsumeRequest_Credit
+	//	*ConsumeRequest_Acknowledge
+	//	*ConsumeRequest_Extend
+	//	*ConsumeRequest_Release
+	//	*ConsumeRequest_Heartbeat
+	//	*ConsumeRequest_Finish
+	Step          isConsumeRequest_Step `protobuf_oneof:"step"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ConsumeRequest) Reset() {
+	*x = ConsumeRequest{}
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[23]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ConsumeRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ConsumeRequest) ProtoMessage() {}
+
+func (x *ConsumeRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[23]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ConsumeRequest.ProtoReflect.Descriptor instead.
+func (*ConsumeRequest) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{23}
+}
+
+func (x *ConsumeRequest) GetStep() isConsumeRequest_Step {
+	if x != nil {
+		return x.Step
+	}
+	return nil
+}
+
+func (x *ConsumeRequest) GetStart() *ConsumeStart {
+	if x != nil {
+		if x, ok := x.Step.(*ConsumeRequest_Start); ok {
+			return x.Start
+		}
+	}
+	return nil
+}
+
+func (x *ConsumeRequest) GetCredit() *ConsumeCredit {
+	if x != nil {
+		if x, ok := x.Step.(*ConsumeRequest_Credit); ok {
+			return x.Credit
+		}
+	}
+	return nil
+}
+
+func (x *ConsumeRequest) GetAcknowledge() *ConsumeAcknowledge {
+	if x != nil {
+		if x, ok := x.Step.(*ConsumeRequest_Acknowledge); ok {
+			return x.Acknowledge
+		}
+	}
+	return nil
+}
+
+func (x *ConsumeRequest) GetExtend() *ConsumeExtend {
+	if x != nil {
+		if x, ok := x.Step.(*ConsumeRequest_Extend); ok {
+			return x.Extend
+		}
+	}
+	return nil
+}
+
+func (x *ConsumeRequest) GetRelease() *ConsumeRelease {
+	if x != nil {
+		if x, ok := x.Step.(*ConsumeRequest_Release); ok {
+			return x.Release
+		}
+	}
+	return nil
+}
+
+func (x *ConsumeRequest) GetHeartbeat() *ConsumeHeartbeat {
+	if x != nil {
+		if x, ok := x.Step.(*ConsumeRequest_Heartbeat); ok {
+			return x.Heartbeat
+		}
+	}
+	return nil
+}
+
+func (x *ConsumeRequest) GetFinish() *ConsumeFinish {
+	if x != nil {
+		if x, ok := x.Step.(*ConsumeRequest_Finish); ok {
+			return x.Finish
+		}
+	}
+	return nil
+}
+
+type isConsumeRequest_Step interface {
+	isConsumeRequest_Step()
+}
+
+type ConsumeRequest_Start struct {
+	// Opens the stream; must be the first request and must not be repeated.
+	Start *ConsumeStart `protobuf:"bytes,1,opt,name=start,proto3,oneof"`
+}
+
+type ConsumeRequest_Credit struct {
+	// Grants credit for more messages.
+	Credit *ConsumeCredit `protobuf:"bytes,2,opt,name=credit,proto3,oneof"`
+}
+
+type ConsumeRequest_Acknowledge struct {
+	// Deletes processed messages.
+	Acknowledge *ConsumeAcknowledge `protobuf:"bytes,3,opt,name=acknowledge,proto3,oneof"`
+}
+
+type ConsumeRequest_Extend struct {
+	// Extends the visibility timeout of messages.
+	Extend *ConsumeExtend `protobuf:"bytes,4,opt,name=extend,proto3,oneof"`
+}
+
+type ConsumeRequest_Release struct {
+	// Returns messages to the queue, visible immediately or later.
+	Release *ConsumeRelease `protobuf:"bytes,5,opt,name=release,proto3,oneof"`
+}
+
+type ConsumeRequest_Heartbeat struct {
+	// Tells the server that the consumer is alive when nothing else is sent; see ConsumeStart.heartbeat_seconds.
+	Heartbeat *ConsumeHeartbeat `protobuf:"bytes,80,opt,name=heartbeat,proto3,oneof"`
+}
+
+type ConsumeRequest_Finish struct {
+	// Ends the stream; only after ConsumeStarted.returns_unseen.
+	Finish *ConsumeFinish `protobuf:"bytes,81,opt,name=finish,proto3,oneof"`
+}
+
+func (*ConsumeRequest_Start) isConsumeRequest_Step() {}
+
+func (*ConsumeRequest_Credit) isConsumeRequest_Step() {}
+
+func (*ConsumeRequest_Acknowledge) isConsumeRequest_Step() {}
+
+func (*ConsumeRequest_Extend) isConsumeRequest_Step() {}
+
+func (*ConsumeRequest_Release) isConsumeRequest_Step() {}
+
+func (*ConsumeRequest_Heartbeat) isConsumeRequest_Step() {}
+
+func (*ConsumeRequest_Finish) isConsumeRequest_Step() {}
+
+// Opens a consumer stream.
+type ConsumeStart struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// URL or name of the queue.
+	QueueUrl string `protobuf:"bytes,1,opt,name=queue_url,json=queueUrl,proto3" json:"queue_url,omitempty"`
+	// 0 to 43200 seconds; absent: the queue's VisibilityTimeout.
+	VisibilityTimeout *int32 `protobuf:"varint,2,opt,name=visibility_timeout,json=visibilityTimeout,proto3,oneof" json:"visibility_timeout,omitempty"`
+	// AWS names, or `All`.
+	MessageSystemAttributeNames []string `protobuf:"bytes,3,rep,name=message_system_attribute_names,json=messageSystemAttributeNames,proto3" json:"message_system_attribute_names,omitempty"`
+	// Names, `All`, `.*` or `prefix.*`.
+	MessageAttributeNames []string `protobuf:"bytes,4,rep,name=message_attribute_names,json=messageAttributeNames,proto3" json:"message_attribute_names,omitempty"`
+	// Number of messages that the server may send before more credit is granted, 0 to 10000.
+	Credit int32 `protobuf:"varint,5,opt,name=credit,proto3" json:"credit,omitempty"`
+	// 3 to 300 opens a session, which queue_consume.proto describes; 0 for none.
+	HeartbeatSeconds int32 `protobuf:"varint,80,opt,name=heartbeat_seconds,json=heartbeatSeconds,proto3" json:"heartbeat_seconds,omitempty"`
+	// Consumer name shown in traces, browse results and dead letters, up to 80 characters.
+	ConsumerName string `protobuf:"bytes,81,opt,name=consumer_name,json=consumerName,proto3" json:"consumer_name,omitempty"`
+	// Keeps the messages leased if the stream breaks; see queue_consume.proto.
+	KeepLeases    bool `protobuf:"varint,82,opt,name=keep_leases,json=keepLeases,proto3" json:"keep_leases,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ConsumeStart) Reset() {
+	*x = ConsumeStart{}
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[24]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ConsumeStart) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ConsumeStart) ProtoMessage() {}
+
+func (x *ConsumeStart) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[24]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ConsumeStart.ProtoReflect.Descriptor instead.
+func (*ConsumeStart) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{24}
+}
+
+func (x *ConsumeStart) GetQueueUrl() string {
+	if x != nil {
+		return x.QueueUrl
+	}
+	return ""
+}
+
+func (x *ConsumeStart) GetVisibilityTimeout() int32 {
+	if x != nil && x.VisibilityTimeout != nil {
+		return *x.VisibilityTimeout
+	}
+	return 0
+}
+
+func (x *ConsumeStart) GetMessageSystemAttributeNames() []string {
+	if x != nil {
+		return x.MessageSystemAttributeNames
+	}
+	return nil
+}
+
+func (x *ConsumeStart) GetMessageAttributeNames() []string {
+	if x != nil {
+		return x.MessageAttributeNames
+	}
+	return nil
+}
+
+func (x *ConsumeStart) GetCredit() int32 {
+	if x != nil {
+		return x.Credit
+	}
+	return 0
+}
+
+func (x *ConsumeStart) GetHeartbeatSeconds() int32 {
+	if x != nil {
+		return x.HeartbeatSeconds
+	}
+	return 0
+}
+
+func (x *ConsumeStart) GetConsumerName() string {
+	if x != nil {
+		return x.ConsumerName
+	}
+	return ""
+}
+
+func (x *ConsumeStart) GetKeepLeases() bool {
+	if x != nil {
+		return x.KeepLeases
+	}
+	return false
+}
+
+// The consumer is alive.
+type ConsumeHeartbeat struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ConsumeHeartbeat) Reset() {
+	*x = ConsumeHeartbeat{}
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[25]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ConsumeHeartbeat) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ConsumeHeartbeat) ProtoMessage() {}
+
+func (x *ConsumeHeartbeat) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[25]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ConsumeHeartbeat.ProtoReflect.Descriptor instead.
+func (*ConsumeHeartbeat) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{25}
+}
+
+// Grants credit.
+type ConsumeCredit struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Number of further messages, 1 to 10000; outstanding credit never exceeds 10000.
+	Messages      int32 `protobuf:"varint,1,opt,name=messages,proto3" json:"messages,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ConsumeCredit) Reset() {
+	*x = ConsumeCredit{}
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[26]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ConsumeCredit) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ConsumeCredit) ProtoMessage() {}
+
+func (x *ConsumeCredit) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[26]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ConsumeCredit.ProtoReflect.Descriptor instead.
+func (*ConsumeCredit) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{26}
+}
+
+func (x *ConsumeCredit) GetMessages() int32 {
+	if x != nil {
+		return x.Messages
+	}
+	return 0
+}
+
+// Deletes messages.
+type ConsumeAcknowledge struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Up to 100 receipt handles.
+	ReceiptHandles []string `protobuf:"bytes,1,rep,name=receipt_handles,json=receiptHandles,proto3" json:"receipt_handles,omitempty"`
+	// Chosen by the client and returned in the outcome; with 0, only failures are reported.
+	Tag           int64 `protobuf:"varint,2,opt,name=tag,proto3" json:"tag,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ConsumeAcknowledge) Reset() {
+	*x = ConsumeAcknowledge{}
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[27]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ConsumeAcknowledge) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ConsumeAcknowledge) ProtoMessage() {}
+
+func (x *ConsumeAcknowledge) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[27]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ConsumeAcknowledge.ProtoReflect.Descriptor instead.
+func (*ConsumeAcknowledge) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{27}
+}
+
+func (x *ConsumeAcknowledge) GetReceiptHandles() []string {
+	if x != nil {
+		return x.ReceiptHandles
+	}
+	return nil
+}
+
+func (x *ConsumeAcknowledge) GetTag() int64 {
+	if x != nil {
+		return x.Tag
+	}
+	return 0
+}
+
+// Extends the visibility timeout of messages.
+type ConsumeExtend struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Up to 100 receipt handles.
+	ReceiptHandles []string `protobuf:"bytes,1,rep,name=receipt_handles,json=receiptHandles,proto3" json:"receipt_handles,omitempty"`
+	// 1 to 43200 seconds from now.
+	VisibilityTimeout int32 `protobuf:"varint,2,opt,name=visibility_timeout,json=visibilityTimeout,proto3" json:"visibility_timeout,omitempty"`
+	// See ConsumeAcknowledge.tag.
+	Tag           int64 `protobuf:"varint,3,opt,name=tag,proto3" json:"tag,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ConsumeExtend) Reset() {
+	*x = ConsumeExtend{}
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[28]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ConsumeExtend) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ConsumeExtend) ProtoMessage() {}
+
+func (x *ConsumeExtend) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[28]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ConsumeExtend.ProtoReflect.Descriptor instead.
+func (*ConsumeExtend) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{28}
+}
+
+func (x *ConsumeExtend) GetReceiptHandles() []string {
+	if x != nil {
+		return x.ReceiptHandles
+	}
+	return nil
+}
+
+func (x *ConsumeExtend) GetVisibilityTimeout() int32 {
+	if x != nil {
+		return x.VisibilityTimeout
+	}
+	return 0
+}
+
+func (x *ConsumeExtend) GetTag() int64 {
+	if x != nil {
+		return x.Tag
+	}
+	return 0
+}
+
+// Returns messages to the queue.
+type ConsumeRelease struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Up to 100 receipt handles.
+	ReceiptHandles []string `protobuf:"bytes,1,rep,name=receipt_handles,json=receiptHandles,proto3" json:"receipt_handles,omitempty"`
+	// 0 to 43200 seconds until the messages are visible.
+	VisibilityTimeout int32 `protobuf:"varint,2,opt,name=visibility_timeout,json=visibilityTimeout,proto3" json:"visibility_timeout,omitempty"`
+	// See ConsumeAcknowledge.tag.
+	Tag int64 `protobuf:"varint,3,opt,name=tag,proto3" json:"tag,omitempty"`
+	// What went wrong, shown in traces and dead letters; up to 256 characters.
+	Reason string `protobuf:"bytes,80,opt,name=reason,proto3" json:"reason,omitempty"`
+	// No handler has seen these messages, so their receive does not count; see queue_consume.proto.
+	Unseen        bool `protobuf:"varint,81,opt,name=unseen,proto3" json:"unseen,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ConsumeRelease) Reset() {
+	*x = ConsumeRelease{}
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[29]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ConsumeRelease) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ConsumeRelease) ProtoMessage() {}
+
+func (x *ConsumeRelease) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[29]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ConsumeRelease.ProtoReflect.Descriptor instead.
+func (*ConsumeRelease) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{29}
+}
+
+func (x *ConsumeRelease) GetReceiptHandles() []string {
+	if x != nil {
+		return x.ReceiptHandles
+	}
+	return nil
+}
+
+func (x *ConsumeRelease) GetVisibilityTimeout() int32 {
+	if x != nil {
+		return x.VisibilityTimeout
+	}
+	return 0
+}
+
+func (x *ConsumeRelease) GetTag() int64 {
+	if x != nil {
+		return x.Tag
+	}
+	return 0
+}
+
+func (x *ConsumeRelease) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+func (x *ConsumeRelease) GetUnseen() bool {
+	if x != nil {
+		return x.Unseen
+	}
+	return false
+}
+
 // A response on a consumer stream.
 type ConsumeResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1697,7 +2258,7 @@ type ConsumeResponse struct {
 
 func (x *ConsumeResponse) Reset() {
 	*x = ConsumeResponse{}
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[23]
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1709,7 +2270,7 @@ func (x *ConsumeResponse) String() string {
 func (*ConsumeResponse) ProtoMessage() {}
 
 func (x *ConsumeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[23]
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1722,7 +2283,7 @@ func (x *ConsumeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsumeResponse.ProtoReflect.Descriptor instead.
 func (*ConsumeResponse) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{23}
+	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *ConsumeResponse) GetStep() isConsumeResponse_Step {
@@ -1823,8 +2384,7 @@ type ConsumeStarted struct {
 	NodeId string `protobuf:"bytes,1,opt,name=node_id,json=nodeId,proto3" json:"node_id,omitempty"`
 	// Whether the stream is a session; false from a node that does not support sessions.
 	Session bool `protobuf:"varint,80,opt,name=session,proto3" json:"session,omitempty"`
-	// Whether the cluster understands ConsumeRelease.unseen and ConsumeFinish; false until an upgrade from release 0.1.0
-	// is finalized.
+	// Whether ConsumeRelease.unseen and ConsumeFinish are understood; false until an upgrade from 0.1.0 is finalized.
 	ReturnsUnseen bool `protobuf:"varint,81,opt,name=returns_unseen,json=returnsUnseen,proto3" json:"returns_unseen,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1832,7 +2392,7 @@ type ConsumeStarted struct {
 
 func (x *ConsumeStarted) Reset() {
 	*x = ConsumeStarted{}
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[24]
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1844,7 +2404,7 @@ func (x *ConsumeStarted) String() string {
 func (*ConsumeStarted) ProtoMessage() {}
 
 func (x *ConsumeStarted) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[24]
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1857,7 +2417,7 @@ func (x *ConsumeStarted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsumeStarted.ProtoReflect.Descriptor instead.
 func (*ConsumeStarted) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{24}
+	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *ConsumeStarted) GetNodeId() string {
@@ -1892,7 +2452,7 @@ type ConsumeLeaseLost struct {
 
 func (x *ConsumeLeaseLost) Reset() {
 	*x = ConsumeLeaseLost{}
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[25]
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1904,7 +2464,7 @@ func (x *ConsumeLeaseLost) String() string {
 func (*ConsumeLeaseLost) ProtoMessage() {}
 
 func (x *ConsumeLeaseLost) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[25]
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1917,7 +2477,7 @@ func (x *ConsumeLeaseLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsumeLeaseLost.ProtoReflect.Descriptor instead.
 func (*ConsumeLeaseLost) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{25}
+	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *ConsumeLeaseLost) GetReceiptHandles() []string {
@@ -1932,8 +2492,7 @@ type ConsumeMessages struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// One or more messages.
 	Messages []*Message `protobuf:"bytes,1,rep,name=messages,proto3" json:"messages,omitempty"`
-	// In a session, one number per message, in the same order. It increases with each receive of the message. A store
-	// that rejects writes with a smaller number than it has seen for the message is safe from former lease holders.
+	// In a session, one number per message, in the same order; see queue_consume.proto.
 	FencingNumbers []int64 `protobuf:"varint,80,rep,packed,name=fencing_numbers,json=fencingNumbers,proto3" json:"fencing_numbers,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
@@ -1941,7 +2500,7 @@ type ConsumeMessages struct {
 
 func (x *ConsumeMessages) Reset() {
 	*x = ConsumeMessages{}
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[26]
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1953,7 +2512,7 @@ func (x *ConsumeMessages) String() string {
 func (*ConsumeMessages) ProtoMessage() {}
 
 func (x *ConsumeMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[26]
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1966,7 +2525,7 @@ func (x *ConsumeMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsumeMessages.ProtoReflect.Descriptor instead.
 func (*ConsumeMessages) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{26}
+	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *ConsumeMessages) GetMessages() []*Message {
@@ -1998,7 +2557,7 @@ type ConsumeOutcome struct {
 
 func (x *ConsumeOutcome) Reset() {
 	*x = ConsumeOutcome{}
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[27]
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2010,7 +2569,7 @@ func (x *ConsumeOutcome) String() string {
 func (*ConsumeOutcome) ProtoMessage() {}
 
 func (x *ConsumeOutcome) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_queue_proto_msgTypes[27]
+	mi := &file_sluice_api_v1_queue_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2023,7 +2582,7 @@ func (x *ConsumeOutcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConsumeOutcome.ProtoReflect.Descriptor instead.
 func (*ConsumeOutcome) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{27}
+	return file_sluice_api_v1_queue_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *ConsumeOutcome) GetTag() int64 {
@@ -2217,7 +2776,43 @@ const file_sluice_api_v1_queue_proto_rawDesc = "" +
 	"\tqueue_url\x18\x01 \x01(\tR\bqueueUrl\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x02 \x01(\tR\trequestId\"\x14\n" +
-	"\x12PurgeQueueResponse\"\xcd\x02\n" +
+	"\x12PurgeQueueResponse\"\xb8\x03\n" +
+	"\x0eConsumeRequest\x123\n" +
+	"\x05start\x18\x01 \x01(\v2\x1b.sluice.api.v1.ConsumeStartH\x00R\x05start\x126\n" +
+	"\x06credit\x18\x02 \x01(\v2\x1c.sluice.api.v1.ConsumeCreditH\x00R\x06credit\x12E\n" +
+	"\vacknowledge\x18\x03 \x01(\v2!.sluice.api.v1.ConsumeAcknowledgeH\x00R\vacknowledge\x126\n" +
+	"\x06extend\x18\x04 \x01(\v2\x1c.sluice.api.v1.ConsumeExtendH\x00R\x06extend\x129\n" +
+	"\arelease\x18\x05 \x01(\v2\x1d.sluice.api.v1.ConsumeReleaseH\x00R\arelease\x12?\n" +
+	"\theartbeat\x18P \x01(\v2\x1f.sluice.api.v1.ConsumeHeartbeatH\x00R\theartbeat\x126\n" +
+	"\x06finish\x18Q \x01(\v2\x1c.sluice.api.v1.ConsumeFinishH\x00R\x06finishB\x06\n" +
+	"\x04step\"\xfe\x02\n" +
+	"\fConsumeStart\x12\x1b\n" +
+	"\tqueue_url\x18\x01 \x01(\tR\bqueueUrl\x122\n" +
+	"\x12visibility_timeout\x18\x02 \x01(\x05H\x00R\x11visibilityTimeout\x88\x01\x01\x12C\n" +
+	"\x1emessage_system_attribute_names\x18\x03 \x03(\tR\x1bmessageSystemAttributeNames\x126\n" +
+	"\x17message_attribute_names\x18\x04 \x03(\tR\x15messageAttributeNames\x12\x16\n" +
+	"\x06credit\x18\x05 \x01(\x05R\x06credit\x12+\n" +
+	"\x11heartbeat_seconds\x18P \x01(\x05R\x10heartbeatSeconds\x12#\n" +
+	"\rconsumer_name\x18Q \x01(\tR\fconsumerName\x12\x1f\n" +
+	"\vkeep_leases\x18R \x01(\bR\n" +
+	"keepLeasesB\x15\n" +
+	"\x13_visibility_timeout\"\x12\n" +
+	"\x10ConsumeHeartbeat\"+\n" +
+	"\rConsumeCredit\x12\x1a\n" +
+	"\bmessages\x18\x01 \x01(\x05R\bmessages\"O\n" +
+	"\x12ConsumeAcknowledge\x12'\n" +
+	"\x0freceipt_handles\x18\x01 \x03(\tR\x0ereceiptHandles\x12\x10\n" +
+	"\x03tag\x18\x02 \x01(\x03R\x03tag\"y\n" +
+	"\rConsumeExtend\x12'\n" +
+	"\x0freceipt_handles\x18\x01 \x03(\tR\x0ereceiptHandles\x12-\n" +
+	"\x12visibility_timeout\x18\x02 \x01(\x05R\x11visibilityTimeout\x12\x10\n" +
+	"\x03tag\x18\x03 \x01(\x03R\x03tag\"\xaa\x01\n" +
+	"\x0eConsumeRelease\x12'\n" +
+	"\x0freceipt_handles\x18\x01 \x03(\tR\x0ereceiptHandles\x12-\n" +
+	"\x12visibility_timeout\x18\x02 \x01(\x05R\x11visibilityTimeout\x12\x10\n" +
+	"\x03tag\x18\x03 \x01(\x03R\x03tag\x12\x16\n" +
+	"\x06reason\x18P \x01(\tR\x06reason\x12\x16\n" +
+	"\x06unseen\x18Q \x01(\bR\x06unseen\"\xcd\x02\n" +
 	"\x0fConsumeResponse\x129\n" +
 	"\astarted\x18\x01 \x01(\v2\x1d.sluice.api.v1.ConsumeStartedH\x00R\astarted\x12<\n" +
 	"\bmessages\x18\x02 \x01(\v2\x1e.sluice.api.v1.ConsumeMessagesH\x00R\bmessages\x129\n" +
@@ -2302,7 +2897,7 @@ func file_sluice_api_v1_queue_proto_rawDescGZIP() []byte {
 	return file_sluice_api_v1_queue_proto_rawDescData
 }
 
-var file_sluice_api_v1_queue_proto_msgTypes = make([]protoimpl.MessageInfo, 34)
+var file_sluice_api_v1_queue_proto_msgTypes = make([]protoimpl.MessageInfo, 41)
 var file_sluice_api_v1_queue_proto_goTypes = []any{
 	(*Message)(nil),                                  // 0: sluice.api.v1.Message
 	(*SendMessageRequest)(nil),                       // 1: sluice.api.v1.SendMessageRequest
@@ -2327,212 +2922,226 @@ var file_sluice_api_v1_queue_proto_goTypes = []any{
 	(*ChangeMessageVisibilityBatchResponse)(nil),     // 20: sluice.api.v1.ChangeMessageVisibilityBatchResponse
 	(*PurgeQueueRequest)(nil),                        // 21: sluice.api.v1.PurgeQueueRequest
 	(*PurgeQueueResponse)(nil),                       // 22: sluice.api.v1.PurgeQueueResponse
-	(*ConsumeResponse)(nil),                          // 23: sluice.api.v1.ConsumeResponse
-	(*ConsumeStarted)(nil),                           // 24: sluice.api.v1.ConsumeStarted
-	(*ConsumeLeaseLost)(nil),                         // 25: sluice.api.v1.ConsumeLeaseLost
-	(*ConsumeMessages)(nil),                          // 26: sluice.api.v1.ConsumeMessages
-	(*ConsumeOutcome)(nil),                           // 27: sluice.api.v1.ConsumeOutcome
-	nil,                                              // 28: sluice.api.v1.Message.AttributesEntry
-	nil,                                              // 29: sluice.api.v1.Message.MessageAttributesEntry
-	nil,                                              // 30: sluice.api.v1.SendMessageRequest.MessageAttributesEntry
-	nil,                                              // 31: sluice.api.v1.SendMessageRequest.MessageSystemAttributesEntry
-	nil,                                              // 32: sluice.api.v1.SendMessageBatchRequestEntry.MessageAttributesEntry
-	nil,                                              // 33: sluice.api.v1.SendMessageBatchRequestEntry.MessageSystemAttributesEntry
-	(*DeadLetterStory)(nil),                          // 34: sluice.api.v1.DeadLetterStory
-	(*BatchResultErrorEntry)(nil),                    // 35: sluice.api.v1.BatchResultErrorEntry
-	(*ConsumeWithheld)(nil),                          // 36: sluice.api.v1.ConsumeWithheld
-	(*MessageAttributeValue)(nil),                    // 37: sluice.api.v1.MessageAttributeValue
-	(*CreateQueueRequest)(nil),                       // 38: sluice.api.v1.CreateQueueRequest
-	(*DeleteQueueRequest)(nil),                       // 39: sluice.api.v1.DeleteQueueRequest
-	(*GetQueueUrlRequest)(nil),                       // 40: sluice.api.v1.GetQueueUrlRequest
-	(*ListQueuesRequest)(nil),                        // 41: sluice.api.v1.ListQueuesRequest
-	(*GetQueueAttributesRequest)(nil),                // 42: sluice.api.v1.GetQueueAttributesRequest
-	(*SetQueueAttributesRequest)(nil),                // 43: sluice.api.v1.SetQueueAttributesRequest
-	(*TagQueueRequest)(nil),                          // 44: sluice.api.v1.TagQueueRequest
-	(*UntagQueueRequest)(nil),                        // 45: sluice.api.v1.UntagQueueRequest
-	(*ListQueueTagsRequest)(nil),                     // 46: sluice.api.v1.ListQueueTagsRequest
-	(*AddPermissionRequest)(nil),                     // 47: sluice.api.v1.AddPermissionRequest
-	(*RemovePermissionRequest)(nil),                  // 48: sluice.api.v1.RemovePermissionRequest
-	(*ListDeadLetterSourceQueuesRequest)(nil),        // 49: sluice.api.v1.ListDeadLetterSourceQueuesRequest
-	(*StartMessageMoveTaskRequest)(nil),              // 50: sluice.api.v1.StartMessageMoveTaskRequest
-	(*ListMessageMoveTasksRequest)(nil),              // 51: sluice.api.v1.ListMessageMoveTasksRequest
-	(*CancelMessageMoveTaskRequest)(nil),             // 52: sluice.api.v1.CancelMessageMoveTaskRequest
-	(*ListDeadLetterGroupsRequest)(nil),              // 53: sluice.api.v1.ListDeadLetterGroupsRequest
-	(*RedriveDeadLettersRequest)(nil),                // 54: sluice.api.v1.RedriveDeadLettersRequest
-	(*UndoRedriveRequest)(nil),                       // 55: sluice.api.v1.UndoRedriveRequest
-	(*ScheduleMessageRequest)(nil),                   // 56: sluice.api.v1.ScheduleMessageRequest
-	(*CancelScheduleRequest)(nil),                    // 57: sluice.api.v1.CancelScheduleRequest
-	(*RescheduleMessageRequest)(nil),                 // 58: sluice.api.v1.RescheduleMessageRequest
-	(*GetScheduleRequest)(nil),                       // 59: sluice.api.v1.GetScheduleRequest
-	(*ListSchedulesRequest)(nil),                     // 60: sluice.api.v1.ListSchedulesRequest
-	(*TraceMessageRequest)(nil),                      // 61: sluice.api.v1.TraceMessageRequest
-	(*BrowseMessagesRequest)(nil),                    // 62: sluice.api.v1.BrowseMessagesRequest
-	(*SearchMessagesRequest)(nil),                    // 63: sluice.api.v1.SearchMessagesRequest
-	(*SetGroupPolicyRequest)(nil),                    // 64: sluice.api.v1.SetGroupPolicyRequest
-	(*ListMessageGroupsRequest)(nil),                 // 65: sluice.api.v1.ListMessageGroupsRequest
-	(*SkipMessageGroupHeadRequest)(nil),              // 66: sluice.api.v1.SkipMessageGroupHeadRequest
-	(*ParkMessageGroupRequest)(nil),                  // 67: sluice.api.v1.ParkMessageGroupRequest
-	(*ResumeMessageGroupRequest)(nil),                // 68: sluice.api.v1.ResumeMessageGroupRequest
-	(*ReleaseMessageGroupRequest)(nil),               // 69: sluice.api.v1.ReleaseMessageGroupRequest
-	(*SetDeliveryRequest)(nil),                       // 70: sluice.api.v1.SetDeliveryRequest
-	(*GetDeliveryRequest)(nil),                       // 71: sluice.api.v1.GetDeliveryRequest
-	(*ConsumeRequest)(nil),                           // 72: sluice.api.v1.ConsumeRequest
-	(*CreateQueueResponse)(nil),                      // 73: sluice.api.v1.CreateQueueResponse
-	(*DeleteQueueResponse)(nil),                      // 74: sluice.api.v1.DeleteQueueResponse
-	(*GetQueueUrlResponse)(nil),                      // 75: sluice.api.v1.GetQueueUrlResponse
-	(*ListQueuesResponse)(nil),                       // 76: sluice.api.v1.ListQueuesResponse
-	(*GetQueueAttributesResponse)(nil),               // 77: sluice.api.v1.GetQueueAttributesResponse
-	(*SetQueueAttributesResponse)(nil),               // 78: sluice.api.v1.SetQueueAttributesResponse
-	(*TagQueueResponse)(nil),                         // 79: sluice.api.v1.TagQueueResponse
-	(*UntagQueueResponse)(nil),                       // 80: sluice.api.v1.UntagQueueResponse
-	(*ListQueueTagsResponse)(nil),                    // 81: sluice.api.v1.ListQueueTagsResponse
-	(*AddPermissionResponse)(nil),                    // 82: sluice.api.v1.AddPermissionResponse
-	(*RemovePermissionResponse)(nil),                 // 83: sluice.api.v1.RemovePermissionResponse
-	(*ListDeadLetterSourceQueuesResponse)(nil),       // 84: sluice.api.v1.ListDeadLetterSourceQueuesResponse
-	(*StartMessageMoveTaskResponse)(nil),             // 85: sluice.api.v1.StartMessageMoveTaskResponse
-	(*ListMessageMoveTasksResponse)(nil),             // 86: sluice.api.v1.ListMessageMoveTasksResponse
-	(*CancelMessageMoveTaskResponse)(nil),            // 87: sluice.api.v1.CancelMessageMoveTaskResponse
-	(*ListDeadLetterGroupsResponse)(nil),             // 88: sluice.api.v1.ListDeadLetterGroupsResponse
-	(*RedriveDeadLettersResponse)(nil),               // 89: sluice.api.v1.RedriveDeadLettersResponse
-	(*UndoRedriveResponse)(nil),                      // 90: sluice.api.v1.UndoRedriveResponse
-	(*ScheduleMessageResponse)(nil),                  // 91: sluice.api.v1.ScheduleMessageResponse
-	(*CancelScheduleResponse)(nil),                   // 92: sluice.api.v1.CancelScheduleResponse
-	(*RescheduleMessageResponse)(nil),                // 93: sluice.api.v1.RescheduleMessageResponse
-	(*GetScheduleResponse)(nil),                      // 94: sluice.api.v1.GetScheduleResponse
-	(*ListSchedulesResponse)(nil),                    // 95: sluice.api.v1.ListSchedulesResponse
-	(*TraceMessageResponse)(nil),                     // 96: sluice.api.v1.TraceMessageResponse
-	(*BrowseMessagesResponse)(nil),                   // 97: sluice.api.v1.BrowseMessagesResponse
-	(*SearchMessagesResponse)(nil),                   // 98: sluice.api.v1.SearchMessagesResponse
-	(*SetGroupPolicyResponse)(nil),                   // 99: sluice.api.v1.SetGroupPolicyResponse
-	(*ListMessageGroupsResponse)(nil),                // 100: sluice.api.v1.ListMessageGroupsResponse
-	(*SkipMessageGroupHeadResponse)(nil),             // 101: sluice.api.v1.SkipMessageGroupHeadResponse
-	(*ParkMessageGroupResponse)(nil),                 // 102: sluice.api.v1.ParkMessageGroupResponse
-	(*ResumeMessageGroupResponse)(nil),               // 103: sluice.api.v1.ResumeMessageGroupResponse
-	(*ReleaseMessageGroupResponse)(nil),              // 104: sluice.api.v1.ReleaseMessageGroupResponse
-	(*SetDeliveryResponse)(nil),                      // 105: sluice.api.v1.SetDeliveryResponse
-	(*GetDeliveryResponse)(nil),                      // 106: sluice.api.v1.GetDeliveryResponse
+	(*ConsumeRequest)(nil),                           // 23: sluice.api.v1.ConsumeRequest
+	(*ConsumeStart)(nil),                             // 24: sluice.api.v1.ConsumeStart
+	(*ConsumeHeartbeat)(nil),                         // 25: sluice.api.v1.ConsumeHeartbeat
+	(*ConsumeCredit)(nil),                            // 26: sluice.api.v1.ConsumeCredit
+	(*ConsumeAcknowledge)(nil),                       // 27: sluice.api.v1.ConsumeAcknowledge
+	(*ConsumeExtend)(nil),                            // 28: sluice.api.v1.ConsumeExtend
+	(*ConsumeRelease)(nil),                           // 29: sluice.api.v1.ConsumeRelease
+	(*ConsumeResponse)(nil),                          // 30: sluice.api.v1.ConsumeResponse
+	(*ConsumeStarted)(nil),                           // 31: sluice.api.v1.ConsumeStarted
+	(*ConsumeLeaseLost)(nil),                         // 32: sluice.api.v1.ConsumeLeaseLost
+	(*ConsumeMessages)(nil),                          // 33: sluice.api.v1.ConsumeMessages
+	(*ConsumeOutcome)(nil),                           // 34: sluice.api.v1.ConsumeOutcome
+	nil,                                              // 35: sluice.api.v1.Message.AttributesEntry
+	nil,                                              // 36: sluice.api.v1.Message.MessageAttributesEntry
+	nil,                                              // 37: sluice.api.v1.SendMessageRequest.MessageAttributesEntry
+	nil,                                              // 38: sluice.api.v1.SendMessageRequest.MessageSystemAttributesEntry
+	nil,                                              // 39: sluice.api.v1.SendMessageBatchRequestEntry.MessageAttributesEntry
+	nil,                                              // 40: sluice.api.v1.SendMessageBatchRequestEntry.MessageSystemAttributesEntry
+	(*DeadLetterStory)(nil),                          // 41: sluice.api.v1.DeadLetterStory
+	(*BatchResultErrorEntry)(nil),                    // 42: sluice.api.v1.BatchResultErrorEntry
+	(*ConsumeFinish)(nil),                            // 43: sluice.api.v1.ConsumeFinish
+	(*ConsumeWithheld)(nil),                          // 44: sluice.api.v1.ConsumeWithheld
+	(*MessageAttributeValue)(nil),                    // 45: sluice.api.v1.MessageAttributeValue
+	(*CreateQueueRequest)(nil),                       // 46: sluice.api.v1.CreateQueueRequest
+	(*DeleteQueueRequest)(nil),                       // 47: sluice.api.v1.DeleteQueueRequest
+	(*GetQueueUrlRequest)(nil),                       // 48: sluice.api.v1.GetQueueUrlRequest
+	(*ListQueuesRequest)(nil),                        // 49: sluice.api.v1.ListQueuesRequest
+	(*GetQueueAttributesRequest)(nil),                // 50: sluice.api.v1.GetQueueAttributesRequest
+	(*SetQueueAttributesRequest)(nil),                // 51: sluice.api.v1.SetQueueAttributesRequest
+	(*TagQueueRequest)(nil),                          // 52: sluice.api.v1.TagQueueRequest
+	(*UntagQueueRequest)(nil),                        // 53: sluice.api.v1.UntagQueueRequest
+	(*ListQueueTagsRequest)(nil),                     // 54: sluice.api.v1.ListQueueTagsRequest
+	(*AddPermissionRequest)(nil),                     // 55: sluice.api.v1.AddPermissionRequest
+	(*RemovePermissionRequest)(nil),                  // 56: sluice.api.v1.RemovePermissionRequest
+	(*ListDeadLetterSourceQueuesRequest)(nil),        // 57: sluice.api.v1.ListDeadLetterSourceQueuesRequest
+	(*StartMessageMoveTaskRequest)(nil),              // 58: sluice.api.v1.StartMessageMoveTaskRequest
+	(*ListMessageMoveTasksRequest)(nil),              // 59: sluice.api.v1.ListMessageMoveTasksRequest
+	(*CancelMessageMoveTaskRequest)(nil),             // 60: sluice.api.v1.CancelMessageMoveTaskRequest
+	(*ListDeadLetterGroupsRequest)(nil),              // 61: sluice.api.v1.ListDeadLetterGroupsRequest
+	(*RedriveDeadLettersRequest)(nil),                // 62: sluice.api.v1.RedriveDeadLettersRequest
+	(*UndoRedriveRequest)(nil),                       // 63: sluice.api.v1.UndoRedriveRequest
+	(*ScheduleMessageRequest)(nil),                   // 64: sluice.api.v1.ScheduleMessageRequest
+	(*CancelScheduleRequest)(nil),                    // 65: sluice.api.v1.CancelScheduleRequest
+	(*RescheduleMessageRequest)(nil),                 // 66: sluice.api.v1.RescheduleMessageRequest
+	(*GetScheduleRequest)(nil),                       // 67: sluice.api.v1.GetScheduleRequest
+	(*ListSchedulesRequest)(nil),                     // 68: sluice.api.v1.ListSchedulesRequest
+	(*TraceMessageRequest)(nil),                      // 69: sluice.api.v1.TraceMessageRequest
+	(*BrowseMessagesRequest)(nil),                    // 70: sluice.api.v1.BrowseMessagesRequest
+	(*SearchMessagesRequest)(nil),                    // 71: sluice.api.v1.SearchMessagesRequest
+	(*SetGroupPolicyRequest)(nil),                    // 72: sluice.api.v1.SetGroupPolicyRequest
+	(*ListMessageGroupsRequest)(nil),                 // 73: sluice.api.v1.ListMessageGroupsRequest
+	(*SkipMessageGroupHeadRequest)(nil),              // 74: sluice.api.v1.SkipMessageGroupHeadRequest
+	(*ParkMessageGroupRequest)(nil),                  // 75: sluice.api.v1.ParkMessageGroupRequest
+	(*ResumeMessageGroupRequest)(nil),                // 76: sluice.api.v1.ResumeMessageGroupRequest
+	(*ReleaseMessageGroupRequest)(nil),               // 77: sluice.api.v1.ReleaseMessageGroupRequest
+	(*SetDeliveryRequest)(nil),                       // 78: sluice.api.v1.SetDeliveryRequest
+	(*GetDeliveryRequest)(nil),                       // 79: sluice.api.v1.GetDeliveryRequest
+	(*CreateQueueResponse)(nil),                      // 80: sluice.api.v1.CreateQueueResponse
+	(*DeleteQueueResponse)(nil),                      // 81: sluice.api.v1.DeleteQueueResponse
+	(*GetQueueUrlResponse)(nil),                      // 82: sluice.api.v1.GetQueueUrlResponse
+	(*ListQueuesResponse)(nil),                       // 83: sluice.api.v1.ListQueuesResponse
+	(*GetQueueAttributesResponse)(nil),               // 84: sluice.api.v1.GetQueueAttributesResponse
+	(*SetQueueAttributesResponse)(nil),               // 85: sluice.api.v1.SetQueueAttributesResponse
+	(*TagQueueResponse)(nil),                         // 86: sluice.api.v1.TagQueueResponse
+	(*UntagQueueResponse)(nil),                       // 87: sluice.api.v1.UntagQueueResponse
+	(*ListQueueTagsResponse)(nil),                    // 88: sluice.api.v1.ListQueueTagsResponse
+	(*AddPermissionResponse)(nil),                    // 89: sluice.api.v1.AddPermissionResponse
+	(*RemovePermissionResponse)(nil),                 // 90: sluice.api.v1.RemovePermissionResponse
+	(*ListDeadLetterSourceQueuesResponse)(nil),       // 91: sluice.api.v1.ListDeadLetterSourceQueuesResponse
+	(*StartMessageMoveTaskResponse)(nil),             // 92: sluice.api.v1.StartMessageMoveTaskResponse
+	(*ListMessageMoveTasksResponse)(nil),             // 93: sluice.api.v1.ListMessageMoveTasksResponse
+	(*CancelMessageMoveTaskResponse)(nil),            // 94: sluice.api.v1.CancelMessageMoveTaskResponse
+	(*ListDeadLetterGroupsResponse)(nil),             // 95: sluice.api.v1.ListDeadLetterGroupsResponse
+	(*RedriveDeadLettersResponse)(nil),               // 96: sluice.api.v1.RedriveDeadLettersResponse
+	(*UndoRedriveResponse)(nil),                      // 97: sluice.api.v1.UndoRedriveResponse
+	(*ScheduleMessageResponse)(nil),                  // 98: sluice.api.v1.ScheduleMessageResponse
+	(*CancelScheduleResponse)(nil),                   // 99: sluice.api.v1.CancelScheduleResponse
+	(*RescheduleMessageResponse)(nil),                // 100: sluice.api.v1.RescheduleMessageResponse
+	(*GetScheduleResponse)(nil),                      // 101: sluice.api.v1.GetScheduleResponse
+	(*ListSchedulesResponse)(nil),                    // 102: sluice.api.v1.ListSchedulesResponse
+	(*TraceMessageResponse)(nil),                     // 103: sluice.api.v1.TraceMessageResponse
+	(*BrowseMessagesResponse)(nil),                   // 104: sluice.api.v1.BrowseMessagesResponse
+	(*SearchMessagesResponse)(nil),                   // 105: sluice.api.v1.SearchMessagesResponse
+	(*SetGroupPolicyResponse)(nil),                   // 106: sluice.api.v1.SetGroupPolicyResponse
+	(*ListMessageGroupsResponse)(nil),                // 107: sluice.api.v1.ListMessageGroupsResponse
+	(*SkipMessageGroupHeadResponse)(nil),             // 108: sluice.api.v1.SkipMessageGroupHeadResponse
+	(*ParkMessageGroupResponse)(nil),                 // 109: sluice.api.v1.ParkMessageGroupResponse
+	(*ResumeMessageGroupResponse)(nil),               // 110: sluice.api.v1.ResumeMessageGroupResponse
+	(*ReleaseMessageGroupResponse)(nil),              // 111: sluice.api.v1.ReleaseMessageGroupResponse
+	(*SetDeliveryResponse)(nil),                      // 112: sluice.api.v1.SetDeliveryResponse
+	(*GetDeliveryResponse)(nil),                      // 113: sluice.api.v1.GetDeliveryResponse
 }
 var file_sluice_api_v1_queue_proto_depIdxs = []int32{
-	28,  // 0: sluice.api.v1.Message.attributes:type_name -> sluice.api.v1.Message.AttributesEntry
-	29,  // 1: sluice.api.v1.Message.message_attributes:type_name -> sluice.api.v1.Message.MessageAttributesEntry
-	34,  // 2: sluice.api.v1.Message.dead_letter:type_name -> sluice.api.v1.DeadLetterStory
-	30,  // 3: sluice.api.v1.SendMessageRequest.message_attributes:type_name -> sluice.api.v1.SendMessageRequest.MessageAttributesEntry
-	31,  // 4: sluice.api.v1.SendMessageRequest.message_system_attributes:type_name -> sluice.api.v1.SendMessageRequest.MessageSystemAttributesEntry
-	32,  // 5: sluice.api.v1.SendMessageBatchRequestEntry.message_attributes:type_name -> sluice.api.v1.SendMessageBatchRequestEntry.MessageAttributesEntry
-	33,  // 6: sluice.api.v1.SendMessageBatchRequestEntry.message_system_attributes:type_name -> sluice.api.v1.SendMessageBatchRequestEntry.MessageSystemAttributesEntry
+	35,  // 0: sluice.api.v1.Message.attributes:type_name -> sluice.api.v1.Message.AttributesEntry
+	36,  // 1: sluice.api.v1.Message.message_attributes:type_name -> sluice.api.v1.Message.MessageAttributesEntry
+	41,  // 2: sluice.api.v1.Message.dead_letter:type_name -> sluice.api.v1.DeadLetterStory
+	37,  // 3: sluice.api.v1.SendMessageRequest.message_attributes:type_name -> sluice.api.v1.SendMessageRequest.MessageAttributesEntry
+	38,  // 4: sluice.api.v1.SendMessageRequest.message_system_attributes:type_name -> sluice.api.v1.SendMessageRequest.MessageSystemAttributesEntry
+	39,  // 5: sluice.api.v1.SendMessageBatchRequestEntry.message_attributes:type_name -> sluice.api.v1.SendMessageBatchRequestEntry.MessageAttributesEntry
+	40,  // 6: sluice.api.v1.SendMessageBatchRequestEntry.message_system_attributes:type_name -> sluice.api.v1.SendMessageBatchRequestEntry.MessageSystemAttributesEntry
 	3,   // 7: sluice.api.v1.SendMessageBatchRequest.entries:type_name -> sluice.api.v1.SendMessageBatchRequestEntry
 	5,   // 8: sluice.api.v1.SendMessageBatchResponse.successful:type_name -> sluice.api.v1.SendMessageBatchResultEntry
-	35,  // 9: sluice.api.v1.SendMessageBatchResponse.failed:type_name -> sluice.api.v1.BatchResultErrorEntry
+	42,  // 9: sluice.api.v1.SendMessageBatchResponse.failed:type_name -> sluice.api.v1.BatchResultErrorEntry
 	0,   // 10: sluice.api.v1.ReceiveMessageResponse.messages:type_name -> sluice.api.v1.Message
 	11,  // 11: sluice.api.v1.DeleteMessageBatchRequest.entries:type_name -> sluice.api.v1.DeleteMessageBatchRequestEntry
 	13,  // 12: sluice.api.v1.DeleteMessageBatchResponse.successful:type_name -> sluice.api.v1.DeleteMessageBatchResultEntry
-	35,  // 13: sluice.api.v1.DeleteMessageBatchResponse.failed:type_name -> sluice.api.v1.BatchResultErrorEntry
+	42,  // 13: sluice.api.v1.DeleteMessageBatchResponse.failed:type_name -> sluice.api.v1.BatchResultErrorEntry
 	17,  // 14: sluice.api.v1.ChangeMessageVisibilityBatchRequest.entries:type_name -> sluice.api.v1.ChangeMessageVisibilityBatchRequestEntry
 	19,  // 15: sluice.api.v1.ChangeMessageVisibilityBatchResponse.successful:type_name -> sluice.api.v1.ChangeMessageVisibilityBatchResultEntry
-	35,  // 16: sluice.api.v1.ChangeMessageVisibilityBatchResponse.failed:type_name -> sluice.api.v1.BatchResultErrorEntry
-	24,  // 17: sluice.api.v1.ConsumeResponse.started:type_name -> sluice.api.v1.ConsumeStarted
-	26,  // 18: sluice.api.v1.ConsumeResponse.messages:type_name -> sluice.api.v1.ConsumeMessages
-	27,  // 19: sluice.api.v1.ConsumeResponse.outcome:type_name -> sluice.api.v1.ConsumeOutcome
-	25,  // 20: sluice.api.v1.ConsumeResponse.lease_lost:type_name -> sluice.api.v1.ConsumeLeaseLost
-	36,  // 21: sluice.api.v1.ConsumeResponse.withheld:type_name -> sluice.api.v1.ConsumeWithheld
-	0,   // 22: sluice.api.v1.ConsumeMessages.messages:type_name -> sluice.api.v1.Message
-	35,  // 23: sluice.api.v1.ConsumeOutcome.failed:type_name -> sluice.api.v1.BatchResultErrorEntry
-	37,  // 24: sluice.api.v1.Message.MessageAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
-	37,  // 25: sluice.api.v1.SendMessageRequest.MessageAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
-	37,  // 26: sluice.api.v1.SendMessageRequest.MessageSystemAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
-	37,  // 27: sluice.api.v1.SendMessageBatchRequestEntry.MessageAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
-	37,  // 28: sluice.api.v1.SendMessageBatchRequestEntry.MessageSystemAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
-	38,  // 29: sluice.api.v1.QueueService.CreateQueue:input_type -> sluice.api.v1.CreateQueueRequest
-	39,  // 30: sluice.api.v1.QueueService.DeleteQueue:input_type -> sluice.api.v1.DeleteQueueRequest
-	40,  // 31: sluice.api.v1.QueueService.GetQueueUrl:input_type -> sluice.api.v1.GetQueueUrlRequest
-	41,  // 32: sluice.api.v1.QueueService.ListQueues:input_type -> sluice.api.v1.ListQueuesRequest
-	42,  // 33: sluice.api.v1.QueueService.GetQueueAttributes:input_type -> sluice.api.v1.GetQueueAttributesRequest
-	43,  // 34: sluice.api.v1.QueueService.SetQueueAttributes:input_type -> sluice.api.v1.SetQueueAttributesRequest
-	44,  // 35: sluice.api.v1.QueueService.TagQueue:input_type -> sluice.api.v1.TagQueueRequest
-	45,  // 36: sluice.api.v1.QueueService.UntagQueue:input_type -> sluice.api.v1.UntagQueueRequest
-	46,  // 37: sluice.api.v1.QueueService.ListQueueTags:input_type -> sluice.api.v1.ListQueueTagsRequest
-	47,  // 38: sluice.api.v1.QueueService.AddPermission:input_type -> sluice.api.v1.AddPermissionRequest
-	48,  // 39: sluice.api.v1.QueueService.RemovePermission:input_type -> sluice.api.v1.RemovePermissionRequest
-	1,   // 40: sluice.api.v1.QueueService.SendMessage:input_type -> sluice.api.v1.SendMessageRequest
-	4,   // 41: sluice.api.v1.QueueService.SendMessageBatch:input_type -> sluice.api.v1.SendMessageBatchRequest
-	7,   // 42: sluice.api.v1.QueueService.ReceiveMessage:input_type -> sluice.api.v1.ReceiveMessageRequest
-	9,   // 43: sluice.api.v1.QueueService.DeleteMessage:input_type -> sluice.api.v1.DeleteMessageRequest
-	12,  // 44: sluice.api.v1.QueueService.DeleteMessageBatch:input_type -> sluice.api.v1.DeleteMessageBatchRequest
-	15,  // 45: sluice.api.v1.QueueService.ChangeMessageVisibility:input_type -> sluice.api.v1.ChangeMessageVisibilityRequest
-	18,  // 46: sluice.api.v1.QueueService.ChangeMessageVisibilityBatch:input_type -> sluice.api.v1.ChangeMessageVisibilityBatchRequest
-	21,  // 47: sluice.api.v1.QueueService.PurgeQueue:input_type -> sluice.api.v1.PurgeQueueRequest
-	49,  // 48: sluice.api.v1.QueueService.ListDeadLetterSourceQueues:input_type -> sluice.api.v1.ListDeadLetterSourceQueuesRequest
-	50,  // 49: sluice.api.v1.QueueService.StartMessageMoveTask:input_type -> sluice.api.v1.StartMessageMoveTaskRequest
-	51,  // 50: sluice.api.v1.QueueService.ListMessageMoveTasks:input_type -> sluice.api.v1.ListMessageMoveTasksRequest
-	52,  // 51: sluice.api.v1.QueueService.CancelMessageMoveTask:input_type -> sluice.api.v1.CancelMessageMoveTaskRequest
-	53,  // 52: sluice.api.v1.QueueService.ListDeadLetterGroups:input_type -> sluice.api.v1.ListDeadLetterGroupsRequest
-	54,  // 53: sluice.api.v1.QueueService.RedriveDeadLetters:input_type -> sluice.api.v1.RedriveDeadLettersRequest
-	55,  // 54: sluice.api.v1.QueueService.UndoRedrive:input_type -> sluice.api.v1.UndoRedriveRequest
-	56,  // 55: sluice.api.v1.QueueService.ScheduleMessage:input_type -> sluice.api.v1.ScheduleMessageRequest
-	57,  // 56: sluice.api.v1.QueueService.CancelSchedule:input_type -> sluice.api.v1.CancelScheduleRequest
-	58,  // 57: sluice.api.v1.QueueService.RescheduleMessage:input_type -> sluice.api.v1.RescheduleMessageRequest
-	59,  // 58: sluice.api.v1.QueueService.GetSchedule:input_type -> sluice.api.v1.GetScheduleRequest
-	60,  // 59: sluice.api.v1.QueueService.ListSchedules:input_type -> sluice.api.v1.ListSchedulesRequest
-	61,  // 60: sluice.api.v1.QueueService.TraceMessage:input_type -> sluice.api.v1.TraceMessageRequest
-	62,  // 61: sluice.api.v1.QueueService.BrowseMessages:input_type -> sluice.api.v1.BrowseMessagesRequest
-	63,  // 62: sluice.api.v1.QueueService.SearchMessages:input_type -> sluice.api.v1.SearchMessagesRequest
-	64,  // 63: sluice.api.v1.QueueService.SetGroupPolicy:input_type -> sluice.api.v1.SetGroupPolicyRequest
-	65,  // 64: sluice.api.v1.QueueService.ListMessageGroups:input_type -> sluice.api.v1.ListMessageGroupsRequest
-	66,  // 65: sluice.api.v1.QueueService.SkipMessageGroupHead:input_type -> sluice.api.v1.SkipMessageGroupHeadRequest
-	67,  // 66: sluice.api.v1.QueueService.ParkMessageGroup:input_type -> sluice.api.v1.ParkMessageGroupRequest
-	68,  // 67: sluice.api.v1.QueueService.ResumeMessageGroup:input_type -> sluice.api.v1.ResumeMessageGroupRequest
-	69,  // 68: sluice.api.v1.QueueService.ReleaseMessageGroup:input_type -> sluice.api.v1.ReleaseMessageGroupRequest
-	70,  // 69: sluice.api.v1.QueueService.SetDelivery:input_type -> sluice.api.v1.SetDeliveryRequest
-	71,  // 70: sluice.api.v1.QueueService.GetDelivery:input_type -> sluice.api.v1.GetDeliveryRequest
-	72,  // 71: sluice.api.v1.QueueService.Consume:input_type -> sluice.api.v1.ConsumeRequest
-	73,  // 72: sluice.api.v1.QueueService.CreateQueue:output_type -> sluice.api.v1.CreateQueueResponse
-	74,  // 73: sluice.api.v1.QueueService.DeleteQueue:output_type -> sluice.api.v1.DeleteQueueResponse
-	75,  // 74: sluice.api.v1.QueueService.GetQueueUrl:output_type -> sluice.api.v1.GetQueueUrlResponse
-	76,  // 75: sluice.api.v1.QueueService.ListQueues:output_type -> sluice.api.v1.ListQueuesResponse
-	77,  // 76: sluice.api.v1.QueueService.GetQueueAttributes:output_type -> sluice.api.v1.GetQueueAttributesResponse
-	78,  // 77: sluice.api.v1.QueueService.SetQueueAttributes:output_type -> sluice.api.v1.SetQueueAttributesResponse
-	79,  // 78: sluice.api.v1.QueueService.TagQueue:output_type -> sluice.api.v1.TagQueueResponse
-	80,  // 79: sluice.api.v1.QueueService.UntagQueue:output_type -> sluice.api.v1.UntagQueueResponse
-	81,  // 80: sluice.api.v1.QueueService.ListQueueTags:output_type -> sluice.api.v1.ListQueueTagsResponse
-	82,  // 81: sluice.api.v1.QueueService.AddPermission:output_type -> sluice.api.v1.AddPermissionResponse
-	83,  // 82: sluice.api.v1.QueueService.RemovePermission:output_type -> sluice.api.v1.RemovePermissionResponse
-	2,   // 83: sluice.api.v1.QueueService.SendMessage:output_type -> sluice.api.v1.SendMessageResponse
-	6,   // 84: sluice.api.v1.QueueService.SendMessageBatch:output_type -> sluice.api.v1.SendMessageBatchResponse
-	8,   // 85: sluice.api.v1.QueueService.ReceiveMessage:output_type -> sluice.api.v1.ReceiveMessageResponse
-	10,  // 86: sluice.api.v1.QueueService.DeleteMessage:output_type -> sluice.api.v1.DeleteMessageResponse
-	14,  // 87: sluice.api.v1.QueueService.DeleteMessageBatch:output_type -> sluice.api.v1.DeleteMessageBatchResponse
-	16,  // 88: sluice.api.v1.QueueService.ChangeMessageVisibility:output_type -> sluice.api.v1.ChangeMessageVisibilityResponse
-	20,  // 89: sluice.api.v1.QueueService.ChangeMessageVisibilityBatch:output_type -> sluice.api.v1.ChangeMessageVisibilityBatchResponse
-	22,  // 90: sluice.api.v1.QueueService.PurgeQueue:output_type -> sluice.api.v1.PurgeQueueResponse
-	84,  // 91: sluice.api.v1.QueueService.ListDeadLetterSourceQueues:output_type -> sluice.api.v1.ListDeadLetterSourceQueuesResponse
-	85,  // 92: sluice.api.v1.QueueService.StartMessageMoveTask:output_type -> sluice.api.v1.StartMessageMoveTaskResponse
-	86,  // 93: sluice.api.v1.QueueService.ListMessageMoveTasks:output_type -> sluice.api.v1.ListMessageMoveTasksResponse
-	87,  // 94: sluice.api.v1.QueueService.CancelMessageMoveTask:output_type -> sluice.api.v1.CancelMessageMoveTaskResponse
-	88,  // 95: sluice.api.v1.QueueService.ListDeadLetterGroups:output_type -> sluice.api.v1.ListDeadLetterGroupsResponse
-	89,  // 96: sluice.api.v1.QueueService.RedriveDeadLetters:output_type -> sluice.api.v1.RedriveDeadLettersResponse
-	90,  // 97: sluice.api.v1.QueueService.UndoRedrive:output_type -> sluice.api.v1.UndoRedriveResponse
-	91,  // 98: sluice.api.v1.QueueService.ScheduleMessage:output_type -> sluice.api.v1.ScheduleMessageResponse
-	92,  // 99: sluice.api.v1.QueueService.CancelSchedule:output_type -> sluice.api.v1.CancelScheduleResponse
-	93,  // 100: sluice.api.v1.QueueService.RescheduleMessage:output_type -> sluice.api.v1.RescheduleMessageResponse
-	94,  // 101: sluice.api.v1.QueueService.GetSchedule:output_type -> sluice.api.v1.GetScheduleResponse
-	95,  // 102: sluice.api.v1.QueueService.ListSchedules:output_type -> sluice.api.v1.ListSchedulesResponse
-	96,  // 103: sluice.api.v1.QueueService.TraceMessage:output_type -> sluice.api.v1.TraceMessageResponse
-	97,  // 104: sluice.api.v1.QueueService.BrowseMessages:output_type -> sluice.api.v1.BrowseMessagesResponse
-	98,  // 105: sluice.api.v1.QueueService.SearchMessages:output_type -> sluice.api.v1.SearchMessagesResponse
-	99,  // 106: sluice.api.v1.QueueService.SetGroupPolicy:output_type -> sluice.api.v1.SetGroupPolicyResponse
-	100, // 107: sluice.api.v1.QueueService.ListMessageGroups:output_type -> sluice.api.v1.ListMessageGroupsResponse
-	101, // 108: sluice.api.v1.QueueService.SkipMessageGroupHead:output_type -> sluice.api.v1.SkipMessageGroupHeadResponse
-	102, // 109: sluice.api.v1.QueueService.ParkMessageGroup:output_type -> sluice.api.v1.ParkMessageGroupResponse
-	103, // 110: sluice.api.v1.QueueService.ResumeMessageGroup:output_type -> sluice.api.v1.ResumeMessageGroupResponse
-	104, // 111: sluice.api.v1.QueueService.ReleaseMessageGroup:output_type -> sluice.api.v1.ReleaseMessageGroupResponse
-	105, // 112: sluice.api.v1.QueueService.SetDelivery:output_type -> sluice.api.v1.SetDeliveryResponse
-	106, // 113: sluice.api.v1.QueueService.GetDelivery:output_type -> sluice.api.v1.GetDeliveryResponse
-	23,  // 114: sluice.api.v1.QueueService.Consume:output_type -> sluice.api.v1.ConsumeResponse
-	72,  // [72:115] is the sub-list for method output_type
-	29,  // [29:72] is the sub-list for method input_type
-	29,  // [29:29] is the sub-list for extension type_name
-	29,  // [29:29] is the sub-list for extension extendee
-	0,   // [0:29] is the sub-list for field type_name
+	42,  // 16: sluice.api.v1.ChangeMessageVisibilityBatchResponse.failed:type_name -> sluice.api.v1.BatchResultErrorEntry
+	24,  // 17: sluice.api.v1.ConsumeRequest.start:type_name -> sluice.api.v1.ConsumeStart
+	26,  // 18: sluice.api.v1.ConsumeRequest.credit:type_name -> sluice.api.v1.ConsumeCredit
+	27,  // 19: sluice.api.v1.ConsumeRequest.acknowledge:type_name -> sluice.api.v1.ConsumeAcknowledge
+	28,  // 20: sluice.api.v1.ConsumeRequest.extend:type_name -> sluice.api.v1.ConsumeExtend
+	29,  // 21: sluice.api.v1.ConsumeRequest.release:type_name -> sluice.api.v1.ConsumeRelease
+	25,  // 22: sluice.api.v1.ConsumeRequest.heartbeat:type_name -> sluice.api.v1.ConsumeHeartbeat
+	43,  // 23: sluice.api.v1.ConsumeRequest.finish:type_name -> sluice.api.v1.ConsumeFinish
+	31,  // 24: sluice.api.v1.ConsumeResponse.started:type_name -> sluice.api.v1.ConsumeStarted
+	33,  // 25: sluice.api.v1.ConsumeResponse.messages:type_name -> sluice.api.v1.ConsumeMessages
+	34,  // 26: sluice.api.v1.ConsumeResponse.outcome:type_name -> sluice.api.v1.ConsumeOutcome
+	32,  // 27: sluice.api.v1.ConsumeResponse.lease_lost:type_name -> sluice.api.v1.ConsumeLeaseLost
+	44,  // 28: sluice.api.v1.ConsumeResponse.withheld:type_name -> sluice.api.v1.ConsumeWithheld
+	0,   // 29: sluice.api.v1.ConsumeMessages.messages:type_name -> sluice.api.v1.Message
+	42,  // 30: sluice.api.v1.ConsumeOutcome.failed:type_name -> sluice.api.v1.BatchResultErrorEntry
+	45,  // 31: sluice.api.v1.Message.MessageAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
+	45,  // 32: sluice.api.v1.SendMessageRequest.MessageAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
+	45,  // 33: sluice.api.v1.SendMessageRequest.MessageSystemAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
+	45,  // 34: sluice.api.v1.SendMessageBatchRequestEntry.MessageAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
+	45,  // 35: sluice.api.v1.SendMessageBatchRequestEntry.MessageSystemAttributesEntry.value:type_name -> sluice.api.v1.MessageAttributeValue
+	46,  // 36: sluice.api.v1.QueueService.CreateQueue:input_type -> sluice.api.v1.CreateQueueRequest
+	47,  // 37: sluice.api.v1.QueueService.DeleteQueue:input_type -> sluice.api.v1.DeleteQueueRequest
+	48,  // 38: sluice.api.v1.QueueService.GetQueueUrl:input_type -> sluice.api.v1.GetQueueUrlRequest
+	49,  // 39: sluice.api.v1.QueueService.ListQueues:input_type -> sluice.api.v1.ListQueuesRequest
+	50,  // 40: sluice.api.v1.QueueService.GetQueueAttributes:input_type -> sluice.api.v1.GetQueueAttributesRequest
+	51,  // 41: sluice.api.v1.QueueService.SetQueueAttributes:input_type -> sluice.api.v1.SetQueueAttributesRequest
+	52,  // 42: sluice.api.v1.QueueService.TagQueue:input_type -> sluice.api.v1.TagQueueRequest
+	53,  // 43: sluice.api.v1.QueueService.UntagQueue:input_type -> sluice.api.v1.UntagQueueRequest
+	54,  // 44: sluice.api.v1.QueueService.ListQueueTags:input_type -> sluice.api.v1.ListQueueTagsRequest
+	55,  // 45: sluice.api.v1.QueueService.AddPermission:input_type -> sluice.api.v1.AddPermissionRequest
+	56,  // 46: sluice.api.v1.QueueService.RemovePermission:input_type -> sluice.api.v1.RemovePermissionRequest
+	1,   // 47: sluice.api.v1.QueueService.SendMessage:input_type -> sluice.api.v1.SendMessageRequest
+	4,   // 48: sluice.api.v1.QueueService.SendMessageBatch:input_type -> sluice.api.v1.SendMessageBatchRequest
+	7,   // 49: sluice.api.v1.QueueService.ReceiveMessage:input_type -> sluice.api.v1.ReceiveMessageRequest
+	9,   // 50: sluice.api.v1.QueueService.DeleteMessage:input_type -> sluice.api.v1.DeleteMessageRequest
+	12,  // 51: sluice.api.v1.QueueService.DeleteMessageBatch:input_type -> sluice.api.v1.DeleteMessageBatchRequest
+	15,  // 52: sluice.api.v1.QueueService.ChangeMessageVisibility:input_type -> sluice.api.v1.ChangeMessageVisibilityRequest
+	18,  // 53: sluice.api.v1.QueueService.ChangeMessageVisibilityBatch:input_type -> sluice.api.v1.ChangeMessageVisibilityBatchRequest
+	21,  // 54: sluice.api.v1.QueueService.PurgeQueue:input_type -> sluice.api.v1.PurgeQueueRequest
+	57,  // 55: sluice.api.v1.QueueService.ListDeadLetterSourceQueues:input_type -> sluice.api.v1.ListDeadLetterSourceQueuesRequest
+	58,  // 56: sluice.api.v1.QueueService.StartMessageMoveTask:input_type -> sluice.api.v1.StartMessageMoveTaskRequest
+	59,  // 57: sluice.api.v1.QueueService.ListMessageMoveTasks:input_type -> sluice.api.v1.ListMessageMoveTasksRequest
+	60,  // 58: sluice.api.v1.QueueService.CancelMessageMoveTask:input_type -> sluice.api.v1.CancelMessageMoveTaskRequest
+	61,  // 59: sluice.api.v1.QueueService.ListDeadLetterGroups:input_type -> sluice.api.v1.ListDeadLetterGroupsRequest
+	62,  // 60: sluice.api.v1.QueueService.RedriveDeadLetters:input_type -> sluice.api.v1.RedriveDeadLettersRequest
+	63,  // 61: sluice.api.v1.QueueService.UndoRedrive:input_type -> sluice.api.v1.UndoRedriveRequest
+	64,  // 62: sluice.api.v1.QueueService.ScheduleMessage:input_type -> sluice.api.v1.ScheduleMessageRequest
+	65,  // 63: sluice.api.v1.QueueService.CancelSchedule:input_type -> sluice.api.v1.CancelScheduleRequest
+	66,  // 64: sluice.api.v1.QueueService.RescheduleMessage:input_type -> sluice.api.v1.RescheduleMessageRequest
+	67,  // 65: sluice.api.v1.QueueService.GetSchedule:input_type -> sluice.api.v1.GetScheduleRequest
+	68,  // 66: sluice.api.v1.QueueService.ListSchedules:input_type -> sluice.api.v1.ListSchedulesRequest
+	69,  // 67: sluice.api.v1.QueueService.TraceMessage:input_type -> sluice.api.v1.TraceMessageRequest
+	70,  // 68: sluice.api.v1.QueueService.BrowseMessages:input_type -> sluice.api.v1.BrowseMessagesRequest
+	71,  // 69: sluice.api.v1.QueueService.SearchMessages:input_type -> sluice.api.v1.SearchMessagesRequest
+	72,  // 70: sluice.api.v1.QueueService.SetGroupPolicy:input_type -> sluice.api.v1.SetGroupPolicyRequest
+	73,  // 71: sluice.api.v1.QueueService.ListMessageGroups:input_type -> sluice.api.v1.ListMessageGroupsRequest
+	74,  // 72: sluice.api.v1.QueueService.SkipMessageGroupHead:input_type -> sluice.api.v1.SkipMessageGroupHeadRequest
+	75,  // 73: sluice.api.v1.QueueService.ParkMessageGroup:input_type -> sluice.api.v1.ParkMessageGroupRequest
+	76,  // 74: sluice.api.v1.QueueService.ResumeMessageGroup:input_type -> sluice.api.v1.ResumeMessageGroupRequest
+	77,  // 75: sluice.api.v1.QueueService.ReleaseMessageGroup:input_type -> sluice.api.v1.ReleaseMessageGroupRequest
+	78,  // 76: sluice.api.v1.QueueService.SetDelivery:input_type -> sluice.api.v1.SetDeliveryRequest
+	79,  // 77: sluice.api.v1.QueueService.GetDelivery:input_type -> sluice.api.v1.GetDeliveryRequest
+	23,  // 78: sluice.api.v1.QueueService.Consume:input_type -> sluice.api.v1.ConsumeRequest
+	80,  // 79: sluice.api.v1.QueueService.CreateQueue:output_type -> sluice.api.v1.CreateQueueResponse
+	81,  // 80: sluice.api.v1.QueueService.DeleteQueue:output_type -> sluice.api.v1.DeleteQueueResponse
+	82,  // 81: sluice.api.v1.QueueService.GetQueueUrl:output_type -> sluice.api.v1.GetQueueUrlResponse
+	83,  // 82: sluice.api.v1.QueueService.ListQueues:output_type -> sluice.api.v1.ListQueuesResponse
+	84,  // 83: sluice.api.v1.QueueService.GetQueueAttributes:output_type -> sluice.api.v1.GetQueueAttributesResponse
+	85,  // 84: sluice.api.v1.QueueService.SetQueueAttributes:output_type -> sluice.api.v1.SetQueueAttributesResponse
+	86,  // 85: sluice.api.v1.QueueService.TagQueue:output_type -> sluice.api.v1.TagQueueResponse
+	87,  // 86: sluice.api.v1.QueueService.UntagQueue:output_type -> sluice.api.v1.UntagQueueResponse
+	88,  // 87: sluice.api.v1.QueueService.ListQueueTags:output_type -> sluice.api.v1.ListQueueTagsResponse
+	89,  // 88: sluice.api.v1.QueueService.AddPermission:output_type -> sluice.api.v1.AddPermissionResponse
+	90,  // 89: sluice.api.v1.QueueService.RemovePermission:output_type -> sluice.api.v1.RemovePermissionResponse
+	2,   // 90: sluice.api.v1.QueueService.SendMessage:output_type -> sluice.api.v1.SendMessageResponse
+	6,   // 91: sluice.api.v1.QueueService.SendMessageBatch:output_type -> sluice.api.v1.SendMessageBatchResponse
+	8,   // 92: sluice.api.v1.QueueService.ReceiveMessage:output_type -> sluice.api.v1.ReceiveMessageResponse
+	10,  // 93: sluice.api.v1.QueueService.DeleteMessage:output_type -> sluice.api.v1.DeleteMessageResponse
+	14,  // 94: sluice.api.v1.QueueService.DeleteMessageBatch:output_type -> sluice.api.v1.DeleteMessageBatchResponse
+	16,  // 95: sluice.api.v1.QueueService.ChangeMessageVisibility:output_type -> sluice.api.v1.ChangeMessageVisibilityResponse
+	20,  // 96: sluice.api.v1.QueueService.ChangeMessageVisibilityBatch:output_type -> sluice.api.v1.ChangeMessageVisibilityBatchResponse
+	22,  // 97: sluice.api.v1.QueueService.PurgeQueue:output_type -> sluice.api.v1.PurgeQueueResponse
+	91,  // 98: sluice.api.v1.QueueService.ListDeadLetterSourceQueues:output_type -> sluice.api.v1.ListDeadLetterSourceQueuesResponse
+	92,  // 99: sluice.api.v1.QueueService.StartMessageMoveTask:output_type -> sluice.api.v1.StartMessageMoveTaskResponse
+	93,  // 100: sluice.api.v1.QueueService.ListMessageMoveTasks:output_type -> sluice.api.v1.ListMessageMoveTasksResponse
+	94,  // 101: sluice.api.v1.QueueService.CancelMessageMoveTask:output_type -> sluice.api.v1.CancelMessageMoveTaskResponse
+	95,  // 102: sluice.api.v1.QueueService.ListDeadLetterGroups:output_type -> sluice.api.v1.ListDeadLetterGroupsResponse
+	96,  // 103: sluice.api.v1.QueueService.RedriveDeadLetters:output_type -> sluice.api.v1.RedriveDeadLettersResponse
+	97,  // 104: sluice.api.v1.QueueService.UndoRedrive:output_type -> sluice.api.v1.UndoRedriveResponse
+	98,  // 105: sluice.api.v1.QueueService.ScheduleMessage:output_type -> sluice.api.v1.ScheduleMessageResponse
+	99,  // 106: sluice.api.v1.QueueService.CancelSchedule:output_type -> sluice.api.v1.CancelScheduleResponse
+	100, // 107: sluice.api.v1.QueueService.RescheduleMessage:output_type -> sluice.api.v1.RescheduleMessageResponse
+	101, // 108: sluice.api.v1.QueueService.GetSchedule:output_type -> sluice.api.v1.GetScheduleResponse
+	102, // 109: sluice.api.v1.QueueService.ListSchedules:output_type -> sluice.api.v1.ListSchedulesResponse
+	103, // 110: sluice.api.v1.QueueService.TraceMessage:output_type -> sluice.api.v1.TraceMessageResponse
+	104, // 111: sluice.api.v1.QueueService.BrowseMessages:output_type -> sluice.api.v1.BrowseMessagesResponse
+	105, // 112: sluice.api.v1.QueueService.SearchMessages:output_type -> sluice.api.v1.SearchMessagesResponse
+	106, // 113: sluice.api.v1.QueueService.SetGroupPolicy:output_type -> sluice.api.v1.SetGroupPolicyResponse
+	107, // 114: sluice.api.v1.QueueService.ListMessageGroups:output_type -> sluice.api.v1.ListMessageGroupsResponse
+	108, // 115: sluice.api.v1.QueueService.SkipMessageGroupHead:output_type -> sluice.api.v1.SkipMessageGroupHeadResponse
+	109, // 116: sluice.api.v1.QueueService.ParkMessageGroup:output_type -> sluice.api.v1.ParkMessageGroupResponse
+	110, // 117: sluice.api.v1.QueueService.ResumeMessageGroup:output_type -> sluice.api.v1.ResumeMessageGroupResponse
+	111, // 118: sluice.api.v1.QueueService.ReleaseMessageGroup:output_type -> sluice.api.v1.ReleaseMessageGroupResponse
+	112, // 119: sluice.api.v1.QueueService.SetDelivery:output_type -> sluice.api.v1.SetDeliveryResponse
+	113, // 120: sluice.api.v1.QueueService.GetDelivery:output_type -> sluice.api.v1.GetDeliveryResponse
+	30,  // 121: sluice.api.v1.QueueService.Consume:output_type -> sluice.api.v1.ConsumeResponse
+	79,  // [79:122] is the sub-list for method output_type
+	36,  // [36:79] is the sub-list for method input_type
+	36,  // [36:36] is the sub-list for extension type_name
+	36,  // [36:36] is the sub-list for extension extendee
+	0,   // [0:36] is the sub-list for field type_name
 }
 
 func init() { file_sluice_api_v1_queue_proto_init() }
@@ -2557,6 +3166,16 @@ func file_sluice_api_v1_queue_proto_init() {
 	file_sluice_api_v1_queue_proto_msgTypes[15].OneofWrappers = []any{}
 	file_sluice_api_v1_queue_proto_msgTypes[17].OneofWrappers = []any{}
 	file_sluice_api_v1_queue_proto_msgTypes[23].OneofWrappers = []any{
+		(*ConsumeRequest_Start)(nil),
+		(*ConsumeRequest_Credit)(nil),
+		(*ConsumeRequest_Acknowledge)(nil),
+		(*ConsumeRequest_Extend)(nil),
+		(*ConsumeRequest_Release)(nil),
+		(*ConsumeRequest_Heartbeat)(nil),
+		(*ConsumeRequest_Finish)(nil),
+	}
+	file_sluice_api_v1_queue_proto_msgTypes[24].OneofWrappers = []any{}
+	file_sluice_api_v1_queue_proto_msgTypes[30].OneofWrappers = []any{
 		(*ConsumeResponse_Started)(nil),
 		(*ConsumeResponse_Messages)(nil),
 		(*ConsumeResponse_Outcome)(nil),
@@ -2569,7 +3188,7 @@ func file_sluice_api_v1_queue_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_sluice_api_v1_queue_proto_rawDesc), len(file_sluice_api_v1_queue_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   34,
+			NumMessages:   41,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

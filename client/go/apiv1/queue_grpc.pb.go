@@ -67,10 +67,9 @@ const (
 //
 // For semantics around ctx use and closing/ending streaming RPCs, please refer to https://pkg.go.dev/google.golang.org/grpc/?tab=doc#ClientConn.NewStream.
 //
-// Queues with the semantics of Amazon SQS (API version 2012-11-05). Operations and fields have the AWS names, fields in
-// snake_case; those marked as extensions do not exist in SQS. Errors are gRPC statuses with the AWS error text as
-// message and the AWS error code, for example `QueueDoesNotExist`, in the trailer `sluice-error-code`. Calls that fail
-// with UNAVAILABLE or RESOURCE_EXHAUSTED may be retried; with the same `request_id`, a retry is never applied twice.
+// Queues as in Amazon SQS (API version 2012-11-05), with its names; fields are in snake_case; extensions are marked.
+// An error is a gRPC status with AWS's text, and AWS's code, such as `QueueDoesNotExist`, in the trailer
+// `sluice-error-code`. Retry UNAVAILABLE and RESOURCE_EXHAUSTED; with the same `request_id` nothing is applied twice.
 type QueueServiceClient interface {
 	// Creates a queue. Succeeds if the queue exists and the given attributes are equal.
 	CreateQueue(ctx context.Context, in *CreateQueueRequest, opts ...grpc.CallOption) (*CreateQueueResponse, error)
@@ -156,8 +155,7 @@ type QueueServiceClient interface {
 	SetDelivery(ctx context.Context, in *SetDeliveryRequest, opts ...grpc.CallOption) (*SetDeliveryResponse, error)
 	// Extension: returns whether a queue is paused, and its delivery limits.
 	GetDelivery(ctx context.Context, in *GetDeliveryRequest, opts ...grpc.CallOption) (*GetDeliveryResponse, error)
-	// Extension: streams messages as they arrive, as many as the client has granted credit for. The client acknowledges
-	// them on the same stream, whose first request must be `start`. The stream continues when the leader changes.
+	// Extension: streams messages as they arrive, as many as the client has granted credit for; see queue_consume.proto.
 	Consume(ctx context.Context, opts ...grpc.CallOption) (grpc.BidiStreamingClient[ConsumeRequest, ConsumeResponse], error)
 }
 
@@ -606,10 +604,9 @@ type QueueService_ConsumeClient = grpc.BidiStreamingClient[ConsumeRequest, Consu
 // All implementations must embed UnimplementedQueueServiceServer
 // for forward compatibility.
 //
-// Queues with the semantics of Amazon SQS (API version 2012-11-05). Operations and fields have the AWS names, fields in
-// snake_case; those marked as extensions do not exist in SQS. Errors are gRPC statuses with the AWS error text as
-// message and the AWS error code, for example `QueueDoesNotExist`, in the trailer `sluice-error-code`. Calls that fail
-// with UNAVAILABLE or RESOURCE_EXHAUSTED may be retried; with the same `request_id`, a retry is never applied twice.
+// Queues as in Amazon SQS (API version 2012-11-05), with its names; fields are in snake_case; extensions are marked.
+// An error is a gRPC status with AWS's text, and AWS's code, such as `QueueDoesNotExist`, in the trailer
+// `sluice-error-code`. Retry UNAVAILABLE and RESOURCE_EXHAUSTED; with the same `request_id` nothing is applied twice.
 type QueueServiceServer interface {
 	// Creates a queue. Succeeds if the queue exists and the given attributes are equal.
 	CreateQueue(context.Context, *CreateQueueRequest) (*CreateQueueResponse, error)
@@ -695,8 +692,7 @@ type QueueServiceServer interface {
 	SetDelivery(context.Context, *SetDeliveryRequest) (*SetDeliveryResponse, error)
 	// Extension: returns whether a queue is paused, and its delivery limits.
 	GetDelivery(context.Context, *GetDeliveryRequest) (*GetDeliveryResponse, error)
-	// Extension: streams messages as they arrive, as many as the client has granted credit for. The client acknowledges
-	// them on the same stream, whose first request must be `start`. The stream continues when the leader changes.
+	// Extension: streams messages as they arrive, as many as the client has granted credit for; see queue_consume.proto.
 	Consume(grpc.BidiStreamingServer[ConsumeRequest, ConsumeResponse]) error
 	mustEmbedUnimplementedQueueServiceServer()
 }
