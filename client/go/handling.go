@@ -98,7 +98,8 @@ func (h *handling) finish(one *delivery, failure string) {
 	} else {
 		h.giveBack(one)
 		doubled := int64(h.RetrySeconds) << max(0, min(16, one.receives-1))
-		delay := max(0, min(h.RetrySeconds, hiddenSecondsMax), int32(min(doubled, int64(h.RetrySecondsMax), backoffSecondsMax)))
+		doubled = min(doubled, int64(h.RetrySecondsMax), backoffSecondsMax)
+		delay := max(0, min(h.RetrySeconds, hiddenSecondsMax), int32(doubled))
 		h.settle(one, step{release, delay, failure})
 	}
 	h.backlog.finish(one)

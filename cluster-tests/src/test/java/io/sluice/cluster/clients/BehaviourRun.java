@@ -23,7 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-/** One scenario of {@link ClientBehaviourTest} in one language: its programs, its link to the node, and its resources. */
+/** One scenario of {@link ClientBehaviourTest} in one language, with its programs, link and resources. */
 final class BehaviourRun implements AutoCloseable {
     static final String JAVA = "JAVA";
     static final Duration PATIENCE = Duration.ofSeconds(90);
