@@ -46,7 +46,7 @@ public sealed interface Command
     }
 
     /** The command that reverts this one if the given reply reached nobody; empty if there is nothing to revert. */
-    default Optional<Command> undo(Reply reply, int format) {
+    default Optional<Command> undo(Reply reply, boolean unseen) {
         return Optional.empty();
     }
 

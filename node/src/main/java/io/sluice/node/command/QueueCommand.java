@@ -211,13 +211,12 @@ public sealed interface QueueCommand extends Command {
          * for the same batch again.
          */
         @Override
-        public Optional<Command> undo(Reply reply, int format) {
+        public Optional<Command> undo(Reply reply, boolean unseen) {
             if (!attemptId.isEmpty() || !(reply instanceof QueueReply.Received received) || received.count() == 0) {
                 return Optional.empty();
             }
             List<VisibilityChange> changes = VisibilityChange.releasing(received.receipts());
-            return Optional.of(new ChangeVisibility(
-                    queue, changes, true, "the consumer was gone", format >= Format.UNSEEN_MESSAGES));
+            return Optional.of(new ChangeVisibility(queue, changes, true, "the consumer was gone", unseen));
         }
 
         @Override

@@ -35,9 +35,12 @@ public interface Router {
     /**
      * Undoes a command whose reply did not reach the caller, as far as possible: received messages are returned to the
      * queue.
+     *
+     * @param neverSent false if the reply may have reached the caller after all, so that its receive must count
      */
-    default void undo(TabletId tablet, RequestId requestId, Command command, Reply reply) {
-        command.undo(reply, format(tablet)).ifPresent(undo -> {
+    default void undo(TabletId tablet, RequestId requestId, Command command, Reply reply, boolean neverSent) {
+        boolean unseen = neverSent && format(tablet) >= Format.UNSEEN_MESSAGES;
+        command.undo(reply, unseen).ifPresent(undo -> {
             var unused = execute(tablet, requestId.undo(), undo, System.nanoTime() + UNDO_NANOS, OptionalLong.empty());
         });
     }

@@ -101,7 +101,7 @@ public final class TabletRouter implements Router {
         });
         if (command.polledResource().isPresent()) {
             attempt.unheard =
-                    Optional.of(new AbandonedPoll(callerGone, reply -> undo(tablet, requestId, command, reply)));
+                    Optional.of(new AbandonedPoll(callerGone, reply -> undo(tablet, requestId, command, reply, true)));
         }
         attempt.start();
         return attempt.result;

@@ -58,6 +58,8 @@ final class UnheardReceiveTest {
         var executed = api.router.executed(QueueCommand.Receive.class).get(0);
         var undone = api.router.executed(QueueCommand.ChangeVisibility.class);
         assertThat(undone).hasSize(1);
+        assertThat(((QueueCommand.ChangeVisibility) undone.get(0).command()).unseen())
+                .isFalse();
         assertThat(undone.get(0).id()).isEqualTo(executed.id().undo());
         assertThat(api.router.queue("q").visible()).isEqualTo(1);
     }

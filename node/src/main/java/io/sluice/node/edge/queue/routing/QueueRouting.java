@@ -87,7 +87,7 @@ public final class QueueRouting extends ResourceRouting {
         return polls.hold(call.await(router.execute(
                         locatedQueue.tablet(), id, command, call.deadlineNanos(), polls.wait(waitMillis))))
                 .thenApply(reply -> {
-                    call.ifUnheard(() -> router.undo(locatedQueue.tablet(), id, command, reply));
+                    call.ifUnheard(() -> router.undo(locatedQueue.tablet(), id, command, reply, false));
                     return reply;
                 });
     }
