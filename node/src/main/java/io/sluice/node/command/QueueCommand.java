@@ -275,6 +275,7 @@ public sealed interface QueueCommand extends Command {
             implements QueueCommand {
         public ChangeVisibility {
             changes = List.copyOf(changes);
+            strict |= unseen;
         }
 
         public ChangeVisibility(ResourceId queue, List<VisibilityChange> changes, boolean strict, String reason) {

@@ -140,7 +140,7 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
         return QueueRuleRunner.run(command, context, inFifo, (ledger, held) -> {
             List<Reply> replies = new ArrayList<>(command.changes().size());
             for (QueueCommand.VisibilityChange change : command.changes()) {
-                if ((command.strict() || command.unseen()) && !held.leases(change.receipt())) {
+                if (command.strict() && !held.leases(change.receipt())) {
                     replies.add(new Reply.Rejected(RejectionCode.LEASE_LOST, ""));
                 } else if (command.unseen()) {
                     held.returnUnseen(change.receipt().sequence());

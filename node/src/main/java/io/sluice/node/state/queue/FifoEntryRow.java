@@ -150,18 +150,4 @@ public record FifoEntryRow(
     public ReceiveFailure failedAt(long nowMillis, String reason) {
         return new ReceiveFailure(receives(), lastReceivedMillis, nowMillis, history.holder(), reason);
     }
-
-    public FifoEntryRow withOneReceiveLess() {
-        return new FifoEntryRow(
-                state,
-                group,
-                sentMillis,
-                leases - 1,
-                firstReceivedMillis,
-                lastReceivedMillis,
-                dueMillis,
-                next,
-                previous,
-                history);
-    }
 }

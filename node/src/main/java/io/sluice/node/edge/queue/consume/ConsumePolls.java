@@ -138,10 +138,10 @@ final class ConsumePolls {
 
     /**
      * Returns the messages of a FIFO queue that are leased but not yet pushed. The client has released a message, and
-     * could not tell that they follow it in its message group.
+     * could not tell that they follow it in its message group. They stay if returning them would count as an attempt.
      */
     void returnUnpushed() {
-        if (queue.isFifo() && !omitted.isEmpty()) {
+        if (queue.isFifo() && !omitted.isEmpty() && shared.returnsUnseen(queue)) {
             List<Receipt> unpushed = new QueueReply.Received(omitted).receipts();
             omitted = List.of();
             held.settle(unpushed);

@@ -87,17 +87,17 @@ public final class ConsumeServices {
 
     /** Finds the queue, and checks that the caller may receive and delete messages. */
     CompletableFuture<LocatedResource> locate(Caller caller, String queueUrl) {
-        ApiCall call = check(caller);
+        ApiCall call = callBy(caller);
         return routing.locate(call, queueUrl)
                 .thenCompose(queue -> routing.find(call, DELETE, queue.name()).thenApply(found -> queue));
     }
 
     /** Fails unless the caller may change the visibility of messages. */
-    CompletableFuture<?> requireHiding(Caller caller, LocatedResource queue) {
-        return routing.find(check(caller), HIDE, queue.name());
+    CompletableFuture<?> requireChangeVisibility(Caller caller, LocatedResource queue) {
+        return routing.find(callBy(caller), HIDE, queue.name());
     }
 
-    private ApiCall check(Caller caller) {
+    private ApiCall callBy(Caller caller) {
         return new ApiCall(
                 System.nanoTime() + QUERY_NANOS,
                 caller,

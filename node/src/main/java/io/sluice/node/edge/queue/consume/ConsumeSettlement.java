@@ -72,7 +72,7 @@ final class ConsumeSettlement {
     }
 
     private void hide(SettleBatch batch, String reason, long tag) {
-        ApiError refusal = stream.hidingRefusal();
+        ApiError refusal = stream.visibilityDenial();
         if (refusal == null) {
             settle(batch, batch.hiding(held.isSession(), reason), batch::hidden, tag);
         } else {

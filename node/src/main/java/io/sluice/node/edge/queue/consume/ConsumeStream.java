@@ -31,5 +31,5 @@ interface ConsumeStream {
 
     /** Why the caller may not extend or release messages; null if it may. */
     @Nullable
-    ApiError hidingRefusal();
+    ApiError visibilityDenial();
 }

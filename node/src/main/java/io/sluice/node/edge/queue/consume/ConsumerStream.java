@@ -55,7 +55,7 @@ final class ConsumerStream implements StreamObserver<ConsumeRequest>, ConsumeStr
     /** See {@link ConsumeStart#getKeepLeases}. */
     private volatile boolean keepsLeases;
 
-    private volatile @Nullable ApiError hidingRefusal;
+    private volatile @Nullable ApiError visibilityDenial;
 
     private State state = State.OPEN;
 
@@ -278,30 +278,30 @@ final class ConsumerStream implements StreamObserver<ConsumeRequest>, ConsumeStr
     private CompletableFuture<LocatedResource> locate(String queueUrl) {
         return caller.get().thenCompose(known -> {
             judged = !known.identity().trusted();
-            return shared.locate(known, queueUrl).thenCompose(queue -> checkHiding(known, queue));
+            return shared.locate(known, queueUrl).thenCompose(queue -> checkChangeVisibility(known, queue));
         });
     }
 
     /** A refusal lasts for the stream, or each review would log it again. */
-    private CompletableFuture<LocatedResource> checkHiding(Caller known, LocatedResource queue) {
-        if (hidingRefusal != null) {
+    private CompletableFuture<LocatedResource> checkChangeVisibility(Caller known, LocatedResource queue) {
+        if (visibilityDenial != null) {
             return CompletableFuture.completedFuture(queue);
         }
-        return shared.requireHiding(known, queue).handle((allowed, thrown) -> {
+        return shared.requireChangeVisibility(known, queue).handle((allowed, thrown) -> {
             if (thrown != null) {
                 ApiError error = Failures.error(thrown);
                 if (!keepsLeases || !StatusMapping.refusesCaller(error)) {
                     throw new ApiFailure(error);
                 }
-                hidingRefusal = error;
+                visibilityDenial = error;
             }
             return queue;
         });
     }
 
     @Override
-    public @Nullable ApiError hidingRefusal() {
-        return hidingRefusal;
+    public @Nullable ApiError visibilityDenial() {
+        return visibilityDenial;
     }
 
     private void reviewLater(String queueUrl) {

@@ -356,11 +356,4 @@ public final class FifoMessages {
     private Keys.Due due(long dueMillis, long sequence) {
         return new Keys.Due(ledger.queue(), dueMillis, sequence);
     }
-
-    /** Returns a leased message whose receipt nobody has seen, so the next receive may have the same number. */
-    void cancelReceive(long sequence, FifoEntryRow row) {
-        FifoGroup group = groups.of(row.group());
-        unlease(sequence, row, group);
-        giveBack(sequence, row.withOneReceiveLess(), group, row.history().heldBy(""));
-    }
 }

@@ -125,7 +125,7 @@ public final class FifoRules {
     public static Reply changeVisibility(QueueCommand.ChangeVisibility command, FifoQueue queue, long nowMillis) {
         List<Reply> replies = new ArrayList<>(command.changes().size());
         for (QueueCommand.VisibilityChange change : command.changes()) {
-            if ((command.strict() || command.unseen()) && !leases(change.receipt(), queue.messages())) {
+            if (command.strict() && !leases(change.receipt(), queue.messages())) {
                 replies.add(new Reply.Rejected(RejectionCode.LEASE_LOST, ""));
             } else if (command.unseen()) {
                 queue.messages().returnUnseen(change.receipt().sequence());
@@ -149,9 +149,9 @@ public final class FifoRules {
                 .filter(group -> group.parkedMillis == 0 && group.first() == unreadable)
                 .ifPresent(group -> group.parkedMillis = queue.context().nowMillis());
         for (Receipt receipt : receipts) {
-            messages.find(receipt.sequence())
-                    .filter(row -> messages.holds(row, receipt.lease()))
-                    .ifPresent(row -> messages.cancelReceive(receipt.sequence(), row));
+            if (leases(receipt, messages)) {
+                messages.returnUnseen(receipt.sequence());
+            }
         }
         return Reply.Done.DONE;
     }
