@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  *     and return to the queue at once when the stream ends or the client has sent nothing for this long. Zero for no
  *     session
  * @param consumerName name shown in traces, browse results and dead letters, up to 80 characters; empty for none
+ * @param keepsLeases without a session: if the stream breaks, its messages stay leased until their visibility timeout
+ *     ends, and do not return at once
  */
 public record ConsumeOptions(
         int credit,
@@ -22,11 +24,23 @@ public record ConsumeOptions(
         List<String> systemAttributes,
         List<String> attributes,
         Duration heartbeat,
-        String consumerName) {
+        String consumerName,
+        boolean keepsLeases) {
 
     public ConsumeOptions {
         systemAttributes = List.copyOf(systemAttributes);
         attributes = List.copyOf(attributes);
+    }
+
+    /** Creates options with which the messages of a broken stream return at once. */
+    public ConsumeOptions(
+            int credit,
+            @Nullable Duration visibility,
+            List<String> systemAttributes,
+            List<String> attributes,
+            Duration heartbeat,
+            String consumerName) {
+        this(credit, visibility, systemAttributes, attributes, heartbeat, consumerName, false);
     }
 
     /** Creates options without a session and without a consumer name. */

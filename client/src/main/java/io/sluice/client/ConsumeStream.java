@@ -40,7 +40,8 @@ public final class ConsumeStream implements AutoCloseable {
                 .addAllMessageSystemAttributeNames(options.systemAttributes())
                 .addAllMessageAttributeNames(options.attributes())
                 .setHeartbeatSeconds(Wire.seconds(options.heartbeat()))
-                .setConsumerName(options.consumerName());
+                .setConsumerName(options.consumerName())
+                .setKeepLeases(options.keepsLeases());
         if (options.visibility() != null) {
             start.setVisibilityTimeout(Wire.seconds(options.visibility()));
         }

@@ -7,7 +7,7 @@ import io.sluice.api.v1.GroupHeartbeat;
 import io.sluice.api.v1.Lease;
 import io.sluice.client.transport.CallFailure;
 import io.sluice.client.transport.OpenStream;
-import io.sluice.client.transport.Patience;
+import io.sluice.client.transport.SilenceTimeout;
 import io.sluice.client.transport.StreamListener;
 import io.sluice.client.transport.Transport;
 import java.util.Map;
@@ -45,7 +45,7 @@ final class GroupCall implements StreamListener<ConsumeStreamResponse> {
     }
 
     /** Joins, and sends heartbeats until the call ends. Returns why it did. */
-    SluiceException run(Transport transport, Patience patience) throws InterruptedException {
+    SluiceException run(Transport transport, SilenceTimeout silenceTimeout) throws InterruptedException {
         stream.complete(transport.stream(ConsumerGroupServiceGrpc.getConsumeStreamMethod(), "", this));
         send(ConsumeStreamRequest.newBuilder().setJoin(options.join()));
         sentNanos = System.nanoTime();
@@ -56,9 +56,9 @@ final class GroupCall implements StreamListener<ConsumeStreamResponse> {
             long nowNanos = System.nanoTime();
             if (!isConnected()) {
                 stream.join().cancel("this process was paused for longer than its timeout");
-            } else if (!abandoned && nowNanos - heardNanos > patience.limitNanos(nowNanos)) {
+            } else if (!abandoned && nowNanos - heardNanos > silenceTimeout.limitNanos(nowNanos)) {
                 abandoned = true;
-                patience.ranOut(nowNanos);
+                silenceTimeout.ranOut(nowNanos);
                 stream.join().abandon("the node is silent");
             } else if (leavingNanos.isPresent()
                     && (workers.isEmpty() || nowNanos - leavingNanos.getAsLong() > RELEASE_NANOS)) {

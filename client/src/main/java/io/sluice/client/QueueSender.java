@@ -171,7 +171,7 @@ public final class QueueSender implements AutoCloseable {
         }
     }
 
-    /** Not next to nothing, because a node that misses a deadline is avoided. */
+    /** At least a second, because a node that misses a deadline is avoided. */
     private Duration timeLeft(List<Waiting> batch) {
         long leftNanos = batch.get(batch.size() - 1).deadlineNanos() - System.nanoTime();
         return Duration.ofNanos(Math.max(
@@ -225,7 +225,7 @@ public final class QueueSender implements AutoCloseable {
                 failed(batch, Pending.translate(thrown), completions);
             }
             if (result == null || !result.failed().isEmpty() || hasExpired()) {
-                dropHopeless(completions);
+                failExpiredOrBlocked(completions);
             }
         } finally {
             lock.unlock();
@@ -255,7 +255,7 @@ public final class QueueSender implements AutoCloseable {
     }
 
     /** Removes the waiting messages whose deadline has passed or whose message group has failed. */
-    private void dropHopeless(List<Runnable> completions) {
+    private void failExpiredOrBlocked(List<Runnable> completions) {
         long nowNanos = System.nanoTime();
         for (int left = waiting.size(); left > 0; left--) {
             Waiting entry = waiting.removeFirst();

@@ -1,6 +1,6 @@
 package io.sluice.client;
 
-import io.sluice.client.transport.Patience;
+import io.sluice.client.transport.SilenceTimeout;
 import io.sluice.client.transport.Transport;
 import java.util.Map;
 import java.util.Objects;
@@ -74,12 +74,12 @@ public final class StreamConsumer implements AutoCloseable {
 
     private void run(Transport transport) {
         try {
-            Patience patience =
-                    new Patience(TimeUnit.SECONDS.toNanos(options.join().getTimeoutSeconds()));
+            SilenceTimeout silenceTimeout =
+                    new SilenceTimeout(TimeUnit.SECONDS.toNanos(options.join().getTimeoutSeconds()));
             long backoffMillis = BACKOFF_MILLIS_FIRST;
             for (Optional<GroupCall> next = nextCall(); next.isPresent(); next = nextCall()) {
                 long begunNanos = System.nanoTime();
-                SluiceException reason = next.get().run(transport, patience);
+                SluiceException reason = next.get().run(transport, silenceTimeout);
                 if (reason instanceof SluiceException.Rejected || reason instanceof SluiceException.Closed) {
                     throw reason;
                 }

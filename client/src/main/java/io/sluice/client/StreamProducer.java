@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * one small call; the records that arrive meanwhile form the next. So there is no delay to tune, and each key stays in
  * order. Retries store nothing twice.
  *
- * <p>If a call fails for good, its records and all that are not yet sent fail, so that none overtakes a lost one; make
- * a new producer then. It keeps batching by the shards that it began with, which is also correct after a reshard.
+ * <p>If a call fails for good, its records and all that are not yet sent fail, so that none overtakes a lost one, until
+ * {@link #resume}. It keeps batching by the shards that it began with, which is also correct after a reshard.
  * Thread-safe.
  */
 public final class StreamProducer implements AutoCloseable {
@@ -95,8 +95,8 @@ public final class StreamProducer implements AutoCloseable {
     }
 
     /**
-     * Copies the record, and blocks while the buffer is full. Callbacks of the future must not send or flush, because
-     * they may occupy the thread that frees the buffer.
+     * Copies the record, and blocks while the buffer is full. Callbacks of the future must not send, flush or resume,
+     * because they may occupy the thread that frees the buffer.
      */
     public CompletableFuture<RecordId> send(OutgoingRecord record) {
         return sendAll(List.of(record)).get(0);
@@ -131,6 +131,16 @@ public final class StreamProducer implements AutoCloseable {
         if (failed != null) {
             throw failed;
         }
+    }
+
+    /**
+     * Accepts records again after a failure. It first waits until the buffered ones have their results, so that none
+     * overtakes a failed one. Send the failed records again first, to keep their order.
+     */
+    public void resume() {
+        acquire(bufferBytes);
+        failure = null;
+        room.release(bufferBytes);
     }
 
     /** Flushes. */

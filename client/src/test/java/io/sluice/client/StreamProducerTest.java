@@ -89,6 +89,23 @@ final class StreamProducerTest {
     }
 
     @Test
+    void aResumedProducerSendsOnlyWhatItIsGivenAfterwards() throws InterruptedException {
+        StreamProducer producer = producer(1 << 20);
+        producer.sendAll(Collections.nCopies(501, OutgoingRecord.of("a", "")));
+        calls.take().response.completeExceptionally(new SluiceException.TimedOut("no answer"));
+
+        producer.resume();
+        producer.sendAll(List.of(OutgoingRecord.of("b", "")));
+
+        assertThat(calls)
+                .flatMap(call -> call.records)
+                .map(PackedRecord::getPartitionKey)
+                .containsExactly("b");
+        calls.take().answer("");
+        producer.close();
+    }
+
+    @Test
     void shardsWithOneLeaderShareACall() {
         producer(1 << 20).sendAll(List.of(OutgoingRecord.of("a", ""), OutgoingRecord.of("b", "")));
         assertThat(calls).map(call -> call.records.size()).containsExactly(2);

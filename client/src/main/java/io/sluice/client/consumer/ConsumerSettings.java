@@ -27,6 +27,8 @@ import java.util.function.Consumer;
  * @param retryDelayMax the retry delay doubles with each receive of a message, up to this; the system attribute
  *     {@code ApproximateReceiveCount} must be among those received
  * @param handlerTimeout after this a handler is interrupted and its message has failed; zero for no limit
+ * @param keepsLeases whether messages stay with the consumer when its connection breaks; they then return only after
+ *     {@code visibility} if its process dies. A handler is interrupted when its lease runs out. Not with a session
  */
 public record ConsumerSettings(
         int concurrency,
@@ -41,7 +43,8 @@ public record ConsumerSettings(
         Duration heartbeat,
         String name,
         Duration retryDelayMax,
-        Duration handlerTimeout) {
+        Duration handlerTimeout,
+        boolean keepsLeases) {
 
     /** Upper bound of {@code prefetch}, which is also the maximum credit of a stream. */
     public static final int PREFETCH_MAX = 10_000;
@@ -69,6 +72,9 @@ public record ConsumerSettings(
         }
         if (handlerTimeout.isNegative()) {
             throw new IllegalArgumentException("handlerTimeout is positive or zero, not " + handlerTimeout);
+        }
+        if (keepsLeases && !heartbeat.isZero()) {
+            throw new IllegalArgumentException("a session cannot keep leases: set heartbeat or keepsLeases, not both");
         }
     }
 
@@ -98,7 +104,8 @@ public record ConsumerSettings(
                 heartbeat,
                 name,
                 retryDelay,
-                Duration.ZERO);
+                Duration.ZERO,
+                false);
     }
 
     /**
@@ -158,6 +165,11 @@ public record ConsumerSettings(
         return with(draft -> draft.handlerTimeout = timeout);
     }
 
+    /** Returns a copy whose messages stay with the consumer when its connection breaks. */
+    public ConsumerSettings withKeptLeases() {
+        return with(draft -> draft.keepsLeases = true);
+    }
+
     /** A node hides a message for at most 12 h from its receive, so the longest delay leaves the handler an hour. */
     Duration retryDelayAfter(long receiveCount) {
         long doubled = retryDelay.toSeconds() << Math.max(0, Math.min(16, receiveCount - 1));
@@ -181,7 +193,8 @@ public record ConsumerSettings(
                 draft.heartbeat,
                 draft.name,
                 draft.retryDelayMax,
-                draft.handlerTimeout);
+                draft.handlerTimeout,
+                draft.keepsLeases);
     }
 
     /** Mutable copy of the settings, used by the {@code with} methods. */
@@ -194,6 +207,7 @@ public record ConsumerSettings(
         private Duration retryDelay;
         private Duration retryDelayMax;
         private Duration handlerTimeout;
+        private boolean keepsLeases;
 
         Draft(ConsumerSettings settings) {
             this.prefetch = settings.prefetch;
@@ -204,6 +218,7 @@ public record ConsumerSettings(
             this.retryDelay = settings.retryDelay;
             this.retryDelayMax = settings.retryDelayMax;
             this.handlerTimeout = settings.handlerTimeout;
+            this.keepsLeases = settings.keepsLeases;
         }
     }
 

@@ -8,7 +8,7 @@ import io.sluice.client.QueueClient;
 import io.sluice.client.ReceivedMessage;
 import io.sluice.client.SluiceException;
 import io.sluice.client.consumer.Step.Kind;
-import io.sluice.client.transport.Patience;
+import io.sluice.client.transport.SilenceTimeout;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ final class Consumption {
     private final Handling handling;
     private final CreditLedger ledger;
     private final Outbound outbound;
-    private final Patience patience;
+    private final SilenceTimeout silenceTimeout;
     private final Reconnect reconnect = new Reconnect();
     private final CompletableFuture<ConsumerStats> stopped = new CompletableFuture<>();
     private Phase phase = Phase.RUNNING;
@@ -71,7 +71,7 @@ final class Consumption {
         this.settings = settings;
         this.loop = loop;
         this.tally = tally;
-        this.patience = new Patience(settings.answerTimeout().toNanos());
+        this.silenceTimeout = new SilenceTimeout(settings.answerTimeout().toNanos());
         this.ledger = new CreditLedger(settings.prefetch(), messagesMax);
         this.outbound = new Outbound(settings, steps, hand, ledger);
         this.handling = new Handling(handlers, loop, steps, hand, tally, () -> phase == Phase.RUNNING, this::flush);
@@ -103,7 +103,8 @@ final class Consumption {
                         settings.systemAttributes(),
                         settings.attributes(),
                         settings.heartbeat(),
-                        settings.name()),
+                        settings.name(),
+                        settings.keepsLeases()),
                 new StreamEvents(generation));
     }
 
@@ -111,7 +112,7 @@ final class Consumption {
         if (ofGeneration == generation) {
             started = true;
             reconnect.succeeded();
-            if (session && stream != null) {
+            if ((session || settings.keepsLeases()) && stream != null) {
                 outbound.adopt(stream, System.nanoTime());
             }
             flush();
@@ -146,10 +147,11 @@ final class Consumption {
 
     void outcome(long ofGeneration, long tag, Map<String, BatchResult.Failure> failed) {
         @Nullable Step step = ofGeneration == generation ? steps.answered(tag) : null;
-        if (step == null || step.kind() == Kind.EXTEND) {
-            if (step != null && session) {
-                lost(List.copyOf(failed.keySet()));
-            }
+        if (step == null) {
+            return;
+        }
+        if (step.kind() == Kind.EXTEND) {
+            extended(step, failed);
             return;
         }
         for (String receipt : step.receipts()) {
@@ -162,6 +164,16 @@ final class Consumption {
             }
         }
         flush();
+    }
+
+    private void extended(Step step, Map<String, BatchResult.Failure> failed) {
+        if (session) {
+            lost(List.copyOf(failed.keySet()));
+        } else {
+            step.receipts().stream()
+                    .filter(receipt -> !failed.containsKey(receipt))
+                    .forEach(receipt -> hand.confirmed(receipt, step.sentNanos()));
+        }
     }
 
     void ended(long ofGeneration, SluiceException reason) {
@@ -192,6 +204,9 @@ final class Consumption {
         watch(nowNanos);
         if (!settings.handlerTimeout().isZero()) {
             handling.enforce(settings.handlerTimeout(), nowNanos);
+        }
+        if (settings.keepsLeases()) {
+            handling.lost(hand.expired(nowNanos, settings.visibility().toNanos()));
         }
         if (started) {
             if (stream != null) {
@@ -242,10 +257,10 @@ final class Consumption {
             return;
         }
         long sinceNanos = started ? steps.oldestNanos(nowNanos) : openedNanos;
-        long limitNanos = patience.limitNanos(nowNanos);
+        long limitNanos = silenceTimeout.limitNanos(nowNanos);
         if (nowNanos - sinceNanos > limitNanos) {
             abandoned = true;
-            patience.ranOut(nowNanos);
+            silenceTimeout.ranOut(nowNanos);
             stream.abandon("the node did not answer within "
                     + Duration.ofNanos(limitNanos).toMillis() + " ms");
         }

@@ -24,12 +24,14 @@ final class LeasedMessage {
     private boolean abandoned;
     // Accessed only on the consumer's event loop.
     private long hiddenSinceNanos;
+    private long confirmedNanos;
     private String failure = "";
 
     LeasedMessage(ReceivedMessage message, long nowNanos) {
         this.message = message;
         this.receivedNanos = nowNanos;
         this.hiddenSinceNanos = nowNanos;
+        this.confirmedNanos = nowNanos;
     }
 
     ReceivedMessage message() {
@@ -62,6 +64,15 @@ final class LeasedMessage {
 
     void hidden(long nowNanos) {
         hiddenSinceNanos = nowNanos;
+    }
+
+    /** When the last lease that the node has confirmed began. */
+    long confirmedNanos() {
+        return confirmedNanos;
+    }
+
+    void confirmed(long sentNanos) {
+        confirmedNanos = sentNanos;
     }
 
     /** Returns why the handler failed; empty when it did not fail or the reason is unknown. */

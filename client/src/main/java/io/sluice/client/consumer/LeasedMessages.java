@@ -68,4 +68,20 @@ final class LeasedMessages {
         }
         return due;
     }
+
+    /** Records that the node has extended a lease by a request that was sent at this time. */
+    void confirmed(String receipt, long sentNanos) {
+        LeasedMessage item = items.get(receipt);
+        if (item != null) {
+            item.confirmed(sentNanos);
+        }
+    }
+
+    /** Returns the receipts of waiting or running messages whose last confirmed lease has run out. */
+    List<String> expired(long nowNanos, long leaseNanos) {
+        return items.values().stream()
+                .filter(item -> !item.settling() && nowNanos - item.confirmedNanos() >= leaseNanos)
+                .map(LeasedMessage::receipt)
+                .toList();
+    }
 }

@@ -73,7 +73,7 @@ final class Outbound {
         }
     }
 
-    /** Moves the leases of the previous session to a new one. */
+    /** Extends all leases on a new stream, which a session thereby takes over. */
     void adopt(ConsumeStream stream, long nowNanos) {
         extend(stream, hand.due(nowNanos, 0, Long.MAX_VALUE), nowNanos);
     }

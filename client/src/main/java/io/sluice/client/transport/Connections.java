@@ -24,10 +24,6 @@ final class Connections implements AutoCloseable {
     private final Set<Retry> pausing = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    Connections(TransportConfig config) {
-        this(config, List.of());
-    }
-
     Connections(TransportConfig config, List<ClientInterceptor> interceptors) {
         this.config = config;
         this.endpoints = new Endpoints(config, interceptors);

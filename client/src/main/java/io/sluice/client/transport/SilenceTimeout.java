@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
  * How long a stream may be silent. A large response on a slow link looks like silence, so each silence doubles the
  * limit for a while. gRPC's keepalive, which sees each frame, still ends a really silent connection. Not thread-safe.
  */
-public final class Patience {
+public final class SilenceTimeout {
     private static final long REMEMBERED_NANOS = TimeUnit.MINUTES.toNanos(10);
     private static final int FACTOR_MAX = 32;
 
@@ -14,7 +14,7 @@ public final class Patience {
     private int factor = 1;
     private long silentNanos;
 
-    public Patience(long firstNanos) {
+    public SilenceTimeout(long firstNanos) {
         this.firstNanos = firstNanos;
     }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A handler's time limit and retry delay. */
+/** A handler's time limit, lease and retry delay. */
 @Timeout(60)
 final class HandlerTest {
     private FakeCluster cluster;
@@ -51,6 +51,26 @@ final class HandlerTest {
             assertThat(consumer.stats().failedHandlings()).isPositive();
         } finally {
             hanging.release();
+        }
+    }
+
+    @Test
+    void aHandlerOutlivesItsFirstLeaseAndIsInterruptedWhenExtensionsGoUnanswered() {
+        client.queues().send("q", OutgoingMessage.of("m"));
+        Semaphore hanging = new Semaphore(0);
+        ConsumerSettings settings = ConsumerSettings.of(1)
+                .withVisibility(Duration.ofSeconds(3))
+                .withKeptLeases()
+                .withDrain(Duration.ZERO);
+
+        try (QueueConsumer consumer =
+                QueueConsumer.start(client.queues(), "q", settings, message -> hanging.acquire())) {
+            await().atMost(Duration.ofSeconds(30)).until(() -> cluster.extended("q") >= 4);
+            assertThat(consumer.stats().leasesLost()).isZero();
+
+            cluster.node(1).kill();
+
+            await().until(() -> consumer.stats().leasesLost() == 1 && !hanging.hasQueuedThreads());
         }
     }
 

@@ -23,7 +23,7 @@ final class UnaryRunTest {
     void aLongPollIsRetriedIfAnotherCallGivesUpItsNodeWhileItIsSent() throws IOException {
         try (FakeCluster cluster = FakeCluster.start(1);
                 Connections connections = new Connections(
-                        TransportConfig.of(List.of(Address.parse(cluster.node(1).address()))))) {
+                        TransportConfig.of(List.of(Address.parse(cluster.node(1).address()))), List.of())) {
             list(connections, LIST); // connects, so that the next call is sent on this thread
             AtomicBoolean doubted = new AtomicBoolean();
 

@@ -100,7 +100,8 @@ public final class BehaviourProgram {
     private static void work(SluiceClient client, String queue, int concurrency, int timeoutSeconds)
             throws IOException {
         ConsumerSettings settings = ConsumerSettings.of(concurrency)
-                .withHeartbeat(Duration.ofSeconds(3))
+                .withVisibility(Duration.ofSeconds(15))
+                .withKeptLeases()
                 .withRetryDelay(Duration.ofSeconds(1), Duration.ofSeconds(1))
                 .withHandlerTimeout(Duration.ofSeconds(timeoutSeconds))
                 .withDrain(Duration.ofSeconds(1));

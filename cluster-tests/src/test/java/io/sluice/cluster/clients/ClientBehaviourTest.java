@@ -101,10 +101,9 @@ final class ClientBehaviourTest {
         });
     }
 
-    /** Java's consumer has its messages returned at once instead. */
     @TestFactory
     Stream<DynamicTest> aBrokenConnectionTakesNoMessageFromItsHandler() {
-        return inLanguages(LANGUAGES.subList(0, 3), run -> {
+        return inAllLanguages(run -> {
             String queue = run.createQueue(false, 10);
             run.send(queue, List.of("hang"));
             Program worker = run.start("work", queue, 2, 0);
