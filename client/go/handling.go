@@ -15,8 +15,7 @@ const (
 	successDecay              = 0.8 // for each tick; what is left counts the successes of about the last half second
 	abandonedMax              = 100 // so many handlers that ignore their timeout leave their place to others
 	failedRequestsMax         = 5
-	hiddenSecondsMax          = 12 * 3600
-	backoffSecondsMax         = 11 * 3600 // a node hides a message for at most 12 hours from its receive
+	retrySecondsMax           = 11 * 3600 // a node hides a message for at most 12 hours from its receive
 )
 
 // handling has the rules of a worker, from the arrival of a message until it is settled. It belongs to one goroutine.
@@ -33,6 +32,8 @@ type handling struct {
 	abandoned    int
 	successes    float64
 	stoppedAt    time.Time
+
+	warnedOfDenial bool
 }
 
 func newHandling(options WorkOptions, startHandler func(*delivery)) *handling {
@@ -98,8 +99,8 @@ func (h *handling) finish(one *delivery, failure string) {
 	} else {
 		h.giveBack(one)
 		doubled := int64(h.RetrySeconds) << max(0, min(16, one.receives-1))
-		doubled = min(doubled, int64(h.RetrySecondsMax), backoffSecondsMax)
-		delay := max(0, min(h.RetrySeconds, hiddenSecondsMax), int32(doubled))
+		doubled = min(doubled, int64(h.RetrySecondsMax))
+		delay := int32(min(max(0, int64(h.RetrySeconds), doubled), retrySecondsMax))
 		h.settle(one, step{release, delay, failure})
 	}
 	h.backlog.finish(one)
@@ -109,6 +110,10 @@ func (h *handling) answered(sent sentStep, outcome *apiv1.ConsumeOutcome) {
 	failures := map[string]*apiv1.BatchResultErrorEntry{}
 	for _, failure := range outcome.Failed {
 		failures[failure.Id] = failure
+		if strings.HasPrefix(failure.Code, "AccessDenied") && !h.warnedOfDenial {
+			h.warnedOfDenial = true
+			warn("cannot extend leases or delay retries", &Error{Code: failure.Code, Message: failure.Message})
+		}
 	}
 	for _, one := range sent.deliveries {
 		switch failure := failures[one.receipt]; {

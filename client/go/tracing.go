@@ -17,6 +17,12 @@ const (
 	traceStateBytesMax = 512
 )
 
+// Readers of the header split it at these characters.
+var (
+	escapeState   = strings.NewReplacer("%", "%25", "=", "%3D", ";", "%3B")
+	unescapeState = strings.NewReplacer("%25", "%", "%3D", "=", "%3B", ";")
+)
+
 var (
 	traceParent = regexp.MustCompile(`^..-([0-9a-f]{8})([0-9a-f]{24})-([0-9a-f]{16})-.(?:([13579bdf])|.)`)
 	headerRoot  = regexp.MustCompile(`Root=1-([0-9a-f]{8})-([0-9a-f]{24})`)
@@ -64,7 +70,7 @@ func (t *Tracing) header(ctx context.Context) string {
 		return ""
 	}
 	header := fmt.Sprintf("Root=1-%s-%s;Parent=%s;Sampled=%d", ids[1], ids[2], ids[3], len(ids[4]))
-	if state := fields["tracestate"]; state != "" && len(state) <= traceStateBytesMax {
+	if state := escapeState.Replace(fields["tracestate"]); state != "" && len(state) <= traceStateBytesMax {
 		header += traceState + state
 	}
 	return header
@@ -82,5 +88,5 @@ func (t *Tracing) continued(ctx context.Context, message *apiv1.Message) context
 	}
 	_, state, _ := strings.Cut(header, traceState)
 	parent := "00-" + root[1] + root[2] + "-" + span[1] + "-" + flags
-	return t.extract(ctx, carrier{"traceparent": parent, "tracestate": state})
+	return t.extract(ctx, carrier{"traceparent": parent, "tracestate": unescapeState.Replace(state)})
 }

@@ -21,8 +21,7 @@ _SUCCESS_DECAY = 0.8
 _ABANDONED_MAX = 100
 _FAILED_REQUESTS_MAX = 5
 # A node hides a message for at most 12 hours from its receive.
-_HIDDEN_SECONDS_MAX = 12 * 3600
-_BACKOFF_SECONDS_MAX = 11 * 3600
+_RETRY_SECONDS_MAX = 11 * 3600
 
 
 @dataclass(frozen=True)
@@ -37,6 +36,9 @@ class Options:
     name: str | None
 
     def __post_init__(self) -> None:
+        whole = (self.concurrency, self.batch, self.lease_seconds, self.retry_seconds, self.retry_seconds_max or 0)
+        if not all(isinstance(number, int | float) and number % 1 == 0 for number in whole):
+            raise TypeError("concurrency, batch, lease_seconds, retry_seconds and retry_seconds_max are whole numbers")
         if min(self.concurrency, self.batch, self.lease_seconds) < 1:
             raise ValueError("concurrency, batch and lease_seconds must be at least 1")
         if self.timeout is not None and self.timeout <= 0:
@@ -54,8 +56,8 @@ class Options:
 
     def retry_delay(self, message: api.Message) -> int:
         doublings = max(0, min(16, int(message.attributes.get("ApproximateReceiveCount", "1")) - 1))
-        doubled = min(self.retry_seconds << doublings, self.retry_seconds_max or 0, _BACKOFF_SECONDS_MAX)
-        return max(0, min(self.retry_seconds, _HIDDEN_SECONDS_MAX), doubled)
+        doubled = min(self.retry_seconds * (1 << doublings), self.retry_seconds_max or 0)
+        return int(min(max(0, self.retry_seconds, doubled), _RETRY_SECONDS_MAX))
 
 
 class Handling:
@@ -69,6 +71,7 @@ class Handling:
         self._waiting = self._abandoned = 0
         self._successes = 0.0
         self._stopped_at: float | None = None
+        self._warned_of_denial = False
 
     def wanted(self, open_credit: int) -> int:
         """Credit to grant: a message for each handler, and as many as they finish in half a second.
@@ -118,6 +121,9 @@ class Handling:
 
     def answered(self, sent: Sent, outcome: api.ConsumeOutcome) -> None:
         failures = {failure.id: failure for failure in outcome.failed}
+        if outcome.failed and outcome.failed[0].code.startswith("AccessDenied") and not self._warned_of_denial:
+            self._warned_of_denial = True
+            _log.warning("cannot extend leases or delay retries: %s", outcome.failed[0].message)
         for delivery in sent.deliveries:
             failure = failures.get(delivery.message.receipt_handle) if failures else None
             if sent.step.kind is Kind.EXTEND:

@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
+from urllib.parse import unquote
 
 from .api.v1.queue_pb2 import Message
 
@@ -32,7 +33,8 @@ def current_header() -> str:
     if not fields:
         return ""
     _, trace, span, flags = fields["traceparent"].split("-")
-    state = fields.get("tracestate", "")
+    # Readers of the header split it at these characters.
+    state = fields.get("tracestate", "").replace("%", "%25").replace("=", "%3D").replace(";", "%3B")
     header = f"Root=1-{trace[:8]}-{trace[8:]};Parent={span};Sampled={int(flags, 16) % 2}"
     return header + _STATE + state if 0 < len(state) <= _STATE_CHARS_MAX else header
 
@@ -46,7 +48,8 @@ def trace_of(message: Message) -> Iterator[None]:
         return
     parent = f"00-{ids[1]}{ids[2]}-{ids[3]}-0{int('Sampled=1' in header)}"
     context = importlib.import_module("opentelemetry.context")
-    token = context.attach(_propagator().extract({"traceparent": parent, "tracestate": header.partition(_STATE)[2]}))
+    state = unquote(header.partition(_STATE)[2])
+    token = context.attach(_propagator().extract({"traceparent": parent, "tracestate": state}))
     try:
         yield
     finally:

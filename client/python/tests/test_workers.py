@@ -1,4 +1,5 @@
 import asyncio
+import contextvars
 import logging
 import threading
 import unittest
@@ -66,6 +67,36 @@ class WorkersTest(unittest.TestCase):
         self.push("m")
         self.run_async(wrapper)
         self.assertEqual([release.reason for release in self.node.settled("release")], ["ValueError('it ran')"])
+
+    def test_an_awaitable_result_is_not_awaited(self):
+        class Row:
+            def __await__(self):
+                raise AssertionError("an ORM's row would return itself for ever")
+
+        async def handle(worker, message):
+            worker.stop()
+            return Row()
+
+        self.push("m")
+        self.run_async(handle)
+        self.assertEqual(self.node.settled("acknowledge")[0].receipt_handles, ["m"])
+
+    def test_a_task_sees_the_context_variables_of_its_caller(self):
+        database, seen = contextvars.ContextVar("database", default="unset"), []
+
+        async def handle(worker, message):
+            worker.stop()
+            seen.append(database.get())
+
+        database.set("orders")
+        self.push("m")
+        self.run_async(handle)
+        self.assertEqual(seen, ["orders"])
+
+    def test_a_retry_delay_must_be_whole_seconds(self):
+        for wrong in ({"retry_seconds": 0.5}, {"retry_seconds": "5"}, {"retry_seconds_max": 1.5}):
+            with self.assertRaisesRegex(TypeError, "whole"):
+                sluice.Worker(self.node.client(), "q", **wrong)
 
     def test_a_task_is_cancelled_after_a_stop(self):
         async def handle(worker, message):

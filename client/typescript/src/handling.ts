@@ -12,8 +12,7 @@ const SUCCESS_DECAY = 0.8;
 const ABANDONED_MAX = 100;
 const FAILED_REQUESTS_MAX = 5;
 /** A node hides a message for at most 12 hours from its receive. */
-const HIDDEN_SECONDS_MAX = 12 * 3_600;
-const BACKOFF_SECONDS_MAX = 11 * 3_600;
+const RETRY_SECONDS_MAX = 11 * 3_600;
 
 export interface Limits {
   concurrency: number;
@@ -35,6 +34,7 @@ export class Handling {
   private waiting = 0;
   private abandoned = 0;
   private successes = 0;
+  private warnedOfDenial = false;
   private stoppedAt?: number;
 
   constructor(
@@ -95,11 +95,7 @@ export class Handling {
       this.giveBack(delivery);
       const { retrySeconds, retrySecondsMax } = this.limits;
       const doubled = retrySeconds * 2 ** Math.max(0, Math.min(16, delivery.receives - 1));
-      const seconds = Math.max(
-        0,
-        Math.min(retrySeconds, HIDDEN_SECONDS_MAX),
-        Math.min(doubled, retrySecondsMax, BACKOFF_SECONDS_MAX),
-      );
+      const seconds = Math.min(Math.max(0, retrySeconds, Math.min(doubled, retrySecondsMax)), RETRY_SECONDS_MAX);
       this.settle(delivery, seen ? { kind: 'release', seconds, reason: failure } : { kind: 'unseen' });
     }
     this.backlog.finish(delivery);
@@ -107,6 +103,11 @@ export class Handling {
 
   answered({ step, deliveries, at }: Sent, outcome: ConsumeOutcome): void {
     const failures = new Map(outcome.failed.map((failure) => [failure.id, failure]));
+    const denial = outcome.failed.find((failure) => failure.code.startsWith('AccessDenied'));
+    if (denial && !this.warnedOfDenial) {
+      this.warnedOfDenial = true;
+      warn('cannot extend leases or delay retries', denial.message);
+    }
     for (const delivery of deliveries) {
       const failure = failures.get(delivery.receipt);
       if (step.kind === 'extend') {

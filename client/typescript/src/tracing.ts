@@ -27,7 +27,9 @@ export function currentHeader(): string {
   const fields: Record<string, string | undefined> = {};
   if (context) propagation?.inject(context.active(), null, { set: (_, name, value) => (fields[name] = value) });
   if (!fields.traceparent) return '';
-  const [[, trace, span, flags], state] = [fields.traceparent.split('-'), fields.tracestate];
+  const [, trace, span, flags] = fields.traceparent.split('-');
+  // Readers of the header split it at these characters.
+  const state = fields.tracestate?.replace(/[%=;]/g, encodeURIComponent);
   const header = `Root=1-${trace.slice(0, 8)}-${trace.slice(8)};Parent=${span};Sampled=${parseInt(flags, 16) % 2}`;
   return state && state.length <= STATE_CHARACTERS_MAX ? header + STATE + state : header;
 }
@@ -42,7 +44,10 @@ export function traceRunner(): <T>(message: api.Message, run: () => T) => T {
     const ids = IDS.exec(header);
     const fields: Record<string, string | undefined> = {
       traceparent: ids ? `00-${ids[1]}${ids[2]}-${ids[3]}-${header.includes('Sampled=1') ? '01' : '00'}` : undefined,
-      tracestate: header.split(STATE)[1],
+      tracestate: header
+        .split(STATE)
+        .at(1)
+        ?.replace(/%(25|3D|3B)/g, decodeURIComponent),
     };
     const getter = { keys: () => Object.keys(fields), get: (_: null, name: string) => fields[name] };
     return context.with(propagation.extract(base ?? context.active(), null, getter), run);

@@ -89,6 +89,9 @@ function limitsOf(options: WorkOptions): Limits {
   if (!(Math.min(concurrency, batch, leaseSeconds) >= 1)) {
     throw new RangeError('concurrency, batch and leaseSeconds must be at least 1');
   }
+  if (Number.isNaN(Math.min(retrySeconds, retrySecondsMax, drainMs))) {
+    throw new RangeError('retrySeconds, retrySecondsMax and drainMs must be numbers');
+  }
   if (!(timeoutMs > 0)) throw new RangeError('timeoutMs must be positive');
   // Plain JavaScript may pass what an environment variable holds.
   const whole = { concurrency: Math.floor(concurrency), leaseSeconds: Math.floor(leaseSeconds) };

@@ -1,4 +1,5 @@
 import asyncio
+import contextvars
 import inspect
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
@@ -25,10 +26,11 @@ class Worker(BaseWorker[Client]):
     async def run(self, handle: Callable[[Message], Awaitable[object]]) -> None:
         """Returns after `stop`. If it is cancelled, so are the handlers, and it still settles their messages."""
         loop = asyncio.get_running_loop()
+        callers_context = contextvars.copy_context()
         tasks: set[asyncio.Task[None]] = set()
 
         def start_task(delivery: Delivery) -> None:
-            task = loop.create_task(_handle(handle, delivery))
+            task = loop.create_task(_handle(handle, delivery), context=callers_context.copy())
             tasks.add(task)
             task.add_done_callback(tasks.discard)
             task.add_done_callback(lambda _: _report(consumption, delivery, task))
@@ -56,7 +58,9 @@ async def _handle(handle: Callable[[Message], Awaitable[object]], delivery: Deli
         result: object = handle(delivery.message)
         if not inspect.isawaitable(result):
             raise _NotAwaitable("sluice.aio.Worker needs an async handler; give a plain function to sluice.Worker")
-        while inspect.isawaitable(result):  # a wrapper may return a coroutine instead of awaiting it
+        result = await result
+        # A wrapper may return its work instead of awaiting it. Other results, such as an ORM's rows, await themselves.
+        while inspect.iscoroutine(result) or asyncio.isfuture(result):
             result = await result
         if inspect.isgenerator(result) or inspect.isasyncgen(result):
             raise _NotAwaitable("a handler is a function that does not yield")

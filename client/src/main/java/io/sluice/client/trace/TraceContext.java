@@ -33,7 +33,11 @@ public final class TraceContext {
         if (parent == null) {
             return "";
         }
-        String state = fields.getOrDefault("tracestate", "");
+        // Readers of the header split it at these characters.
+        String state = fields.getOrDefault("tracestate", "")
+                .replace("%", "%25")
+                .replace("=", "%3D")
+                .replace(";", "%3B");
         return "Root=1-" + parent.substring(3, 11) + "-" + parent.substring(11, 35) + ";Parent="
                 + parent.substring(36, 52)
                 + ";Sampled=" + Integer.parseInt(parent.substring(53, 55), 16) % 2
@@ -52,7 +56,12 @@ public final class TraceContext {
                 "traceparent",
                 "00-" + ids.group(1) + ids.group(2) + "-" + ids.group(3) + "-" + flags,
                 "tracestate",
-                state < 0 ? "" : header.substring(state + STATE.length())));
+                state < 0
+                        ? ""
+                        : header.substring(state + STATE.length())
+                                .replace("%3B", ";")
+                                .replace("%3D", "=")
+                                .replace("%25", "%")));
     }
 
     private static boolean isPresent() {

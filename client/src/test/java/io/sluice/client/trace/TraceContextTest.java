@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 final class TraceContextTest {
     @Test
     void aHeaderBecomesTheContextOfAThreadAndBack() {
-        String header = "Root=1-01234567-89abcdef0123456789abcdef;Parent=0123456789abcdef;Sampled=1;TraceState=a=b";
+        String header = "Root=1-01234567-89abcdef0123456789abcdef;Parent=0123456789abcdef;Sampled=1;TraceState=a%3Db";
 
         Runnable leave = TraceContext.enter(header);
         String traceId = Span.current().getSpanContext().getTraceId();
