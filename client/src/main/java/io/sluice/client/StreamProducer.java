@@ -50,6 +50,7 @@ public final class StreamProducer implements AutoCloseable {
     private final Semaphore room;
     private final NavigableMap<BigInteger, Lane> lanes = new TreeMap<>();
     private final Map<String, Node> nodes = new ConcurrentHashMap<>();
+    private final UnreportedFailures unreported = new UnreportedFailures();
     private volatile @Nullable RuntimeException failure;
     private volatile boolean closed;
     private volatile Form form = Form.PLAIN;
@@ -107,6 +108,7 @@ public final class StreamProducer implements AutoCloseable {
         if (closed) {
             throw new SluiceException.Closed("the producer is closed");
         }
+        unreported.noteNewRecord();
         List<OutgoingRecord> all = List.copyOf(records);
         MessageDigest md5 = md5();
         List<Lane> chosen = all.stream()
@@ -126,16 +128,17 @@ public final class StreamProducer implements AutoCloseable {
     /** Waits until all that was sent is stored, or throws why it is not. */
     public void flush() {
         acquire(bufferBytes);
+        RuntimeException failed = unreported.report().orElse(failure);
         room.release(bufferBytes);
-        RuntimeException failed = failure;
         if (failed != null) {
             throw failed;
         }
     }
 
     /**
-     * Accepts records again after a failure. It first waits until the buffered ones have their results, so that none
-     * overtakes a failed one. Send the failed records again first, to keep their order.
+     * Accepts records again after a failure. It first waits until the buffered ones are stored or dropped, so that none
+     * overtakes a failed one. Send the failed records again first, to keep their order. A flush still reports
+     * each of them, until a report is followed by a new record.
      */
     public void resume() {
         acquire(bufferBytes);
@@ -370,6 +373,7 @@ public final class StreamProducer implements AutoCloseable {
 
         private void failed(List<RecordChunk> batch, RuntimeException cause) {
             failure = cause;
+            unreported.add(RecordChunk.count(batch), cause);
             room.release(RecordChunk.bytes(batch));
             batch.forEach(chunk -> chunk.fail(cause));
             goOn();

@@ -94,7 +94,9 @@ final class StreamProducerTest {
         producer.sendAll(Collections.nCopies(501, OutgoingRecord.of("a", "")));
         calls.take().response.completeExceptionally(new SluiceException.TimedOut("no answer"));
 
+        assertThatThrownBy(producer::flush).hasMessage("no answer");
         producer.resume();
+        assertThatThrownBy(producer::flush).as("for another caller").hasMessage("no answer");
         producer.sendAll(List.of(OutgoingRecord.of("b", "")));
 
         assertThat(calls)
