@@ -138,10 +138,17 @@ final class ConsumePolls {
 
     /**
      * Returns the messages of a FIFO queue that are leased but not yet pushed. The client has released a message, and
-     * could not tell that they follow it in its message group. They stay if returning them would count as an attempt.
+     * could not tell that they follow it in its message group.
      */
     void returnUnpushed() {
-        if (queue.isFifo() && !omitted.isEmpty() && shared.returnsUnseen(queue)) {
+        if (queue.isFifo()) {
+            returnOmitted();
+        }
+    }
+
+    /** They stay if returning them would count as an attempt. */
+    private void returnOmitted() {
+        if (!omitted.isEmpty() && shared.returnsUnseen(queue)) {
             List<Receipt> unpushed = new QueueReply.Received(omitted).receipts();
             omitted = List.of();
             held.settle(unpushed);
@@ -150,8 +157,9 @@ final class ConsumePolls {
         }
     }
 
-    /** Cancels the running poll. */
+    /** Cancels the running poll, and returns the messages that the client can never have seen. */
     void stop() {
+        returnOmitted();
         memory.close();
         RetriedCommand current = poll;
         if (current != null) {
