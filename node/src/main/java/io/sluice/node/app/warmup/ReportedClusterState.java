@@ -27,6 +27,6 @@ public record ReportedClusterState(ServingState serving, boolean restarted) impl
 
     @Override
     public boolean hasCaughtUp() {
-        return serving.hasCaughtUp();
+        return !serving.reachability().cutOff() && serving.hasCaughtUp();
     }
 }

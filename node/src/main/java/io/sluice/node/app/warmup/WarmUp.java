@@ -28,6 +28,7 @@ public final class WarmUp {
     private final CountDownLatch stopping = new CountDownLatch(1);
     private volatile boolean running;
     private volatile boolean ready;
+    private volatile boolean behind;
     private volatile Consumer<Boolean> whenReady = now -> {};
 
     /** The work that warms the node. */
@@ -77,7 +78,7 @@ public final class WarmUp {
 
     /** Why the node is not ready; empty once it is warm, and while slow service is better than none. */
     public Optional<String> obstacle() {
-        return ready ? Optional.empty() : Optional.of("warming up");
+        return ready ? Optional.empty() : Optional.of(behind ? "catching up" : "warming up");
     }
 
     /** Returns at once. {@code whenReady} learns each change of {@link #obstacle}, until the node stops. */
@@ -130,7 +131,10 @@ public final class WarmUp {
         }
     }
 
-    /** Catching up comes first, because it restores the cluster's redundancy, but it leaves the load half the time. */
+    /**
+     * Catching up comes first, because it restores the cluster's redundancy, but it leaves the load half the time. It
+     * has no limit itself: a rollout that went on would stop a node on which this one's tablets still depend.
+     */
     private Optional<String> awaitEnd(Load load, ClusterState cluster, long beganNanos) throws InterruptedException {
         boolean started = false;
         boolean loaded = false;
@@ -143,15 +147,17 @@ public final class WarmUp {
             if (elapsedNanos - lastNotNeededNanos >= NEEDED_NANOS) {
                 return Optional.of("the cluster needs this node for a majority");
             }
-            if (elapsedNanos >= max.toNanos()) {
+            boolean caughtUp = cluster.hasCaughtUp();
+            boolean late = elapsedNanos >= max.toNanos();
+            behind = late && !caughtUp;
+            if (late && caughtUp) {
                 return Optional.of("warmUpMax has passed");
             }
-            boolean caughtUp = cluster.hasCaughtUp();
-            if (!started && !needed && (caughtUp || elapsedNanos >= max.toNanos() / 2)) {
+            if (!started && !needed && !late && (caughtUp || elapsedNanos >= max.toNanos() / 2)) {
                 started = true;
                 load.start();
             }
-            if (started && !loaded && load.isDone()) {
+            if (started && !loaded && (late || load.isDone())) {
                 loaded = true;
                 load.stop();
             }

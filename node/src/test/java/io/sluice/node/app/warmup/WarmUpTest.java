@@ -102,6 +102,22 @@ final class WarmUpTest {
     }
 
     @Test
+    void aNodeThatHasNotCaughtUpIsNotReadyAtTheLimit() {
+        WarmUp warmUp = start(LONG);
+        await().until(() -> load.started);
+        caughtUp.set(false);
+        int checksBefore = catchUpChecks.get();
+        await().until(() -> catchUpChecks.get() > checksBefore);
+
+        nowNanos.addAndGet(2 * LONG.toNanos());
+
+        await().until(() -> load.stopped);
+        assertThat(warmUp.obstacle()).contains("catching up");
+        caughtUp.set(true);
+        await().untilTrue(warm);
+    }
+
+    @Test
     void itEndsEvenIfTheNodeNeverServes() {
         servingChecks.set(Integer.MIN_VALUE);
         start(Duration.ofMillis(1));
