@@ -12,6 +12,7 @@ import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
 import io.sluice.node.app.config.LoggingSettings;
+import io.sluice.node.app.log.UnknownHostFilter;
 import io.sluice.node.edge.call.AuditLog;
 import java.util.List;
 import org.slf4j.Logger;
@@ -46,6 +47,8 @@ final class LogSetup {
         ch.qos.logback.classic.Logger libraries = context.getLogger(Logger.ROOT_LOGGER_NAME);
         ConsoleAppender<ILoggingEvent> ofLibraries = stdout(context, settings.format(), LIBRARY_LINE);
         ofLibraries.addFilter(new StartingReplicaFilter());
+        Logger unknownHosts = LoggerFactory.getLogger(UnknownHostFilter.class);
+        ofLibraries.addFilter(new UnknownHostFilter(host -> unknownHosts.warn("cannot find the address of {}", host)));
         libraries.addAppender(ofLibraries);
         libraries.setLevel(Level.WARN);
         ERRORS_ONLY.forEach(name -> context.getLogger(name).setLevel(Level.ERROR));
