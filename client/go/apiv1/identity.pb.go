@@ -60,7 +60,7 @@ func (*GetCallerIdentityRequest) Descriptor() ([]byte, []int) {
 // Response of GetCallerIdentity.
 type GetCallerIdentityResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The id of the access key, or the name of the certificate.
+	// The id of the access key, the name of the certificate, or `ROLE:SESSION`.
 	UserId string `protobuf:"bytes,1,opt,name=user_id,json=userId,proto3" json:"user_id,omitempty"`
 	// 12 digits.
 	Account string `protobuf:"bytes,2,opt,name=account,proto3" json:"account,omitempty"`
@@ -121,6 +121,362 @@ func (x *GetCallerIdentityResponse) GetArn() string {
 	return ""
 }
 
+// Request of AssumeRoleWithWebIdentity.
+type AssumeRoleWithWebIdentityRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// `arn:aws:iam::ACCOUNT:role/NAME`.
+	RoleArn string `protobuf:"bytes,1,opt,name=role_arn,json=roleArn,proto3" json:"role_arn,omitempty"`
+	// 2 to 64 letters, digits and `+=,.@_-`.
+	RoleSessionName string `protobuf:"bytes,2,opt,name=role_session_name,json=roleSessionName,proto3" json:"role_session_name,omitempty"`
+	// A JWT, signed with RS256 or ES256; at most 20,000 characters.
+	WebIdentityToken string `protobuf:"bytes,3,opt,name=web_identity_token,json=webIdentityToken,proto3" json:"web_identity_token,omitempty"`
+	// 900 to 43,200, by default 3,600. The issuer's setting `sessionMax` can shorten it.
+	DurationSeconds *int32 `protobuf:"varint,4,opt,name=duration_seconds,json=durationSeconds,proto3,oneof" json:"duration_seconds,omitempty"`
+	// Refused if set.
+	ProviderId string `protobuf:"bytes,5,opt,name=provider_id,json=providerId,proto3" json:"provider_id,omitempty"`
+	// Refused if set.
+	PolicyArns []*SessionPolicy `protobuf:"bytes,6,rep,name=policy_arns,json=policyArns,proto3" json:"policy_arns,omitempty"`
+	// Refused if set.
+	Policy        string `protobuf:"bytes,7,opt,name=policy,proto3" json:"policy,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AssumeRoleWithWebIdentityRequest) Reset() {
+	*x = AssumeRoleWithWebIdentityRequest{}
+	mi := &file_sluice_api_v1_identity_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AssumeRoleWithWebIdentityRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AssumeRoleWithWebIdentityRequest) ProtoMessage() {}
+
+func (x *AssumeRoleWithWebIdentityRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_identity_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AssumeRoleWithWebIdentityRequest.ProtoReflect.Descriptor instead.
+func (*AssumeRoleWithWebIdentityRequest) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_identity_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *AssumeRoleWithWebIdentityRequest) GetRoleArn() string {
+	if x != nil {
+		return x.RoleArn
+	}
+	return ""
+}
+
+func (x *AssumeRoleWithWebIdentityRequest) GetRoleSessionName() string {
+	if x != nil {
+		return x.RoleSessionName
+	}
+	return ""
+}
+
+func (x *AssumeRoleWithWebIdentityRequest) GetWebIdentityToken() string {
+	if x != nil {
+		return x.WebIdentityToken
+	}
+	return ""
+}
+
+func (x *AssumeRoleWithWebIdentityRequest) GetDurationSeconds() int32 {
+	if x != nil && x.DurationSeconds != nil {
+		return *x.DurationSeconds
+	}
+	return 0
+}
+
+func (x *AssumeRoleWithWebIdentityRequest) GetProviderId() string {
+	if x != nil {
+		return x.ProviderId
+	}
+	return ""
+}
+
+func (x *AssumeRoleWithWebIdentityRequest) GetPolicyArns() []*SessionPolicy {
+	if x != nil {
+		return x.PolicyArns
+	}
+	return nil
+}
+
+func (x *AssumeRoleWithWebIdentityRequest) GetPolicy() string {
+	if x != nil {
+		return x.Policy
+	}
+	return ""
+}
+
+// A managed policy of AWS.
+type SessionPolicy struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Its ARN.
+	Arn           string `protobuf:"bytes,1,opt,name=arn,proto3" json:"arn,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SessionPolicy) Reset() {
+	*x = SessionPolicy{}
+	mi := &file_sluice_api_v1_identity_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SessionPolicy) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SessionPolicy) ProtoMessage() {}
+
+func (x *SessionPolicy) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_identity_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SessionPolicy.ProtoReflect.Descriptor instead.
+func (*SessionPolicy) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_identity_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *SessionPolicy) GetArn() string {
+	if x != nil {
+		return x.Arn
+	}
+	return ""
+}
+
+// Response of AssumeRoleWithWebIdentity.
+type AssumeRoleWithWebIdentityResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// What requests are signed with.
+	Credentials *SessionCredentials `protobuf:"bytes,1,opt,name=credentials,proto3" json:"credentials,omitempty"`
+	// The token's claim `sub`.
+	SubjectFromWebIdentityToken string `protobuf:"bytes,2,opt,name=subject_from_web_identity_token,json=subjectFromWebIdentityToken,proto3" json:"subject_from_web_identity_token,omitempty"`
+	// The session, as policies name it.
+	AssumedRoleUser *AssumedRoleUser `protobuf:"bytes,3,opt,name=assumed_role_user,json=assumedRoleUser,proto3" json:"assumed_role_user,omitempty"`
+	// The token's claim `iss`.
+	Provider string `protobuf:"bytes,4,opt,name=provider,proto3" json:"provider,omitempty"`
+	// The audience for which the token was accepted.
+	Audience      string `protobuf:"bytes,5,opt,name=audience,proto3" json:"audience,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AssumeRoleWithWebIdentityResponse) Reset() {
+	*x = AssumeRoleWithWebIdentityResponse{}
+	mi := &file_sluice_api_v1_identity_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AssumeRoleWithWebIdentityResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AssumeRoleWithWebIdentityResponse) ProtoMessage() {}
+
+func (x *AssumeRoleWithWebIdentityResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_identity_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AssumeRoleWithWebIdentityResponse.ProtoReflect.Descriptor instead.
+func (*AssumeRoleWithWebIdentityResponse) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_identity_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *AssumeRoleWithWebIdentityResponse) GetCredentials() *SessionCredentials {
+	if x != nil {
+		return x.Credentials
+	}
+	return nil
+}
+
+func (x *AssumeRoleWithWebIdentityResponse) GetSubjectFromWebIdentityToken() string {
+	if x != nil {
+		return x.SubjectFromWebIdentityToken
+	}
+	return ""
+}
+
+func (x *AssumeRoleWithWebIdentityResponse) GetAssumedRoleUser() *AssumedRoleUser {
+	if x != nil {
+		return x.AssumedRoleUser
+	}
+	return nil
+}
+
+func (x *AssumeRoleWithWebIdentityResponse) GetProvider() string {
+	if x != nil {
+		return x.Provider
+	}
+	return ""
+}
+
+func (x *AssumeRoleWithWebIdentityResponse) GetAudience() string {
+	if x != nil {
+		return x.Audience
+	}
+	return ""
+}
+
+// Temporary credentials.
+type SessionCredentials struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// 20 characters.
+	AccessKeyId string `protobuf:"bytes,1,opt,name=access_key_id,json=accessKeyId,proto3" json:"access_key_id,omitempty"`
+	// 40 characters.
+	SecretAccessKey string `protobuf:"bytes,2,opt,name=secret_access_key,json=secretAccessKey,proto3" json:"secret_access_key,omitempty"`
+	// Sent with each request as `X-Amz-Security-Token`.
+	SessionToken string `protobuf:"bytes,3,opt,name=session_token,json=sessionToken,proto3" json:"session_token,omitempty"`
+	// Epoch milliseconds.
+	Expiration    int64 `protobuf:"varint,4,opt,name=expiration,proto3" json:"expiration,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SessionCredentials) Reset() {
+	*x = SessionCredentials{}
+	mi := &file_sluice_api_v1_identity_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SessionCredentials) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SessionCredentials) ProtoMessage() {}
+
+func (x *SessionCredentials) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_identity_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SessionCredentials.ProtoReflect.Descriptor instead.
+func (*SessionCredentials) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_identity_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *SessionCredentials) GetAccessKeyId() string {
+	if x != nil {
+		return x.AccessKeyId
+	}
+	return ""
+}
+
+func (x *SessionCredentials) GetSecretAccessKey() string {
+	if x != nil {
+		return x.SecretAccessKey
+	}
+	return ""
+}
+
+func (x *SessionCredentials) GetSessionToken() string {
+	if x != nil {
+		return x.SessionToken
+	}
+	return ""
+}
+
+func (x *SessionCredentials) GetExpiration() int64 {
+	if x != nil {
+		return x.Expiration
+	}
+	return 0
+}
+
+// A session of a role.
+type AssumedRoleUser struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// `ROLE:SESSION`.
+	AssumedRoleId string `protobuf:"bytes,1,opt,name=assumed_role_id,json=assumedRoleId,proto3" json:"assumed_role_id,omitempty"`
+	// `arn:aws:sts::ACCOUNT:assumed-role/ROLE/SESSION`.
+	Arn           string `protobuf:"bytes,2,opt,name=arn,proto3" json:"arn,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AssumedRoleUser) Reset() {
+	*x = AssumedRoleUser{}
+	mi := &file_sluice_api_v1_identity_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AssumedRoleUser) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AssumedRoleUser) ProtoMessage() {}
+
+func (x *AssumedRoleUser) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_identity_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AssumedRoleUser.ProtoReflect.Descriptor instead.
+func (*AssumedRoleUser) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_identity_proto_rawDescGZIP(), []int{6}
+}
+
+func (x *AssumedRoleUser) GetAssumedRoleId() string {
+	if x != nil {
+		return x.AssumedRoleId
+	}
+	return ""
+}
+
+func (x *AssumedRoleUser) GetArn() string {
+	if x != nil {
+		return x.Arn
+	}
+	return ""
+}
+
 var File_sluice_api_v1_identity_proto protoreflect.FileDescriptor
 
 const file_sluice_api_v1_identity_proto_rawDesc = "" +
@@ -130,9 +486,39 @@ const file_sluice_api_v1_identity_proto_rawDesc = "" +
 	"\x19GetCallerIdentityResponse\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\tR\x06userId\x12\x18\n" +
 	"\aaccount\x18\x02 \x01(\tR\aaccount\x12\x10\n" +
-	"\x03arn\x18\x03 \x01(\tR\x03arn2y\n" +
+	"\x03arn\x18\x03 \x01(\tR\x03arn\"\xd4\x02\n" +
+	" AssumeRoleWithWebIdentityRequest\x12\x19\n" +
+	"\brole_arn\x18\x01 \x01(\tR\aroleArn\x12*\n" +
+	"\x11role_session_name\x18\x02 \x01(\tR\x0froleSessionName\x12,\n" +
+	"\x12web_identity_token\x18\x03 \x01(\tR\x10webIdentityToken\x12.\n" +
+	"\x10duration_seconds\x18\x04 \x01(\x05H\x00R\x0fdurationSeconds\x88\x01\x01\x12\x1f\n" +
+	"\vprovider_id\x18\x05 \x01(\tR\n" +
+	"providerId\x12=\n" +
+	"\vpolicy_arns\x18\x06 \x03(\v2\x1c.sluice.api.v1.SessionPolicyR\n" +
+	"policyArns\x12\x16\n" +
+	"\x06policy\x18\a \x01(\tR\x06policyB\x13\n" +
+	"\x11_duration_seconds\"!\n" +
+	"\rSessionPolicy\x12\x10\n" +
+	"\x03arn\x18\x01 \x01(\tR\x03arn\"\xb2\x02\n" +
+	"!AssumeRoleWithWebIdentityResponse\x12C\n" +
+	"\vcredentials\x18\x01 \x01(\v2!.sluice.api.v1.SessionCredentialsR\vcredentials\x12D\n" +
+	"\x1fsubject_from_web_identity_token\x18\x02 \x01(\tR\x1bsubjectFromWebIdentityToken\x12J\n" +
+	"\x11assumed_role_user\x18\x03 \x01(\v2\x1e.sluice.api.v1.AssumedRoleUserR\x0fassumedRoleUser\x12\x1a\n" +
+	"\bprovider\x18\x04 \x01(\tR\bprovider\x12\x1a\n" +
+	"\baudience\x18\x05 \x01(\tR\baudience\"\xa9\x01\n" +
+	"\x12SessionCredentials\x12\"\n" +
+	"\raccess_key_id\x18\x01 \x01(\tR\vaccessKeyId\x12*\n" +
+	"\x11secret_access_key\x18\x02 \x01(\tR\x0fsecretAccessKey\x12#\n" +
+	"\rsession_token\x18\x03 \x01(\tR\fsessionToken\x12\x1e\n" +
+	"\n" +
+	"expiration\x18\x04 \x01(\x03R\n" +
+	"expiration\"K\n" +
+	"\x0fAssumedRoleUser\x12&\n" +
+	"\x0fassumed_role_id\x18\x01 \x01(\tR\rassumedRoleId\x12\x10\n" +
+	"\x03arn\x18\x02 \x01(\tR\x03arn2\xf9\x01\n" +
 	"\x0fIdentityService\x12f\n" +
-	"\x11GetCallerIdentity\x12'.sluice.api.v1.GetCallerIdentityRequest\x1a(.sluice.api.v1.GetCallerIdentityResponseB;\n" +
+	"\x11GetCallerIdentity\x12'.sluice.api.v1.GetCallerIdentityRequest\x1a(.sluice.api.v1.GetCallerIdentityResponse\x12~\n" +
+	"\x19AssumeRoleWithWebIdentity\x12/.sluice.api.v1.AssumeRoleWithWebIdentityRequest\x1a0.sluice.api.v1.AssumeRoleWithWebIdentityResponseB;\n" +
 	"\x10io.sluice.api.v1B\rIdentityProtoP\x01Z\x16sluice.io/sluice/apiv1b\x06proto3"
 
 var (
@@ -147,19 +533,29 @@ func file_sluice_api_v1_identity_proto_rawDescGZIP() []byte {
 	return file_sluice_api_v1_identity_proto_rawDescData
 }
 
-var file_sluice_api_v1_identity_proto_msgTypes = make([]protoimpl.MessageInfo, 2)
+var file_sluice_api_v1_identity_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
 var file_sluice_api_v1_identity_proto_goTypes = []any{
-	(*GetCallerIdentityRequest)(nil),  // 0: sluice.api.v1.GetCallerIdentityRequest
-	(*GetCallerIdentityResponse)(nil), // 1: sluice.api.v1.GetCallerIdentityResponse
+	(*GetCallerIdentityRequest)(nil),          // 0: sluice.api.v1.GetCallerIdentityRequest
+	(*GetCallerIdentityResponse)(nil),         // 1: sluice.api.v1.GetCallerIdentityResponse
+	(*AssumeRoleWithWebIdentityRequest)(nil),  // 2: sluice.api.v1.AssumeRoleWithWebIdentityRequest
+	(*SessionPolicy)(nil),                     // 3: sluice.api.v1.SessionPolicy
+	(*AssumeRoleWithWebIdentityResponse)(nil), // 4: sluice.api.v1.AssumeRoleWithWebIdentityResponse
+	(*SessionCredentials)(nil),                // 5: sluice.api.v1.SessionCredentials
+	(*AssumedRoleUser)(nil),                   // 6: sluice.api.v1.AssumedRoleUser
 }
 var file_sluice_api_v1_identity_proto_depIdxs = []int32{
-	0, // 0: sluice.api.v1.IdentityService.GetCallerIdentity:input_type -> sluice.api.v1.GetCallerIdentityRequest
-	1, // 1: sluice.api.v1.IdentityService.GetCallerIdentity:output_type -> sluice.api.v1.GetCallerIdentityResponse
-	1, // [1:2] is the sub-list for method output_type
-	0, // [0:1] is the sub-list for method input_type
-	0, // [0:0] is the sub-list for extension type_name
-	0, // [0:0] is the sub-list for extension extendee
-	0, // [0:0] is the sub-list for field type_name
+	3, // 0: sluice.api.v1.AssumeRoleWithWebIdentityRequest.policy_arns:type_name -> sluice.api.v1.SessionPolicy
+	5, // 1: sluice.api.v1.AssumeRoleWithWebIdentityResponse.credentials:type_name -> sluice.api.v1.SessionCredentials
+	6, // 2: sluice.api.v1.AssumeRoleWithWebIdentityResponse.assumed_role_user:type_name -> sluice.api.v1.AssumedRoleUser
+	0, // 3: sluice.api.v1.IdentityService.GetCallerIdentity:input_type -> sluice.api.v1.GetCallerIdentityRequest
+	2, // 4: sluice.api.v1.IdentityService.AssumeRoleWithWebIdentity:input_type -> sluice.api.v1.AssumeRoleWithWebIdentityRequest
+	1, // 5: sluice.api.v1.IdentityService.GetCallerIdentity:output_type -> sluice.api.v1.GetCallerIdentityResponse
+	4, // 6: sluice.api.v1.IdentityService.AssumeRoleWithWebIdentity:output_type -> sluice.api.v1.AssumeRoleWithWebIdentityResponse
+	5, // [5:7] is the sub-list for method output_type
+	3, // [3:5] is the sub-list for method input_type
+	3, // [3:3] is the sub-list for extension type_name
+	3, // [3:3] is the sub-list for extension extendee
+	0, // [0:3] is the sub-list for field type_name
 }
 
 func init() { file_sluice_api_v1_identity_proto_init() }
@@ -167,13 +563,14 @@ func file_sluice_api_v1_identity_proto_init() {
 	if File_sluice_api_v1_identity_proto != nil {
 		return
 	}
+	file_sluice_api_v1_identity_proto_msgTypes[2].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_sluice_api_v1_identity_proto_rawDesc), len(file_sluice_api_v1_identity_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   2,
+			NumMessages:   7,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

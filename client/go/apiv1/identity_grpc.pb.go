@@ -18,17 +18,21 @@ import (
 const _ = grpc.SupportPackageIsVersion9
 
 const (
-	IdentityService_GetCallerIdentity_FullMethodName = "/sluice.api.v1.IdentityService/GetCallerIdentity"
+	IdentityService_GetCallerIdentity_FullMethodName         = "/sluice.api.v1.IdentityService/GetCallerIdentity"
+	IdentityService_AssumeRoleWithWebIdentity_FullMethodName = "/sluice.api.v1.IdentityService/AssumeRoleWithWebIdentity"
 )
 
 // IdentityServiceClient is the client API for IdentityService service.
 //
 // For semantics around ctx use and closing/ending streaming RPCs, please refer to https://pkg.go.dev/google.golang.org/grpc/?tab=doc#ClientConn.NewStream.
 //
-// The one operation of AWS's STS that tools call before anything else.
+// The operations of AWS's STS that SDKs and tools call before anything else.
 type IdentityServiceClient interface {
 	// Tells who the caller is. Needs no permission.
 	GetCallerIdentity(ctx context.Context, in *GetCallerIdentityRequest, opts ...grpc.CallOption) (*GetCallerIdentityResponse, error)
+	// Exchanges an OIDC token for temporary credentials of a role, with which AWS requests are signed. Needs no other
+	// credentials, and stores nothing.
+	AssumeRoleWithWebIdentity(ctx context.Context, in *AssumeRoleWithWebIdentityRequest, opts ...grpc.CallOption) (*AssumeRoleWithWebIdentityResponse, error)
 }
 
 type identityServiceClient struct {
@@ -49,14 +53,27 @@ func (c *identityServiceClient) GetCallerIdentity(ctx context.Context, in *GetCa
 	return out, nil
 }
 
+func (c *identityServiceClient) AssumeRoleWithWebIdentity(ctx context.Context, in *AssumeRoleWithWebIdentityRequest, opts ...grpc.CallOption) (*AssumeRoleWithWebIdentityResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(AssumeRoleWithWebIdentityResponse)
+	err := c.cc.Invoke(ctx, IdentityService_AssumeRoleWithWebIdentity_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 // IdentityServiceServer is the server API for IdentityService service.
 // All implementations must embed UnimplementedIdentityServiceServer
 // for forward compatibility.
 //
-// The one operation of AWS's STS that tools call before anything else.
+// The operations of AWS's STS that SDKs and tools call before anything else.
 type IdentityServiceServer interface {
 	// Tells who the caller is. Needs no permission.
 	GetCallerIdentity(context.Context, *GetCallerIdentityRequest) (*GetCallerIdentityResponse, error)
+	// Exchanges an OIDC token for temporary credentials of a role, with which AWS requests are signed. Needs no other
+	// credentials, and stores nothing.
+	AssumeRoleWithWebIdentity(context.Context, *AssumeRoleWithWebIdentityRequest) (*AssumeRoleWithWebIdentityResponse, error)
 	mustEmbedUnimplementedIdentityServiceServer()
 }
 
@@ -69,6 +86,9 @@ type UnimplementedIdentityServiceServer struct{}
 
 func (UnimplementedIdentityServiceServer) GetCallerIdentity(context.Context, *GetCallerIdentityRequest) (*GetCallerIdentityResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method GetCallerIdentity not implemented")
+}
+func (UnimplementedIdentityServiceServer) AssumeRoleWithWebIdentity(context.Context, *AssumeRoleWithWebIdentityRequest) (*AssumeRoleWithWebIdentityResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method AssumeRoleWithWebIdentity not implemented")
 }
 func (UnimplementedIdentityServiceServer) mustEmbedUnimplementedIdentityServiceServer() {}
 func (UnimplementedIdentityServiceServer) testEmbeddedByValue()                         {}
@@ -109,6 +129,24 @@ func _IdentityService_GetCallerIdentity_Handler(srv interface{}, ctx context.Con
 	return interceptor(ctx, in, info, handler)
 }
 
+func _IdentityService_AssumeRoleWithWebIdentity_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(AssumeRoleWithWebIdentityRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(IdentityServiceServer).AssumeRoleWithWebIdentity(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: IdentityService_AssumeRoleWithWebIdentity_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(IdentityServiceServer).AssumeRoleWithWebIdentity(ctx, req.(*AssumeRoleWithWebIdentityRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 // IdentityService_ServiceDesc is the grpc.ServiceDesc for IdentityService service.
 // It's only intended for direct use with grpc.RegisterService,
 // and not to be introspected or modified (even as a copy)
@@ -119,6 +157,10 @@ var IdentityService_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "GetCallerIdentity",
 			Handler:    _IdentityService_GetCallerIdentity_Handler,
+		},
+		{
+			MethodName: "AssumeRoleWithWebIdentity",
+			Handler:    _IdentityService_AssumeRoleWithWebIdentity_Handler,
 		},
 	},
 	Streams:  []grpc.StreamDesc{},

@@ -43,8 +43,8 @@ final class ImpliedActionsTest {
             "GetHistory");
 
     /** They act on the cluster or on item tables, which have no policies. */
-    private static final Set<String> WITHOUT_POLICIES =
-            Set.of("Admin", "Backup", "Cluster", "Definition", "Encryption", "Identity", "Item", "Placement", "Tier");
+    private static final Set<String> WITHOUT_POLICIES = Set.of(
+            "Admin", "Backup", "Cluster", "Definition", "Encryption", "Identity", "Item", "Placement", "Role", "Tier");
 
     private static final Map<String, ResourceKind> KINDS = Map.of(
             "Queue",
