@@ -73,6 +73,7 @@
     <archunit.version>1.5.0</archunit.version>
     <greenmail.version>2.1.13</greenmail.version>
     <awssdk.version>2.42.28</awssdk.version>
+    <nimbus.jose.version>10.10</nimbus.jose.version>
     <tink.version>1.24.0</tink.version>
     <rabbitmq.version>5.37.1</rabbitmq.version>
     <nats.version>2.26.2</nats.version>
@@ -173,6 +174,11 @@
         <groupId>io.sluice</groupId>
         <artifactId>sluice-proto-internal</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>${nimbus.jose.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.crypto.tink</groupId>

@@ -40,6 +40,10 @@ public enum ErrorShape {
     MISSING_AUTHENTICATION_TOKEN("MissingAuthenticationTokenException", "MissingAuthenticationToken", true),
     /** The credentials are unknown or wrong. Not in AWS's model. */
     UNRECOGNIZED_CLIENT("UnrecognizedClientException", "InvalidClientTokenId", true),
+    /** STS: an OIDC token is forged, or is not meant for this cluster. */
+    INVALID_IDENTITY_TOKEN("InvalidIdentityTokenException", "InvalidIdentityToken", true),
+    /** An OIDC token or a session has expired. */
+    EXPIRED_TOKEN("ExpiredTokenException", "ExpiredToken", true),
     /** An idempotency key was reused with different content. Not an SQS error; other AWS services use this name. */
     IDEMPOTENT_PARAMETER_MISMATCH("IdempotentParameterMismatch", "IdempotentParameterMismatch", true),
     /** The request was executed too long ago to repeat its response. Not an AWS error. */

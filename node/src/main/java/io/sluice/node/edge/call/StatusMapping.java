@@ -45,6 +45,8 @@ public final class StatusMapping {
             case ACCESS_DENIED -> Status.Code.PERMISSION_DENIED;
             case MISSING_AUTHENTICATION_TOKEN,
                     UNRECOGNIZED_CLIENT,
+                    INVALID_IDENTITY_TOKEN,
+                    EXPIRED_TOKEN,
                     INCOMPLETE_SIGNATURE,
                     INVALID_SIGNATURE,
                     REQUEST_EXPIRED -> Status.Code.UNAUTHENTICATED;

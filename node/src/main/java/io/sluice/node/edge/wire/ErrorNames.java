@@ -47,8 +47,12 @@ final class ErrorNames {
                 sender("InvalidParameterValueException", "InvalidParameterValue", BAD_REQUEST, text);
             case MISSING_PARAMETER ->
                 sender("MissingRequiredParameterException", "MissingParameter", BAD_REQUEST, text);
-            case ACCESS_DENIED, MISSING_AUTHENTICATION_TOKEN, UNRECOGNIZED_CLIENT, INVALID_SIGNATURE, REQUEST_EXPIRED ->
-                sender(shape.shapeName(), shape.queryCode(), FORBIDDEN, text);
+            case ACCESS_DENIED,
+                    MISSING_AUTHENTICATION_TOKEN,
+                    UNRECOGNIZED_CLIENT,
+                    INVALID_SIGNATURE,
+                    REQUEST_EXPIRED,
+                    EXPIRED_TOKEN -> sender(shape.shapeName(), shape.queryCode(), FORBIDDEN, text);
             case INCOMPLETE_SIGNATURE -> sender(shape.shapeName(), shape.queryCode(), BAD_REQUEST, text);
             case INTERNAL_FAILURE -> frame("InternalFailure", "InternalFailure", INTERNAL, false, text);
             // Reported as a server error, so that SDKs retry; the caller cannot fix any of these.
