@@ -187,6 +187,11 @@ public sealed interface CatalogCommand extends Command {
     /** Stores a new access key. Replies with {@link CatalogReply.Keys} that contains it, or rejects. */
     record PutKey(@Proto(inline = true) AccessKey key) implements CatalogCommand {
         @Override
+        public int formatMin() {
+            return key.isRole() ? Format.ROLES : Format.FIRST;
+        }
+
+        @Override
         public boolean addsData() {
             return true;
         }

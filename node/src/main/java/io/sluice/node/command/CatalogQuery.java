@@ -2,10 +2,12 @@ package io.sluice.node.command;
 
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.Format;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.AccessKey;
 
 /** Queries of the catalog. */
 public sealed interface CatalogQuery extends Query {
@@ -53,6 +55,8 @@ public sealed interface CatalogQuery extends Query {
      * @param after only keys with a greater id; empty to start at the first
      */
     record ListKeys(String after, int keysMax) implements CatalogQuery {
+        public static final ListKeys ROLES = new ListKeys(AccessKey.ROLE_PREFIX, Limits.ROLES_MAX);
+
         @Override
         public <T, R> R accept(Rules<T, R> rules, T read) {
             return rules.listKeys(this, read);

@@ -80,6 +80,9 @@ public final class Format {
     /** A send can reject the messages that follow a rejected one of their message group. */
     public static final int STOPPED_GROUPS = TENTH;
 
+    /** The table of access keys also holds roles. */
+    public static final int ROLES = TENTH;
+
     /** The newest version that this release supports. */
     public static final int NEWEST = TENTH;
 

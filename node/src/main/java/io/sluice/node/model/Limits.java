@@ -129,6 +129,9 @@ public final class Limits {
     /** Access keys per cluster. */
     public static final int ACCESS_KEYS_MAX = 10_000;
 
+    /** Roles in a cluster. They also count as access keys. */
+    public static final int ROLES_MAX = 1_000;
+
     /** Due runs of schedules that one command may process. Bounds the time to apply a command. */
     public static final int SCHEDULED_PER_TURN_MAX = 500;
 

@@ -130,6 +130,13 @@ public final class CatalogCache {
                 .flatMap(found -> found.keys().stream().findFirst());
     }
 
+    /** The roles that this node knows. */
+    public List<AccessKey> roles() {
+        return tablets.queryStale(TabletId.CATALOG, CatalogQuery.ListKeys.ROLES, CatalogReply.Keys.class)
+                .map(CatalogReply.Keys::keys)
+                .orElse(List.of());
+    }
+
     /** The members as this node's replica has them; empty if it has none. */
     public Optional<Membership> membership() {
         return tablets.queryStale(TabletId.CATALOG, new CatalogQuery.GetMembers())

@@ -30,6 +30,13 @@ final class AccessKeys {
         if (page(context.tx(), "", Limits.ACCESS_KEYS_MAX).keys().size() == Limits.ACCESS_KEYS_MAX) {
             return new Reply.Rejected(RejectionCode.TOO_MANY, "access keys: " + Limits.ACCESS_KEYS_MAX);
         }
+        if (command.key().isRole()
+                && page(context.tx(), AccessKey.ROLE_PREFIX, Limits.ROLES_MAX)
+                                .keys()
+                                .size()
+                        == Limits.ROLES_MAX) {
+            return new Reply.Rejected(RejectionCode.TOO_MANY, "roles: " + Limits.ROLES_MAX);
+        }
         AccessKey made = command.key().createdAt(context.nowMillis());
         context.tx().put(CatalogTables.ACCESS_KEYS, id, made);
         context.catalogChanged();
