@@ -30,7 +30,7 @@ type Client struct {
 	Groups  apiv1.ConsumerGroupServiceClient
 
 	nodes    *failover
-	headers  []string
+	headers  func() []string
 	timeout  time.Duration
 	tracing  *Tracing
 	idPrefix uint64
@@ -129,7 +129,7 @@ func (c *Client) NewStream(
 }
 
 func (c *Client) authorized(ctx context.Context) context.Context {
-	return metadata.AppendToOutgoingContext(ctx, c.headers...)
+	return metadata.AppendToOutgoingContext(ctx, c.headers()...)
 }
 
 func (c *Client) withRequestID(request proto.Message) proto.Message {

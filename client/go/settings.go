@@ -28,6 +28,11 @@ type Settings struct {
 	DialOptions []grpc.DialOption
 	// Tracing passes trace context from producers to workers; see [TraceWith].
 	Tracing *Tracing
+
+	// TokenFile has an OIDC token, which is used if there are no credentials. It is read again every second.
+	TokenFile string
+	// Role is the name or ARN of the role to assume, if the token fits several.
+	Role string
 }
 
 func (s Settings) addresses() ([]string, error) {
@@ -39,12 +44,12 @@ func (s Settings) addresses() ([]string, error) {
 	return strings.Fields(strings.ReplaceAll(list, ",", " ")), nil
 }
 
-func (s Settings) headers() ([]string, error) {
+func (s Settings) headers() (func() []string, error) {
 	key := strings.TrimSpace(cmp.Or(s.Credentials, os.Getenv("SLUICE_CREDENTIALS")))
 	if key == "" {
 		file := os.Getenv("SLUICE_CREDENTIALS_FILE")
 		if file == "" {
-			return nil, nil
+			return s.tokenHeaders()
 		}
 		content, err := readText(file)
 		if err != nil {
@@ -55,7 +60,8 @@ func (s Settings) headers() ([]string, error) {
 	if !regexp.MustCompile(`^[!-~]+:[!-~]+$`).MatchString(key) {
 		return nil, errors.New("credentials are written ID:SECRET")
 	}
-	return []string{"authorization", "Bearer " + key}, nil
+	headers := []string{"authorization", "Bearer " + key}
+	return func() []string { return headers }, nil
 }
 
 func (s Settings) transport() (credentials.TransportCredentials, error) {

@@ -5,6 +5,7 @@ import socket
 import ssl
 import threading
 import time
+from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -49,12 +50,21 @@ class Failover:
 
     def __init__(self, settings: Settings) -> None:
         self.settings = settings
-        self.headers = settings.headers()
+        self._headers, self._headers_read_at = settings.headers(), time.monotonic()
         self._connect = settings._connector()
         self._open: set[Connection] = set()
         self._closed = False
         self._after_fork()
         reset_after_fork(self)
+
+    @property
+    def headers(self) -> tuple[tuple[str, str], ...]:
+        """While a token's file is unreadable, its last token is used."""
+        if self.settings.token_file and time.monotonic() - self._headers_read_at >= 1:
+            self._headers_read_at = time.monotonic()
+            with suppress(OSError, ValueError):
+                self._headers = self.settings.headers()
+        return self._headers
 
     def _after_fork(self) -> None:
         _inherited.extend(self._open)

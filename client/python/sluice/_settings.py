@@ -55,14 +55,24 @@ class Settings:
     """Interceptors of `grpc`, also for the asyncio client. They see each attempt."""
     channel_options: Sequence[tuple[str, int | str]] = ()
     """Options of gRPC channels, which replace the client's own."""
+    token_file: str = field(default_factory=lambda: _variable("TOKEN_FILE"))
+    """A file with an OIDC token, which is used if there are no credentials. It is read again every second."""
+    role: str = field(default_factory=lambda: _variable("ROLE"))
+    """Name or ARN of the role to assume, if the token fits several."""
 
     def headers(self) -> tuple[tuple[str, str], ...]:
         if not self.credentials and not self.credentials_file:
-            return ()
+            return self._token_headers() if self.token_file else ()
         key = self.credentials.strip() or _read(self.credentials_file).decode("latin-1")
         if not re.fullmatch(r"[!-~]+:[!-~]+", key):
             raise ValueError("credentials are written ID:SECRET")
         return (("authorization", f"Bearer {key}"),)
+
+    def _token_headers(self) -> tuple[tuple[str, str], ...]:
+        token = _read(self.token_file).decode("latin-1")
+        if not re.fullmatch(r"[\w-]+\.[\w-]+\.[\w-]+", token, re.ASCII):
+            raise ValueError(f"{self.token_file} does not hold a JWT")
+        return (("authorization", f"Bearer {token}"), ("sluice-role", self.role))
 
     def open_channels(self) -> list[grpc.Channel]:
         """A plain channel to each endpoint, without failover."""

@@ -60,7 +60,7 @@ export class Failover {
     const authorize: Interceptor = (options, nextCall) =>
       new InterceptingCall(nextCall(options), {
         start: (own, listener, next) => {
-          own.merge(headers);
+          own.merge(headers());
           next(own, listener);
         },
       });

@@ -7,6 +7,10 @@ export interface Settings {
   endpoints?: string[];
   /** ID:SECRET. */
   credentials?: string;
+  /** A file with an OIDC token, which is used if there are no credentials. It is read again every second. */
+  tokenFile?: string;
+  /** Name or ARN of the role to assume, if the token fits several. */
+  role?: string;
   /** Paths of PEM files. Without `ca`, the system's authorities are trusted. */
   tls?: { ca?: string; cert?: string; key?: string };
   /** For a call with all its attempts, and for a message of a producer; a minute by default. */
@@ -28,7 +32,7 @@ export function addressesOf(settings: Settings): string[] {
   return addresses;
 }
 
-export function headersOf(settings: Settings): Metadata {
+export function headersOf(settings: Settings): () => Metadata {
   const headers = new Metadata();
   const file = env.SLUICE_CREDENTIALS_FILE;
   const key = (settings.credentials || env.SLUICE_CREDENTIALS || (file ? readText(file) : undefined))?.trim();
@@ -36,7 +40,30 @@ export function headersOf(settings: Settings): Metadata {
     if (!/^[!-~]+:[!-~]+$/.test(key)) throw new TypeError('credentials are written ID:SECRET');
     headers.set('authorization', `Bearer ${key}`);
   }
-  return headers;
+  const tokenFile = settings.tokenFile || env.SLUICE_TOKEN_FILE;
+  if (key !== undefined || !tokenFile) return () => headers;
+  return tokenHeaders(tokenFile, settings.role || env.SLUICE_ROLE || '');
+}
+
+function tokenHeaders(file: string, role: string): () => Metadata {
+  const headers = new Metadata();
+  let readAt = 0;
+  const read = () => {
+    readAt = performance.now();
+    const token = readText(file).trim();
+    if (!/^[\w-]+\.[\w-]+\.[\w-]+$/.test(token)) throw new TypeError(`${file} does not hold a JWT`);
+    headers.set('authorization', `Bearer ${token}`);
+  };
+  headers.set('sluice-role', role);
+  read();
+  return () => {
+    try {
+      if (performance.now() - readAt >= 1_000) read();
+    } catch {
+      // The last token is good until it expires, and the node says when it has.
+    }
+    return headers;
+  };
 }
 
 export function transportOf({ tls }: Settings): ChannelCredentials {

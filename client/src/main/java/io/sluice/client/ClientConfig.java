@@ -22,6 +22,7 @@ import java.util.concurrent.ForkJoinPool;
  * @param tls TLS settings; empty for plaintext
  * @param credentials access key to authenticate with; empty for none
  * @param callbacks executor on which the futures of {@link AsyncQueueClient} complete; callbacks may block there
+ * @param token OIDC token to authenticate with if there are no {@code credentials}; empty for none
  */
 public record ClientConfig(
         List<String> addresses,
@@ -34,7 +35,8 @@ public record ClientConfig(
         int inboundBytesMax,
         Optional<ClientTls> tls,
         Optional<AccessCredentials> credentials,
-        Executor callbacks) {
+        Executor callbacks,
+        Optional<TokenFile> token) {
 
     public ClientConfig {
         addresses = List.copyOf(addresses);
@@ -43,9 +45,37 @@ public record ClientConfig(
         }
     }
 
+    /** Creates settings without a token. */
+    public ClientConfig(
+            List<String> addresses,
+            Duration callTimeout,
+            Duration pollGrace,
+            Duration attemptTimeout,
+            Duration backoffMin,
+            Duration backoffMax,
+            Duration badFor,
+            int inboundBytesMax,
+            Optional<ClientTls> tls,
+            Optional<AccessCredentials> credentials,
+            Executor callbacks) {
+        this(
+                addresses,
+                callTimeout,
+                pollGrace,
+                attemptTimeout,
+                backoffMin,
+                backoffMax,
+                badFor,
+                inboundBytesMax,
+                tls,
+                credentials,
+                callbacks,
+                Optional.empty());
+    }
+
     /**
      * Returns the defaults for these addresses, with the credentials from the environment; see
-     * {@link AccessCredentials#of}.
+     * {@link AccessCredentials#of} and {@link TokenFile#of}.
      */
     public static ClientConfig of(List<String> addresses) {
         return of(addresses, System.getenv());
@@ -64,7 +94,8 @@ public record ClientConfig(
                 16 << 20,
                 Optional.empty(),
                 AccessCredentials.of(environment),
-                ForkJoinPool.commonPool());
+                ForkJoinPool.commonPool(),
+                TokenFile.of(environment));
     }
 
     /** Returns a copy with these TLS settings; empty for plaintext. */
@@ -80,7 +111,8 @@ public record ClientConfig(
                 inboundBytesMax,
                 other,
                 credentials,
-                callbacks);
+                callbacks,
+                token);
     }
 
     /** Returns a copy with these credentials. */
@@ -96,7 +128,25 @@ public record ClientConfig(
                 inboundBytesMax,
                 tls,
                 Optional.of(other),
-                callbacks);
+                callbacks,
+                token);
+    }
+
+    /** Returns a copy with this token, and without an access key. */
+    public ClientConfig withToken(TokenFile other) {
+        return new ClientConfig(
+                addresses,
+                callTimeout,
+                pollGrace,
+                attemptTimeout,
+                backoffMin,
+                backoffMax,
+                badFor,
+                inboundBytesMax,
+                tls,
+                Optional.empty(),
+                callbacks,
+                Optional.of(other));
     }
 
     /** Returns a copy with this deadline for calls, including retries. */
@@ -112,6 +162,7 @@ public record ClientConfig(
                 inboundBytesMax,
                 tls,
                 credentials,
-                callbacks);
+                callbacks,
+                token);
     }
 }

@@ -38,6 +38,7 @@ public final class SluiceClient implements AutoCloseable {
     private final OverviewClient overview;
     private final PlacementClient placement;
     private final AccessKeyClient keys;
+    private final RoleClient roles;
 
     private SluiceClient(ClientConfig config) {
         this(config, Transports.open(config, config.addresses()));
@@ -61,6 +62,7 @@ public final class SluiceClient implements AutoCloseable {
         this.placement = new PlacementClient(calls);
         this.admin = new AdminClient(transport, config);
         this.keys = new AccessKeyClient(transport, config);
+        this.roles = new RoleClient(calls, transport);
     }
 
     /** Returns a builder with the defaults of {@link ClientConfig}. */
@@ -113,6 +115,11 @@ public final class SluiceClient implements AutoCloseable {
     /** Returns the client for access keys. */
     public AccessKeyClient keys() {
         return keys;
+    }
+
+    /** Returns the client for the roles that OIDC tokens assume. */
+    public RoleClient roles() {
+        return roles;
     }
 
     /** Returns the client for nodes, tablets and leadership. */
@@ -223,7 +230,8 @@ public final class SluiceClient implements AutoCloseable {
                     defaults.inboundBytesMax(),
                     Optional.ofNullable(tls),
                     credentials == null ? defaults.credentials() : Optional.of(credentials),
-                    callbacks == null ? defaults.callbacks() : callbacks));
+                    callbacks == null ? defaults.callbacks() : callbacks,
+                    defaults.token()));
         }
     }
 }

@@ -1,7 +1,9 @@
 package io.sluice.client;
 
 import io.sluice.client.transport.Address;
+import io.sluice.client.transport.CallHeaders;
 import io.sluice.client.transport.TlsFiles;
+import io.sluice.client.transport.TokenHeaders;
 import io.sluice.client.transport.Transport;
 import io.sluice.client.transport.TransportConfig;
 import java.util.List;
@@ -27,6 +29,14 @@ public final class Transports {
                 defaults.keepAlive(),
                 defaults.keepAliveTimeout(),
                 config.tls().map(tls -> new TlsFiles(tls.authorities(), tls.certificate(), tls.key())),
-                config.credentials().map(AccessCredentials::written).orElse(""));
+                headers(config));
+    }
+
+    /** An access key comes before a token. */
+    public static CallHeaders headers(ClientConfig config) {
+        return config.credentials()
+                .map(key -> CallHeaders.bearer(key.written()))
+                .or(() -> config.token().map(token -> new TokenHeaders(token.file(), token.role())))
+                .orElse(CallHeaders.NONE);
     }
 }

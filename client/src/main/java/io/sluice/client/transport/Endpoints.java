@@ -4,9 +4,7 @@ import io.grpc.ChannelCredentials;
 import io.grpc.ClientInterceptor;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
 import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.MetadataUtils;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.WriteBufferWaterMark;
@@ -26,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  * block.
  */
 final class Endpoints {
-    private static final Metadata.Key<String> AUTHORIZATION =
-            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
     /** Shorter than the attempt timeout, because an unreachable node can be abandoned sooner than a slow one. */
     private static final int CONNECT_MILLIS = 1_500;
@@ -62,19 +58,10 @@ final class Endpoints {
                 .keepAliveTimeout(config.keepAliveTimeout().toMillis(), TimeUnit.MILLISECONDS)
                 .keepAliveWithoutCalls(true)
                 .disableRetry()
-                .intercept(authorization())
+                .intercept(config.headers().interceptor())
                 .intercept(interceptors)
                 .build();
         return new Endpoint(address, channel);
-    }
-
-    private List<ClientInterceptor> authorization() {
-        if (config.bearer().isEmpty()) {
-            return List.of();
-        }
-        Metadata headers = new Metadata();
-        headers.put(AUTHORIZATION, "Bearer " + config.bearer());
-        return List.of(MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
     /**

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param keepAliveTimeout how long a probe may remain unanswered before the connection is closed; on Linux also the TCP
  *     user timeout
  * @param tls TLS settings; empty for plaintext
- * @param bearer token sent with every call as {@code authorization: Bearer}; empty for none
+ * @param headers the credentials of every call
  */
 public record TransportConfig(
         List<Address> addresses,
@@ -30,7 +30,7 @@ public record TransportConfig(
         Duration keepAlive,
         Duration keepAliveTimeout,
         Optional<TlsFiles> tls,
-        String bearer) {
+        CallHeaders headers) {
 
     /** Maximum number of nodes with a connection, configured and discovered ones together. */
     public static final int ENDPOINTS_MAX = 64;
@@ -68,11 +68,11 @@ public record TransportConfig(
                 Duration.ofSeconds(10),
                 Duration.ofSeconds(2),
                 tls,
-                "");
+                CallHeaders.NONE);
     }
 
-    /** Returns a copy with this bearer token. */
-    public TransportConfig withBearer(String other) {
+    /** Returns a copy with these credentials. */
+    public TransportConfig with(CallHeaders other) {
         return new TransportConfig(
                 addresses,
                 attemptTimeout,

@@ -12,6 +12,7 @@ import io.sluice.client.cli.admin.KeyCommands;
 import io.sluice.client.cli.admin.LeaderCommands;
 import io.sluice.client.cli.admin.NodeCommands;
 import io.sluice.client.cli.admin.PlacementCommands;
+import io.sluice.client.cli.admin.RoleCommands;
 import io.sluice.client.cli.admin.StatusCommand;
 import io.sluice.client.cli.admin.TierCommands;
 import io.sluice.client.cli.apply.ApplyCommand;
@@ -61,10 +62,12 @@ import picocli.CommandLine.Spec;
         footer = {
             "  SLUICE_DATA              directory of the cluster on this machine; by default",
             "                           .sluice in the repository, and for a release",
-            "                           ~/.local/share/sluice, or /var/lib/sluice as root",
+            "                           ~/.local/share/sluice",
             "  SLUICE_CREDENTIALS       ID:SECRET of an access key; by default the root key",
             "                           of the cluster on this machine",
             "  SLUICE_CREDENTIALS_FILE  a file with the same",
+            "  SLUICE_TOKEN_FILE        a file with an OIDC token, instead of a key",
+            "  SLUICE_ROLE              the role to assume, if the token fits several",
             "  SLUICE_JVM_OPTS          further options for the nodes' JVMs, such as -Xmx2g"
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -101,6 +104,7 @@ public final class Main implements Runnable {
             ScheduleCommands.class,
             GroupCommands.class,
             KeyCommands.class,
+            RoleCommands.class,
             StatusCommand.class,
             NodeCommands.class,
             ClusterCommands.class,

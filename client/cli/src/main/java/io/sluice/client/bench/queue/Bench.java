@@ -1,8 +1,8 @@
 package io.sluice.client.bench.queue;
 
-import io.sluice.client.AccessCredentials;
 import io.sluice.client.ClientConfig;
 import io.sluice.client.SluiceClient;
+import io.sluice.client.Transports;
 import io.sluice.client.transport.Address;
 import io.sluice.client.transport.TlsFiles;
 import io.sluice.client.transport.Transport;
@@ -41,8 +41,7 @@ public final class Bench {
         TransportConfig config = TransportConfig.of(
                         connection.addresses().stream().map(Address::parse).toList(),
                         connection.tls().map(tls -> new TlsFiles(tls.authorities(), tls.certificate(), tls.key())))
-                .withBearer(
-                        connection.credentials().map(AccessCredentials::written).orElse(""));
+                .with(Transports.headers(connection));
         try (SluiceClient client = SluiceClient.open(connection);
                 Transport transport = Transport.open(config)) {
             if (options.queue().fifo()) {

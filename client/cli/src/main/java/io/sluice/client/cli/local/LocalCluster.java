@@ -87,7 +87,9 @@ record LocalCluster(Installation installation, Path data) {
         } else {
             variables.keySet().removeIf(name -> name.startsWith("SLUICE_TLS_"));
         }
-        if (needsKeys() && !variables.containsKey("SLUICE_CREDENTIALS")) {
+        if (needsKeys()
+                && !variables.containsKey("SLUICE_CREDENTIALS")
+                && !variables.containsKey("SLUICE_TOKEN_FILE")) {
             variables.putIfAbsent(
                     "SLUICE_CREDENTIALS_FILE", data.resolve("root.key").toString());
         }

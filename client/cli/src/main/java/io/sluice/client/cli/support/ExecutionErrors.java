@@ -78,6 +78,7 @@ public final class ExecutionErrors implements IExecutionExceptionHandler {
                     "the nodes require an access key: set SLUICE_CREDENTIALS=ID:SECRET or SLUICE_CREDENTIALS_FILE";
                 case "UnrecognizedClientException" ->
                     "the access key is unknown or its secret is wrong: check SLUICE_CREDENTIALS";
+                case "InvalidIdentityTokenException", "ExpiredTokenException" -> "check the file in SLUICE_TOKEN_FILE";
                 case "AccessDeniedException" -> "to show what each key allows: sluice key list";
                 case "UNIMPLEMENTED" ->
                     "use the gRPC port of the node, the first of its four; if you already do, upgrade the node";
