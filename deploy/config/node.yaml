@@ -26,10 +26,14 @@ dataDir: data
 # acknowledged writes are in the log, and the next start replays it.
 stopTimeout: 15s
 
-# Maximum time that a node warms up after its start, 0s to 10m. Meanwhile it is not ready and is given no leadership,
-# but it replicates, votes and answers calls. A node that the cluster needs for a majority is ready at once, so
-# clusters of one or two nodes have no warm-up.
+# Maximum time that a node warms up after its start, 0s to 10m. Meanwhile, and until it has caught up, it is not ready
+# and is given no leadership, but it replicates, votes and answers calls. With 0s it waits for neither. A node that the
+# cluster needs for a majority is ready at once, so clusters of one or two nodes have no warm-up.
 warmUpMax: 12s
+
+# File into which the node writes its health every two seconds, for `sluice-node --health`. That command finds it by
+# the variable SLUICE_HEALTH_FILE, which the image sets. Empty: no such file.
+healthFile: ""
 
 cluster:
   # The nodes that found the cluster, 1 to 9; the same list on each. A tablet has three replicas by default, so
@@ -61,6 +65,10 @@ cluster:
       httpPort: 4586
       peerPort: 4587
       raftPort: 4588
+
+  # With true, the cluster adds each node of the list above that is no member and runs with an empty data directory.
+  # This key and the list are read again when the file changes, so no node restarts. Nothing is ever removed this way.
+  addListedMembers: false
 
   # Number of tablets (partitions) for data when the cluster is created, 1 to 63, in addition to the catalog.
   # `sluice add-tablets` adds more later. One per node spreads leadership over all nodes; many more make batches
@@ -252,6 +260,10 @@ topics:
   # The same for development builds: https://api.sandbox.push.apple.com
   apnsSandboxUrl: ""
 
+  # The SigningCertURL of envelopes, for libraries that accept only AWS's hosts, such as Message.ParseMessage in .NET.
+  # Whoever verifies signatures must find the cluster's certificate there. Empty: this node's own URL.
+  signingCertUrl: ""
+
 access:
   # Who may call the node. auto: on loopback anybody, with any credentials or none; on other addresses only clients with
   # an access key. development: anybody; allowed only if bindAddress is loopback. keys: only clients with an access key,
@@ -270,6 +282,25 @@ access:
 
   # Maximum difference between the time of an AWS signature and this node's clock, 1s to 1h.
   clockSkewMax: 15m
+
+  # Issuers of the OIDC tokens with which callers assume roles, 0 to 20 entries; the same on every node.
+  issuers: []
+  #   # What `sluice role create --issuer` calls it: 1 to 64 letters, digits, hyphens and underscores.
+  #   - name: ci
+  #     # The claim iss of its tokens. Without this key, that of the token in tokenFile.
+  #     issuer: https://login.example.com
+  #     # What the claim aud must contain.
+  #     audience: sluice
+  #     # URL of its public keys, a JWK set. It needs https.
+  #     keysUrl: https://login.example.com/keys
+  #     # Instead of keysUrl: a file with the keys.
+  #     keysFile: ""
+  #     # Optional: authorities in PEM for keysUrl, in addition to those of the system.
+  #     caFile: ""
+  #     # Optional: a file with a bearer token for keysUrl, which Kubernetes demands. It is read for each request.
+  #     tokenFile: ""
+  #     # Optional: AWS's SDKs get credentials for at most this time, 1m to 12h.
+  #     sessionMax: 12h
 
 http:
   # Maximum pause within the upload of a request, and time to scrape all metrics, 100ms to 5m. After its upload an AWS

@@ -55,7 +55,7 @@ def arns_follow_the_caller_and_messages_stay_as_they_are() -> None:
     assert urlopen(envelope["SigningCertURL"]).read() == urlopen(ENDPOINT + "/SimpleNotificationService.pem").read()
 
 
-def a_hook_on_this_machine_is_confirmed_and_leaves_with_one_click() -> None:
+def start_hook() -> tuple[str, queue.Queue[dict]]:
     posts: queue.Queue[dict] = queue.Queue()
 
     class Hook(BaseHTTPRequestHandler):
@@ -66,8 +66,13 @@ def a_hook_on_this_machine_is_confirmed_and_leaves_with_one_click() -> None:
 
     server = HTTPServer(("127.0.0.1", 0), Hook)
     threading.Thread(target=server.serve_forever, daemon=True).start()
+    return f"http://127.0.0.1:{server.server_port}", posts
+
+
+def a_hook_on_this_machine_is_confirmed_and_leaves_with_one_click() -> None:
+    url, posts = start_hook()
     topic = sns.create_topic(Name="hooked")["TopicArn"]
-    sns.subscribe(TopicArn=topic, Protocol="http", Endpoint=f"http://127.0.0.1:{server.server_port}")
+    sns.subscribe(TopicArn=topic, Protocol="http", Endpoint=url)
     urlopen(posts.get(timeout=60)["SubscribeURL"])
     sns.publish(TopicArn=topic, Message="hello")
     urlopen(posts.get(timeout=60)["UnsubscribeURL"], b"List-Unsubscribe=One-Click")
@@ -81,6 +86,46 @@ def urls_of_emulators_work() -> None:
         assert receive(ENDPOINT + path)["Body"] == "work"
     for path in "/health", "/_localstack/health":
         assert json.load(urlopen(ENDPOINT + path))["services"]["sqs"] == "running"
+
+
+def the_waits_for_localstack_end() -> None:
+    for path, text in [
+        ("/_localstack/health", '"sqs": "available"'),
+        ("/_localstack/init/ready", '"completed": true,'),
+        ("/_localstack/init", '"READY": true'),
+    ]:
+        assert text in urlopen(ENDPOINT + path).read().decode(), path
+
+
+def a_key_id_of_twelve_digits_names_the_account() -> None:
+    chosen = "210987654321"
+    keys = {"aws_access_key_id": chosen, "aws_secret_access_key": "x"}
+    queues, topics = (boto3.client(name, "eu-west-1", endpoint_url=ENDPOINT, **keys) for name in ("sqs", "sns"))
+    queues.create_queue(QueueName="chosen")
+    topic = topics.create_topic(Name="chosen")["TopicArn"].replace(ACCOUNT, chosen)
+    raw = {"RawMessageDelivery": "true"}
+    topics.subscribe(TopicArn=topic, Protocol="sqs", Endpoint=topic.replace(":sns:", ":sqs:"), Attributes=raw)
+    topics.publish(TopicArn=topic, Message=topic)
+    (message,) = queues.receive_message(QueueUrl=f"{ENDPOINT}/{chosen}/chosen", WaitTimeSeconds=20)["Messages"]
+    assert message["Body"] == topic
+
+
+def links_lead_to_where_the_subscriber_called() -> None:
+    by_name = ENDPOINT.replace("127.0.0.1", "localhost")
+    url, posts = start_hook()
+    topic = sns.create_topic(Name="linked")["TopicArn"]
+    boto3.client("sns", "eu-west-1", endpoint_url=by_name).subscribe(TopicArn=topic, Protocol="http", Endpoint=url)
+    confirmation = posts.get(timeout=60)
+    urlopen(confirmation["SubscribeURL"])
+    sns.publish(TopicArn=topic, Message="hello")
+    for envelope in confirmation, posts.get(timeout=60):
+        links = [text for name, text in envelope.items() if name.endswith("URL")]
+        assert len(links) == 2 and all(link.startswith(by_name) for link in links), links
+
+
+def any_token_assumes_a_role() -> None:
+    role = {"RoleArn": f"arn:aws:iam::{ACCOUNT}:role/any", "RoleSessionName": "test"}
+    assert sts.assume_role_with_web_identity(**role, WebIdentityToken="anything")["Credentials"]["SessionToken"]
 
 
 def a_reader_at_the_end_is_not_behind() -> None:
@@ -187,6 +232,10 @@ a_fifo_dead_letter_returns_under_its_first_id()
 only_later_records_claim_encryption()
 a_hook_on_this_machine_is_confirmed_and_leaves_with_one_click()
 urls_of_emulators_work()
+the_waits_for_localstack_end()
+a_key_id_of_twelve_digits_names_the_account()
+links_lead_to_where_the_subscriber_called()
+any_token_assumes_a_role()
 a_reader_at_the_end_is_not_behind()
 policies_read_back_as_written()
 errors_name_the_first_cause()

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,7 +37,7 @@ final class BehaviourRun implements AutoCloseable {
     private final String name;
     private final Path log;
     private final List<Program> programs = new ArrayList<>();
-    private int timeoutSeconds = 60;
+    private final Map<String, String> variables = new HashMap<>(Map.of("TIMEOUT_SECONDS", "60"));
 
     BehaviourRun(Cluster cluster, SluiceClient client, String language) throws IOException {
         this.client = client;
@@ -83,12 +84,17 @@ final class BehaviourRun implements AutoCloseable {
 
     /** For the programs that start later. */
     void setTimeoutSeconds(int seconds) {
-        timeoutSeconds = seconds;
+        setVariable("TIMEOUT_SECONDS", Integer.toString(seconds));
+    }
+
+    /** For the programs that start later. */
+    void setVariable(String name, String value) {
+        variables.put(name, value);
     }
 
     Program start(Object... words) throws IOException {
-        Map<String, String> environment =
-                Map.of("SLUICE_ENDPOINTS", link.address(), "TIMEOUT_SECONDS", Integer.toString(timeoutSeconds));
+        setVariable("SLUICE_ENDPOINTS", link.address());
+        Map<String, String> environment = Map.copyOf(variables);
         String java = ProcessHandle.current().info().command().orElseThrow();
         ForeignClient program = isJava()
                 ? new ForeignClient(

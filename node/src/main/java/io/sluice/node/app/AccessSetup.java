@@ -8,8 +8,13 @@ import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.keys.AccessKeyAuthenticator;
 import io.sluice.node.edge.keys.KeyRing;
+import io.sluice.node.edge.keys.RoleLogin;
 import io.sluice.node.edge.keys.RootKey;
 import io.sluice.node.edge.keys.SecretSeal;
+import io.sluice.node.edge.keys.TokenAuthenticator;
+import io.sluice.node.edge.oidc.Issuer;
+import io.sluice.node.edge.oidc.IssuerKeys;
+import io.sluice.node.edge.oidc.TokenVerifier;
 import io.sluice.node.edge.wire.sign.Verifier;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,6 +22,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -24,6 +30,7 @@ import java.util.Optional;
  *
  * @param callers identifies the caller of a gRPC call
  * @param verifier verifies the signature of an AWS request; empty in development mode
+ * @param login empty in development mode
  * @param developmentCaller the caller of every AWS request in development mode
  */
 record AccessSetup(
@@ -31,6 +38,7 @@ record AccessSetup(
         SecretSeal seal,
         Authenticator callers,
         Optional<Verifier> verifier,
+        Optional<RoleLogin> login,
         Caller developmentCaller) {
     private static final long USES_NOTED_MILLIS = 60_000;
 
@@ -47,7 +55,12 @@ record AccessSetup(
         SecretSeal seal = seal(settings, random).with(running.cipher());
         if (mode(settings.mode(), config.bindAddress()) == AccessMode.DEVELOPMENT) {
             return new AccessSetup(
-                    AccessMode.DEVELOPMENT, seal, Authenticator.always(anybody), Optional.empty(), anybody);
+                    AccessMode.DEVELOPMENT,
+                    seal,
+                    Authenticator.always(anybody),
+                    Optional.empty(),
+                    Optional.empty(),
+                    anybody);
         }
         Path rootKey = settings.rootKeyFile().isEmpty() ? dataDir.resolve("root.key") : Path.of(settings.rootKeyFile());
         try {
@@ -59,11 +72,21 @@ record AccessSetup(
             tasks.every(USES_NOTED_MILLIS, "key-uses", keys::noteUses);
             Verifier verifier = new Verifier(
                     keys, new Verifier.Settings(edge.region(), settings.clockSkewMax(), Clock.systemUTC()));
-            return new AccessSetup(
-                    AccessMode.KEYS, seal, new AccessKeyAuthenticator(keys), Optional.of(verifier), anybody);
+            RoleLogin login = new RoleLogin(tokens(settings, tasks), keys, Clock.systemUTC(), random);
+            Authenticator callers = new TokenAuthenticator(login, new AccessKeyAuthenticator(keys));
+            return new AccessSetup(AccessMode.KEYS, seal, callers, Optional.of(verifier), Optional.of(login), anybody);
         } catch (IOException e) {
             throw new StartException(ExitCode.UNAVAILABLE, "root key: " + e.getMessage(), e);
         }
+    }
+
+    private static TokenVerifier tokens(AccessSettings settings, PeriodicTasks tasks) throws StartException {
+        List<Issuer> issuers = IssuerSetup.of(settings.issuers(), read -> tasks.once("issuer-keys", read));
+        for (Issuer issuer : issuers) {
+            issuer.keys().refreshIfDue();
+            tasks.every(IssuerKeys.CHECK_MILLIS, "issuer-keys", issuer.keys()::refreshIfDue);
+        }
+        return new TokenVerifier(issuers, Clock.systemUTC());
     }
 
     /** Resolves {@code auto} by the bind address. {@code Node} has already refused development mode off loopback. */

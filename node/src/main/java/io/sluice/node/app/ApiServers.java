@@ -6,7 +6,9 @@ import io.grpc.ServerServiceDefinition;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sluice.api.v1.RestoreNeeds;
+import io.sluice.node.app.config.IssuerSettings;
 import io.sluice.node.app.config.NodeConfig;
+import io.sluice.node.app.config.ProviderSettings;
 import io.sluice.node.app.meters.MemoryMeters;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.routing.NearestReplicas;
@@ -22,6 +24,7 @@ import io.sluice.node.edge.admin.BackupEndpoint;
 import io.sluice.node.edge.admin.ClusterEndpoint;
 import io.sluice.node.edge.admin.EncryptionEndpoint;
 import io.sluice.node.edge.admin.PlacementEndpoint;
+import io.sluice.node.edge.admin.RoleEndpoint;
 import io.sluice.node.edge.admin.TierEndpoint;
 import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.call.Authenticator;
@@ -33,6 +36,7 @@ import io.sluice.node.edge.encryption.KeySurveys;
 import io.sluice.node.edge.item.ItemEndpoint;
 import io.sluice.node.edge.keys.AccessKeyOperations;
 import io.sluice.node.edge.keys.IdentityEndpoint;
+import io.sluice.node.edge.keys.RoleOperations;
 import io.sluice.node.edge.out.ProviderClients;
 import io.sluice.node.edge.out.Providers;
 import io.sluice.node.edge.overview.OverviewEndpoint;
@@ -98,7 +102,7 @@ final class ApiServers {
             ShutdownSequence shutdown,
             HttpApiServer http)
             throws StartException {
-        EdgeConfig edge = NodeSettings.edge(config, http.bindAddress(), ConnectionBudget.ofProcess());
+        EdgeConfig edge = NodeSettings.edge(config, http.bindAddresses(), ConnectionBudget.ofProcess());
         CompletableFuture<List<ServiceModel>> models = CompletableFuture.supplyAsync(
                 () -> List.of(Models.sqs(), Models.sns(), Models.kinesis(), Models.dynamodb(), Models.sts()));
 
@@ -107,7 +111,11 @@ final class ApiServers {
         PeriodicTasks tasks = new PeriodicTasks(LOG);
         shutdown.add("edge-rounds", tasks::close);
         AccessSetup access = AccessSetup.of(config, edge, dataDir, running, random, tasks);
-        Authenticator callers = known(tls, edge.account(), NodeSettings.scopes(config.tls()), access.callers());
+        Authenticator callers = known(
+                tls,
+                edge.account(),
+                NodeSettings.scopes(config.tls()),
+                http.preparation().holdBack(access.callers()));
         ServiceParts parts = parts(edge, running, callers, callIds(running, random, tasks), timer(shutdown));
         MemoryMeters.register(running.memory(), meters);
         tasks.every(TimeUnit.SECONDS.toMillis(1), "memory-budget", running.memory()::tick);
@@ -115,15 +123,15 @@ final class ApiServers {
         QueueEndpoint queues = queues(parts, edge, running, NodeSettings.pauses(config.edge(), access.mode()));
         ProviderClients providers = ProviderSetup.open(config.topics(), running.members(), tasks);
         shutdown.add("providers", providers::close);
-        DeliveryParts deliveries = deliveries(parts, edge, running, access, providers, http);
-        prepareSigner(deliveries.signer(), running, tasks);
+        DeliveryParts deliveries = deliveries(parts, edge, config.topics(), running, access, providers, http);
+        prepareSigner(deliveries.signer(), config, running, tasks);
         TopicEndpoint topics =
                 new TopicEndpoint(parts, deliveries, config.edge().showAddedAttributes());
         TierSetup tier = TierSetup.start(config.tier(), dataDir, running, meters, shutdown);
         StreamEndpoint streams = streams(parts, running, tier.reader(), meters, tasks, shutdown);
         GroupEndpoint groups = streams.groups(running.members().self(), QueueRouting.POLICIES, meters);
         ItemEndpoint items = new ItemEndpoint(parts);
-        IdentityEndpoint identity = new IdentityEndpoint(parts);
+        IdentityEndpoint identity = new IdentityEndpoint(parts, access.login());
         ApiMetrics metrics = new ApiMetrics(meters);
         List<ServiceEndpoint> services = List.of(
                 queues,
@@ -134,7 +142,7 @@ final class ApiServers {
                 identity,
                 new DefinitionEndpoint(parts, queues, providers),
                 overview(parts, running, tasks, shutdown));
-        List<BindableService> administration = administration(parts, running, access, tier, shutdown);
+        List<BindableService> administration = administration(config, parts, running, access, tier, shutdown);
         EdgeServer server = new EdgeServer(edge, tls, services, administration, metrics, running.memory());
         listen(server, edge, shutdown);
         groups.start();
@@ -241,21 +249,32 @@ final class ApiServers {
                 running.cipher()));
     }
 
-    /** A node that takes over a topic under load should have its key already, and a test's only node at once. */
-    private static void prepareSigner(EnvelopeSigner signer, ReplicationServices.Running running, PeriodicTasks tasks) {
+    /**
+     * The first envelope should not wait for its key. A single node derives it as soon as it has the catalog, and so
+     * does one that warms up. Any other may be in a hurry, and waits until its processors have room.
+     */
+    private static void prepareSigner(
+            EnvelopeSigner signer, NodeConfig config, ReplicationServices.Running running, PeriodicTasks tasks) {
         Processors processors = new Processors();
-        boolean alone = running.members().others().isEmpty();
-        tasks.every(TimeUnit.SECONDS.toMillis(alone ? 1 : 60), "envelope-key", () -> {
-            if (alone || processors.haveRoom()) {
+        boolean atOnce =
+                running.members().others().isEmpty() || !config.warmUpMax().isZero();
+        Runnable prepare = () -> {
+            if (atOnce || processors.haveRoom()) {
                 signer.prepare();
             }
-        });
+        };
+        tasks.every(
+                TimeUnit.SECONDS.toMillis(atOnce ? 1 : 60),
+                "envelope-key",
+                prepare,
+                () -> atOnce && !signer.isPrepared());
     }
 
     /** Lets the deliveries of topics begin. */
     private static DeliveryParts deliveries(
             ServiceParts parts,
             EdgeConfig edge,
+            ProviderSettings settings,
             ReplicationServices.Running running,
             AccessSetup access,
             Providers providers,
@@ -269,6 +288,7 @@ final class ApiServers {
                 parts.router(),
                 edge.region(),
                 edge.publicUrl(),
+                Optional.of(settings.signingCertUrl()).filter(url -> !url.isEmpty()),
                 signer,
                 policies,
                 providers,
@@ -340,29 +360,25 @@ final class ApiServers {
     }
 
     private static List<BindableService> administration(
+            NodeConfig config,
             ServiceParts parts,
             ReplicationServices.Running running,
             AccessSetup access,
             TierSetup tier,
             ShutdownSequence shutdown) {
-
-        ExecutorService executor = new ThreadPoolExecutor(
-                0,
-                ADMIN_CALLS_MAX,
-                1,
-                TimeUnit.MINUTES,
-                new SynchronousQueue<>(),
-                new DefaultThreadFactory("admin", true),
-                (task, pool) -> {
-                    throw ProposeFailure.overloaded(ADMIN_CALLS_MAX + " administrative calls are running");
-                });
-        shutdown.add("admin", executor::shutdownNow);
+        ExecutorService executor = adminExecutor(shutdown);
         AdminBinder binder = new AdminBinder(
                 parts.callers(), parts.times(), access.developmentCaller().account());
         AccessKeyOperations keys =
                 new AccessKeyOperations(running.router(), parts.ids(), access.seal(), new SecureRandom());
+        List<String> issuers =
+                config.access().issuers().stream().map(IssuerSettings::name).toList();
         return List.of(
                 new AdminEndpoint(running.administration(), parts.ids(), binder, access.mode(), keys),
+                new RoleEndpoint(
+                        new RoleOperations(
+                                running.router(), parts.ids(), access.seal(), keys, issuers, new SecureRandom()),
+                        binder),
                 new EncryptionEndpoint(
                         running.members(),
                         running.memberAdministration(),
@@ -382,6 +398,21 @@ final class ApiServers {
                         deadlineNanos -> restoreNeeds(running, access, tier, deadlineNanos),
                         binder,
                         executor));
+    }
+
+    private static ExecutorService adminExecutor(ShutdownSequence shutdown) {
+        ExecutorService executor = new ThreadPoolExecutor(
+                0,
+                ADMIN_CALLS_MAX,
+                1,
+                TimeUnit.MINUTES,
+                new SynchronousQueue<>(),
+                new DefaultThreadFactory("admin", true),
+                (task, pool) -> {
+                    throw ProposeFailure.overloaded(ADMIN_CALLS_MAX + " administrative calls are running");
+                });
+        shutdown.add("admin", executor::shutdownNow);
+        return executor;
     }
 
     /** Nobody has executed retries while a cluster's only node was paused. */

@@ -21,6 +21,7 @@ record Arguments(Action action, Optional<Path> config, List<Path> survivors) {
               --recover-alone  when most nodes are gone for good: say what a new cluster made of this
                                stopped node may lose; with --accept-data-loss, prepare that cluster
               --with DIR       for --recover-alone: a copy of another survivor's data directory; repeatable
+              --health [live]  exit with 0 if the running node is ready, or live; needs SLUICE_HEALTH_FILE
               --version        print the version and end
               --help           print this and end
             """;

@@ -3,6 +3,7 @@ package io.sluice.node.app;
 import io.sluice.node.app.config.ConfigException;
 import io.sluice.node.app.config.ConfigLoader;
 import io.sluice.node.app.config.NodeConfig;
+import io.sluice.node.app.routes.Preparation;
 import io.sluice.node.storage.rocks.NativeLibrary;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -13,12 +14,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 /** The node of {@code sluice dev}, which runs in the JVM of the command line. That finds this class by its name. */
 public final class DevNode {
-    private static final String PREPARING = "the resources of the file are being created";
     private static final long POLL_MILLIS = 5;
     private static final Duration START_MAX = Duration.ofMinutes(2);
 
@@ -28,11 +28,13 @@ public final class DevNode {
      * Returns when the node is ready. It stops with the JVM.
      *
      * @param variables the configuration, as environment variables
-     * @param prepare runs when the node serves calls, but does not yet say that it is ready
+     * @param apis where the public APIs listen
+     * @param prepare runs when the node serves only calls with the credentials that it is given
      * @param cleanUp runs when it has stopped
      * @throws IOException with a message for the user
      */
-    public static void start(Map<String, String> variables, InetAddress apis, Runnable prepare, Runnable cleanUp)
+    public static void start(
+            Map<String, String> variables, List<InetAddress> apis, Consumer<String> prepare, Runnable cleanUp)
             throws IOException, InterruptedException {
         AtomicReference<Runnable> stop = new AtomicReference<>(() -> {});
         Runtime.getRuntime()
@@ -41,7 +43,7 @@ public final class DevNode {
                                 .forEach(Runnable::run),
                         "node-stop"));
         var unused = CompletableFuture.runAsync(NativeLibrary::load);
-        AtomicBoolean prepared = new AtomicBoolean();
+        Preparation preparation = new Preparation();
         try {
             NodeConfig config = new ConfigLoader(variables).load(Optional.empty());
             LogSetup.start(config.logging());
@@ -50,18 +52,18 @@ public final class DevNode {
             fatal.install();
             Node node = new Node(config, Optional.empty(), Main.version(), fatal);
             stop.set(node::stop);
-            node.startAlone(apis, () -> prepared.get() ? Optional.empty() : Optional.of(PREPARING));
+            node.startAlone(apis, preparation);
             awaitServing(node);
         } catch (ConfigException | StartException | CancellationException e) {
             throw new IOException(e.getMessage(), e);
         }
-        prepare.run();
-        prepared.set(true);
+        prepare.accept(preparation.credentials());
+        preparation.finish();
     }
 
     private static void awaitServing(Node node) throws InterruptedException, IOException {
         long beganNanos = System.nanoTime();
-        while (!node.reasonsNotReady().equals(List.of(PREPARING))) {
+        while (!node.reasonsNotReady().equals(List.of(Preparation.RUNNING))) {
             if (System.nanoTime() - beganNanos > START_MAX.toNanos()) {
                 throw new IOException("the node does not become ready: " + node.reasonsNotReady());
             }

@@ -23,6 +23,7 @@ import io.sluice.node.app.config.HttpSettings;
 import io.sluice.node.app.routes.ConsoleFiles;
 import io.sluice.node.app.routes.EmulatorHealth;
 import io.sluice.node.app.routes.MetricsAccess;
+import io.sluice.node.app.routes.Preparation;
 import io.sluice.node.edge.EdgeTls;
 import io.sluice.node.edge.topic.delivery.EnvelopeSigner;
 import io.sluice.node.edge.wire.AllowedOrigins;
@@ -71,7 +72,8 @@ final class HttpApiServer implements AutoCloseable {
     private final MetricsAccess metricsAccess = new MetricsAccess();
     private final EventLoopGroup workers = eventLoop(Runtime.getRuntime().availableProcessors());
     private final Server server;
-    private final String bindAddress;
+    private final List<String> bindAddresses;
+    private final Preparation preparation;
 
     /**
      * @param tls empty to serve plaintext
@@ -79,19 +81,22 @@ final class HttpApiServer implements AutoCloseable {
      * @param ready whether the node is ready to serve requests
      */
     HttpApiServer(
-            InetSocketAddress address,
+            List<InetSocketAddress> addresses,
             HttpSettings settings,
             Optional<EdgeTls> tls,
             PrometheusMeterRegistry registry,
             Supplier<List<String>> alive,
-            Readiness ready) {
-        this.bindAddress = address.getHostString();
+            Readiness ready,
+            Preparation preparation) {
+        this.bindAddresses =
+                addresses.stream().map(InetSocketAddress::getHostString).toList();
+        this.preparation = preparation;
 
         Supplier<HttpResponse> scrape = () -> HttpResponse.of(HttpStatus.OK, PROMETHEUS, registry.scrape());
         ServerBuilder builder = Server.builder();
         tls.ifPresent(used -> secure(builder, used.http()));
-        this.server = builder.http(address)
-                .meterRegistry(registry)
+        addresses.forEach(builder::http);
+        this.server = builder.meterRegistry(registry)
                 // On a busy thread, new connections would wait for seconds to be accepted.
                 .bossGroupFactory(name -> eventLoop(1))
                 .workerGroup(workers, true)
@@ -115,7 +120,10 @@ final class HttpApiServer implements AutoCloseable {
                 .service("/readyz", offLoop(() -> verdict("ready", ready.reasons(), ready.notices())))
                 .service(
                         EmulatorHealth.PATHS,
-                        offLoop(() -> EmulatorHealth.answer(ready.reasons().isEmpty())))
+                        (context, request) -> offLoop(
+                                context,
+                                () -> EmulatorHealth.answer(
+                                        context.path(), ready.reasons().isEmpty())))
                 .service("regex:" + EnvelopeSigner.CERTIFICATE_PATHS, offLoop(this::certificate))
                 .serviceUnder("/", new ConsoleAndApis(settings.console()))
                 .build();
@@ -141,8 +149,12 @@ final class HttpApiServer implements AutoCloseable {
     }
 
     /** Where the public APIs listen. */
-    String bindAddress() {
-        return bindAddress;
+    List<String> bindAddresses() {
+        return bindAddresses;
+    }
+
+    Preparation preparation() {
+        return preparation;
     }
 
     MetricsAccess metricsAccess() {
@@ -188,8 +200,9 @@ final class HttpApiServer implements AutoCloseable {
         aws = this::unavailable;
     }
 
-    /** Clients of all AWS protocols retry on status 503. */
+    /** Clients of all AWS protocols retry on status 503; on a new connection, a load balancer leads them elsewhere. */
     private HttpResponse unavailable(ServiceRequestContext context, HttpRequest request) {
+        var unused = context.initiateConnectionShutdown();
         return rejections.unavailable(request.headers());
     }
 
@@ -250,7 +263,10 @@ final class HttpApiServer implements AutoCloseable {
 
         @Override
         public HttpResponse serve(ServiceRequestContext context, HttpRequest request) throws Exception {
-            return (withConsole && ConsoleFiles.serves(request) ? console : aws).serve(context, request);
+            if (withConsole && ConsoleFiles.serves(request)) {
+                return console.serve(context, request);
+            }
+            return preparation.isDone() ? aws.serve(context, request) : unavailable(context, request);
         }
 
         /** A response that is not streamed leaves in one write, with its headers. */

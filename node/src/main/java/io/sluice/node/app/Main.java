@@ -51,6 +51,7 @@ public final class Main {
             }
             if (arguments.action() == Arguments.Action.CHECK_CONFIG) {
                 ProviderSetup.read(config.topics());
+                IssuerSetup.of(config.access().issuers(), Runnable::run);
             }
         } catch (IllegalArgumentException senseless) {
             err.println("sluice-node: " + senseless.getMessage());
@@ -60,6 +61,7 @@ public final class Main {
             err.println("sluice-node: configuration" + source + ": " + refused.getMessage());
             return Optional.of(ExitCode.CONFIG.code());
         }
+        config.warning().ifPresent(warning -> err.println("sluice-node: warning: " + warning));
         if (arguments.action() == Arguments.Action.CHECK_CONFIG) {
             out.println("the configuration of node " + config.nodeId() + " is valid");
             return Optional.of(0);

@@ -4,13 +4,17 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.sluice.node.app.config.AccessSettings;
+import io.sluice.node.app.config.ConfigLoader;
 import io.sluice.node.app.config.MemberSettings;
 import io.sluice.node.app.config.NodeConfig;
 import io.sluice.node.app.config.TlsSettings;
+import io.sluice.node.app.config.WatchedConfig;
 import io.sluice.node.app.meters.Histograms;
 import io.sluice.node.app.meters.ProcessMeters;
 import io.sluice.node.app.recovery.Recovery;
 import io.sluice.node.app.recovery.RestoreNetwork;
+import io.sluice.node.app.routes.HealthFile;
+import io.sluice.node.app.routes.Preparation;
 import io.sluice.node.app.tls.NodeTls;
 import io.sluice.node.app.tls.TlsException;
 import io.sluice.node.app.warmup.ReportedClusterState;
@@ -18,6 +22,7 @@ import io.sluice.node.app.warmup.ScratchLoad;
 import io.sluice.node.app.warmup.ScratchNodes;
 import io.sluice.node.app.warmup.WarmUp;
 import io.sluice.node.cluster.Formation;
+import io.sluice.node.cluster.ListedMembers;
 import io.sluice.node.cluster.peer.FormerMembers;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.peer.RestoreFiles;
@@ -29,6 +34,7 @@ import io.sluice.node.model.LaterFormatException;
 import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.storage.file.StoreFailure;
 import io.sluice.node.storage.file.StoreFiles;
+import io.sluice.node.storage.rocks.NativeLibrary;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -55,6 +61,7 @@ final class Node {
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
     private final NodeConfig config;
+    private final WatchedConfig watchedConfig;
     private final Members members;
     private final FormerMembers formerMembers;
     private final String version;
@@ -77,6 +84,7 @@ final class Node {
      */
     Node(NodeConfig config, Optional<Path> configFile, String version, Fatal fatal) {
         this.config = config;
+        this.watchedConfig = new WatchedConfig(new ConfigLoader(System.getenv()), configFile, config);
         this.members = NodeSettings.members(config);
         this.formerMembers = new FormerMembers(configFile, members);
         this.version = version;
@@ -86,41 +94,34 @@ final class Node {
 
     /** Starts all components and returns when the node runs; it may not be ready yet. */
     void start() throws StartException {
-        start(bindAddress(), Use.MEMBER);
+        start(List.of(bindAddress()), Use.MEMBER, Preparation.none());
     }
 
-    /**
-     * Starts a node that never has others. Only its public APIs listen on the address.
-     *
-     * @param preparation tells why the node is not ready beyond its own reasons
-     */
-    void startAlone(InetAddress apis, Supplier<Optional<String>> preparation) throws StartException {
-        readiness.require(preparation);
-        start(apis, Use.ALONE);
+    /** Starts a node that never has others. Only its public APIs listen on the addresses. */
+    void startAlone(List<InetAddress> apis, Preparation preparation) throws StartException {
+        readiness.require(preparation::obstacle);
+        start(apis, Use.ALONE, preparation);
     }
 
     List<String> reasonsNotReady() {
         return readiness.reasons();
     }
 
-    private void start(InetAddress bind, Use use) throws StartException {
+    private void start(List<InetAddress> apis, Use use, Preparation preparation) throws StartException {
         long began = System.nanoTime();
+        writeHealthFile();
         NodeTls tls = certificates(bindAddress());
         DataDir dataDir = DataDir.open(config.dataDir(), config.nodeId());
         shutdown.add("data-dir", dataDir::close);
         ScratchLoad.deleteLeftovers(config);
         NodeKeys keys = loadKeys(dataDir);
-        registry.config().commonTags("node", config.nodeId().value()).meterFilter(new Histograms());
-        Gauge.builder("sluice.node.ready", readiness, answer -> answer.reasons().isEmpty() ? 1 : 0)
-                .description("1 while the node is ready for work; /readyz tells why it is not")
-                .register(registry);
-        ProcessMeters meters = new ProcessMeters(registry, dataDir.path(), version);
-        shutdown.add("meters", meters::close);
+        measure(dataDir);
 
         tls.watch(registry);
         shutdown.add("certificate-watch", tls::close);
         // The HTTP port starts first and stops last, so that /readyz can report a long recovery or shutdown.
-        HttpApiServer http = startHttp(bind, tls.edge());
+        HttpApiServer http = startHttp(apis, tls.edge(), preparation);
+        NativeLibrary.load(dataDir.path());
         recover(dataDir, new RestoreNetwork(config.bindAddress(), tls.peers()));
         boolean restarted = Files.exists(dataDir.path().resolve("raft"));
         if (use == Use.ALONE) {
@@ -141,7 +142,26 @@ final class Node {
         readiness.startWaitsFor(replication::waitsFor);
         ReplicationServices.Running running = replication.start(use == Use.SCRATCH);
         watchKeys(keys, running);
+        addListedMembers(running);
         deleteOnceAllRun(new RestoreFiles(dataDir.path()).directory(), running);
+        reportReadiness(running);
+        EdgeServer edge = ApiServers.start(config, tls.edge(), dataDir.path(), running, registry, shutdown, http);
+        warmUp(new ReportedClusterState(running.serving(), restarted), edge);
+        shutdown.add("hand-over", () -> handOver(running, edge));
+        readiness.started();
+        sayStarted(dataDir, began);
+    }
+
+    private void measure(DataDir dataDir) {
+        registry.config().commonTags("node", config.nodeId().value()).meterFilter(new Histograms());
+        Gauge.builder("sluice.node.ready", readiness, answer -> answer.reasons().isEmpty() ? 1 : 0)
+                .description("1 while the node is ready for work; /readyz tells why it is not")
+                .register(registry);
+        ProcessMeters meters = new ProcessMeters(registry, dataDir.path(), version);
+        shutdown.add("meters", meters::close);
+    }
+
+    private void reportReadiness(ReplicationServices.Running running) {
         readiness.require(running.serving()::obstacle);
         readiness.note(running.disks()::notice);
         readiness.note(formerMembers::notice);
@@ -150,11 +170,28 @@ final class Node {
                 : Optional.of("the tier has a problem; see 'sluice tier status'"));
         readiness.note(running.serving()::notice);
         readiness.note(running.serving()::damageNotice);
-        EdgeServer edge = ApiServers.start(config, tls.edge(), dataDir.path(), running, registry, shutdown, http);
-        warmUp(new ReportedClusterState(running.serving(), restarted), edge);
-        shutdown.add("hand-over", () -> handOver(running, edge));
-        readiness.started();
-        sayStarted(dataDir, began);
+    }
+
+    private void addListedMembers(ReplicationServices.Running running) {
+        ListedMembers listed = new ListedMembers(
+                () -> NodeSettings.membersToAdd(watchedConfig.current()),
+                members,
+                running.tablets(),
+                running.catalog(),
+                running.statusPoll(),
+                running.memberAdministration());
+        running.tasks().every(ListedMembers.ROUND_MILLIS, "listed-members", listed::round);
+    }
+
+    private void writeHealthFile() {
+        if (!config.healthFile().isEmpty()) {
+            HealthFile file =
+                    new HealthFile(Path.of(config.healthFile()), Liveness::deadlockedThreads, readiness::reasons);
+            PeriodicTasks tasks = new PeriodicTasks(LOG);
+            tasks.once("health-file", file::write);
+            tasks.every(HealthFile.WRITE_MILLIS, "health-file", file::write);
+            shutdown.add("health-file", tasks::close);
+        }
     }
 
     private void warmUp(ReportedClusterState state, EdgeServer edge) {
@@ -259,10 +296,13 @@ final class Node {
         }
     }
 
-    private HttpApiServer startHttp(InetAddress bind, Optional<EdgeTls> tls) throws StartException {
-        InetSocketAddress address = new InetSocketAddress(bind, config.self().httpPort());
-        HttpApiServer http =
-                new HttpApiServer(address, config.http(), tls, registry, Liveness::deadlockedThreads, readiness);
+    private HttpApiServer startHttp(List<InetAddress> apis, Optional<EdgeTls> tls, Preparation preparation)
+            throws StartException {
+        List<InetSocketAddress> addresses = apis.stream()
+                .map(address -> new InetSocketAddress(address, config.self().httpPort()))
+                .toList();
+        HttpApiServer http = new HttpApiServer(
+                addresses, config.http(), tls, registry, Liveness::deadlockedThreads, readiness, preparation);
         http.start();
         shutdown.add("http", http::close);
         return http;
@@ -351,7 +391,7 @@ final class Node {
         @Override
         public void start() {
             try {
-                node.start(node.bindAddress(), Use.SCRATCH);
+                node.start(List.of(node.bindAddress()), Use.SCRATCH, Preparation.none());
             } catch (StartException | RuntimeException e) {
                 failed.accept(e.toString());
             }

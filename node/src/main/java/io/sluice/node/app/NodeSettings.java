@@ -18,6 +18,7 @@ import io.sluice.node.raft.api.RaftConfig;
 import io.sluice.node.raft.api.RaftLimits;
 import io.sluice.node.storage.rocks.StoreConfig;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** Translates the configuration file's settings into the settings of each layer. */
@@ -89,12 +90,12 @@ final class NodeSettings {
         };
     }
 
-    static EdgeConfig edge(NodeConfig config, String bindAddress, ConnectionBudget connections) {
+    static EdgeConfig edge(NodeConfig config, List<String> bindAddresses, ConnectionBudget connections) {
         EdgeSettings settings = config.edge();
         MemberSettings self = config.self();
         String own = scheme(config) + "://" + self.host() + ":" + self.httpPort();
         return new EdgeConfig(
-                bindAddress,
+                bindAddresses,
                 self.grpcPort(),
                 settings.publicUrl().isEmpty() ? own : settings.publicUrl(),
                 settings.accountId(),
@@ -109,16 +110,23 @@ final class NodeSettings {
     }
 
     static Members members(NodeConfig config) {
-        return new Members(
-                config.nodeId(),
-                config.cluster().members().stream()
-                        .map(member -> new NodeAddress(
-                                member.id(),
-                                member.host(),
-                                member.grpcPort(),
-                                member.httpPort(),
-                                member.peerPort(),
-                                member.raftPort()))
-                        .toList());
+        return new Members(config.nodeId(), addresses(config));
+    }
+
+    /** The nodes to add if they are no members. */
+    static List<NodeAddress> membersToAdd(NodeConfig config) {
+        return config.cluster().addListedMembers() ? addresses(config) : List.of();
+    }
+
+    private static List<NodeAddress> addresses(NodeConfig config) {
+        return config.cluster().members().stream()
+                .map(member -> new NodeAddress(
+                        member.id(),
+                        member.host(),
+                        member.grpcPort(),
+                        member.httpPort(),
+                        member.peerPort(),
+                        member.raftPort()))
+                .toList();
     }
 }

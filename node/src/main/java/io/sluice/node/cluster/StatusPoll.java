@@ -1,13 +1,16 @@
 package io.sluice.node.cluster;
 
 import io.sluice.node.cluster.peer.Members;
+import io.sluice.node.cluster.peer.PeerLink;
 import io.sluice.node.cluster.peer.PeerLinks;
 import io.sluice.node.cluster.peer.Reachability;
 import io.sluice.node.model.NodeId;
+import io.sluice.node.model.catalog.NodeAddress;
 import io.sluice.peer.v1.StatusResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +50,15 @@ public final class StatusPoll {
             });
             return found;
         });
+    }
+
+    /** The status of a node that need not be a member; empty if it does not answer. Blocks. */
+    Optional<StatusResponse> askAt(NodeAddress address) {
+        try (PeerLink link = links.open(address)) {
+            return link.status(ASK_MILLIS)
+                    .handle((status, failure) -> Optional.ofNullable(status))
+                    .join();
+        }
     }
 
     /** What the reachable nodes have reported last, and this one's status. Asks nobody. */

@@ -3,11 +3,12 @@ package io.sluice.node.edge;
 import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.queue.routing.QueueAddresses;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Settings of the gRPC API.
  *
- * @param host listen address; loopback unless configured otherwise
+ * @param hosts listen addresses; loopback unless configured otherwise
  * @param port listen port; 0 for any free one
  * @param publicUrl scheme, host and port in returned queue URLs, without a trailing slash
  * @param account account of callers and of queue names without an account, 12 digits
@@ -21,7 +22,7 @@ import java.time.Duration;
  * @param stopTime how long running calls may take to finish when the server stops
  */
 public record EdgeConfig(
-        String host,
+        List<String> hosts,
         int port,
         String publicUrl,
         String account,
@@ -42,7 +43,7 @@ public record EdgeConfig(
     /** The default settings with this address. */
     public static EdgeConfig listening(String host, int port, String publicUrl) {
         return new EdgeConfig(
-                host,
+                List.of(host),
                 port,
                 publicUrl,
                 ACCOUNT_DEFAULT,

@@ -79,8 +79,11 @@ public final class EdgeServer implements AutoCloseable {
                 .map(NettySslContextServerCredentials::create)
                 .orElseGet(InsecureServerCredentials::create);
         Map<SocketAddress, Runnable> disconnects = new ConcurrentHashMap<>();
+        List<InetSocketAddress> addresses = config.hosts().stream()
+                .map(host -> new InetSocketAddress(host, config.port()))
+                .toList();
         NettyServerBuilder builder = NettyServerBuilder.forAddress(
-                        new InetSocketAddress(config.host(), config.port()),
+                        addresses.get(0),
                         ConnectionLimit.on(LargeFrames.with(credentials), config.connectionsMax(), disconnects))
                 .directExecutor()
                 .maxInboundMessageSize(config.messageBytesMax())
@@ -96,6 +99,7 @@ public final class EdgeServer implements AutoCloseable {
                 .permitKeepAliveWithoutCalls(true)
                 .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(PING_ANSWER_SECONDS, TimeUnit.SECONDS);
+        addresses.stream().skip(1).forEach(builder::addListenAddress);
         Stream.of(List.of(health.getHealthService(), ProtoReflectionServiceV1.newInstance()), administration, endpoints)
                 .<BindableService>flatMap(List::stream)
                 .forEach(service -> builder.addService(ValueLimit.on(service.bindService())));

@@ -16,6 +16,7 @@ import io.sluice.node.raft.api.RaftConfig;
 import io.sluice.node.raft.api.RaftLimits;
 import io.sluice.node.storage.rocks.StoreConfig;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,7 @@ class NodeSettingsTest {
                         StoreConfig.defaults().blockCacheBytes(),
                         Runtime.getRuntime().maxMemory());
         assertThat(raft().limits()).isEqualTo(RaftLimits.defaults());
-        assertThat(NodeSettings.edge(defaults, defaults.bindAddress(), new ConnectionBudget(65_536)))
+        assertThat(NodeSettings.edge(defaults, List.of(defaults.bindAddress()), new ConnectionBudget(65_536)))
                 .isEqualTo(EdgeConfig.listening("127.0.0.1", 4565, "http://127.0.0.1:4566"));
     }
 

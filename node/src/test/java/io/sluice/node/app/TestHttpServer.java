@@ -5,6 +5,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.sluice.node.app.config.HttpSettings;
 import io.sluice.node.app.config.NodeConfig;
+import io.sluice.node.app.routes.Preparation;
 import io.sluice.node.edge.EdgeTls;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -31,12 +32,13 @@ final class TestHttpServer implements AutoCloseable {
 
     private TestHttpServer(int port, HttpSettings settings, Optional<EdgeTls> tls) {
         this.face = new HttpApiServer(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
+                List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)),
                 settings,
                 tls,
                 registry,
                 sickness::get,
-                readiness);
+                readiness,
+                Preparation.none());
     }
 
     /** As a node has it, at a port that is free. */

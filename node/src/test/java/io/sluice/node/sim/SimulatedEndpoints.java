@@ -56,6 +56,7 @@ final class SimulatedEndpoints implements Providers {
                 router,
                 "us-east-1",
                 "",
+                Optional.empty(),
                 SIGNER,
                 Optional.empty(),
                 this,

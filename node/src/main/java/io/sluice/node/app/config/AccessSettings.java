@@ -1,6 +1,7 @@
 package io.sluice.node.app.config;
 
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Access control settings.
@@ -10,8 +11,10 @@ import java.time.Duration;
  *     data directory
  * @param sealingFile file with the secret that encrypts the secrets of access keys; empty to store them unencrypted
  * @param clockSkewMax maximum difference between the time of a signature and this node's clock
+ * @param issuers whose tokens can assume roles
  */
-public record AccessSettings(Mode mode, String rootKeyFile, String sealingFile, Duration clockSkewMax)
+public record AccessSettings(
+        Mode mode, String rootKeyFile, String sealingFile, Duration clockSkewMax, List<IssuerSettings> issuers)
         implements Section {
     /** Which credentials callers need. */
     public enum Mode {
@@ -22,9 +25,15 @@ public record AccessSettings(Mode mode, String rootKeyFile, String sealingFile, 
 
     public AccessSettings {
         RangeCheck.range("clockSkewMax", clockSkewMax, "1s", "1h");
+        issuers = List.copyOf(issuers);
+        RangeCheck.range("issuers", issuers.size(), 0, 20);
+        RangeCheck.holds(
+                issuers.stream().map(IssuerSettings::name).distinct().count() == issuers.size(),
+                "issuers",
+                "a name is used twice");
     }
 
     static AccessSettings defaults() {
-        return new AccessSettings(Mode.AUTO, "", "", Duration.ofMinutes(15));
+        return new AccessSettings(Mode.AUTO, "", "", Duration.ofMinutes(15), List.of());
     }
 }

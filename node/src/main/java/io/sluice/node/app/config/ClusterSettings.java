@@ -13,6 +13,7 @@ import java.util.Set;
  * The nodes of the cluster, and its initial number of data tablets.
  *
  * @param members the founding nodes, the same on each; later this node and those that it first contacts; 1 to 9
+ * @param addListedMembers whether nodes that {@code members} lists later are added when they run
  * @param dataTablets tablets besides the catalog when the cluster is founded; more can be added at run time
  * @param zone where this node is; empty for none
  * @param repairAfter how long a node may be silent before its replicas are rebuilt on others
@@ -21,6 +22,7 @@ import java.util.Set;
  */
 public record ClusterSettings(
         List<MemberSettings> members,
+        boolean addListedMembers,
         int dataTablets,
         String zone,
         Duration repairAfter,
@@ -52,6 +54,7 @@ public record ClusterSettings(
     static ClusterSettings defaults() {
         return new ClusterSettings(
                 List.of(MemberSettings.local(1), MemberSettings.local(2), MemberSettings.local(3)),
+                false,
                 3,
                 "",
                 Duration.ofMinutes(5),

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Environment variables that override configuration keys, such as {@code SLUICE_RAFT_ELECTION_TIMEOUT_MIN} for
@@ -19,6 +20,10 @@ final class Environment {
     private static final String PREFIX = "SLUICE_";
     /** Variables of the command-line client, which may be exported in the shell that starts the node. */
     private static final List<String> OF_CLIENTS = List.of("SLUICE_TLS_CA", "SLUICE_TLS_CERT", "SLUICE_TLS_KEY");
+
+    /** What Kubernetes sets for a service, and Docker for a link, with a name such as {@code sluice-http}. */
+    private static final Pattern SERVICE_LINK = Pattern.compile(
+            ".*_(SERVICE_HOST|SERVICE_PORT(_.*)?|PORT_\\d+_(TCP|UDP|SCTP)(_.*)?)=.*|.*_PORT=(tcp|udp|sctp)://.*");
 
     private final YamlTexts yaml;
     private final Map<String, String> variables;
@@ -86,7 +91,12 @@ final class Environment {
         List<String> known = List.copyOf(variableOfPath.values());
         for (String variable : variables.keySet()) {
             RangeCheck.holds(
-                    !variable.startsWith(prefix) || known.contains(variable) || OF_CLIENTS.contains(variable),
+                    !variable.startsWith(prefix)
+                            || known.contains(variable)
+                            || OF_CLIENTS.contains(variable)
+                            || SERVICE_LINK
+                                    .matcher(variable + "=" + variables.get(variable))
+                                    .matches(),
                     "",
                     variable + " is set in the environment, but there is no such key");
         }

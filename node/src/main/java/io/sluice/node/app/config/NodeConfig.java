@@ -3,6 +3,7 @@ package io.sluice.node.app.config;
 import io.sluice.node.model.NodeId;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The whole configuration of a node; {@code deploy/config/node.yaml} explains every key.
@@ -12,6 +13,7 @@ import java.time.Duration;
  * @param dataDir directory of all persistent data; never shared by two processes
  * @param stopTimeout how long an orderly shutdown may take before the process is ended
  * @param warmUpMax how long a node that has started may warm up before it is ready; zero for no warm-up
+ * @param healthFile where the node writes its health; empty for nowhere
  */
 public record NodeConfig(
         NodeId nodeId,
@@ -19,6 +21,7 @@ public record NodeConfig(
         Path dataDir,
         Duration stopTimeout,
         Duration warmUpMax,
+        String healthFile,
         ClusterSettings cluster,
         StorageSettings storage,
         RaftSettings raft,
@@ -31,6 +34,8 @@ public record NodeConfig(
         TierSettings tier,
         LoggingSettings logging)
         implements Section {
+    private static final String LOOPBACK = "localhost|::1|127\\..*";
+
     public NodeConfig {
         RangeCheck.text("bindAddress", bindAddress, "[A-Za-z0-9._:-]{1,253}", "a local address or host name");
         RangeCheck.holds(!dataDir.toString().isBlank(), "dataDir", "must not be empty");
@@ -51,6 +56,7 @@ public record NodeConfig(
                 Path.of("data"),
                 Duration.ofSeconds(15),
                 Duration.ofSeconds(12),
+                "",
                 ClusterSettings.defaults(),
                 StorageSettings.defaults(),
                 RaftSettings.defaults(),
@@ -67,5 +73,17 @@ public record NodeConfig(
     /** This node's own entry in the member list. */
     public MemberSettings self() {
         return cluster.member(nodeId).orElseThrow();
+    }
+
+    /** Tells of a node that listens on loopback, though the members are on several machines. */
+    public Optional<String> warning() {
+        boolean severalMachines =
+                cluster.members().stream().map(MemberSettings::host).distinct().count() > 1;
+        return severalMachines
+                        && bindAddress.matches(LOOPBACK)
+                        && !self().host().matches(LOOPBACK)
+                ? Optional.of("bindAddress is " + bindAddress + ", so the other nodes cannot reach this one at "
+                        + self().host() + "; set it to that address, or to 0.0.0.0")
+                : Optional.empty();
     }
 }

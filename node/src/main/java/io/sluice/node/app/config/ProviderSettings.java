@@ -26,7 +26,8 @@ public record ProviderSettings(
         String fcmUrl,
         String fcmTokenUrl,
         String apnsUrl,
-        String apnsSandboxUrl)
+        String apnsSandboxUrl,
+        String signingCertUrl)
         implements Section {
     public ProviderSettings {
         allowedNetworks = List.copyOf(allowedNetworks);
@@ -43,6 +44,7 @@ public record ProviderSettings(
         url("fcmTokenUrl", fcmTokenUrl, "http", "https");
         url("apnsUrl", apnsUrl, "http", "https");
         url("apnsSandboxUrl", apnsSandboxUrl, "http", "https");
+        url("signingCertUrl", signingCertUrl, "http", "https");
     }
 
     static ProviderSettings defaults() {
@@ -60,6 +62,7 @@ public record ProviderSettings(
                 false,
                 "",
                 "https://oauth2.googleapis.com/token",
+                "",
                 "",
                 "");
     }

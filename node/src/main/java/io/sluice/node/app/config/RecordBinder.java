@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class RecordBinder {
     private RecordBinder() {}
 
-    /** Takes missing values from {@code defaults}; if that is null, every key is required. */
+    /** Takes missing values from {@code defaults}; if that is null, every key without {@link Default} is required. */
     static <T extends Section> T bind(Class<T> type, JsonNode tree, @Nullable Section defaults) {
         RangeCheck.holds(tree.isObject(), "", "must be a map of keys, was " + shown(tree));
         RecordComponent[] components = type.getRecordComponents();
@@ -43,6 +43,10 @@ final class RecordBinder {
     private static Object value(RecordComponent component, @Nullable JsonNode tree, @Nullable Section defaults) {
         String key = component.getName();
         if (tree == null) {
+            Default annotated = component.getAnnotation(Default.class);
+            if (annotated != null) {
+                return ValueParser.parse(component.getType(), annotated.value());
+            }
             if (defaults == null) {
                 throw new ConfigException(key, "is required");
             }

@@ -8,20 +8,31 @@ import java.util.stream.Collectors;
 
 /** Readiness at the URLs that scripts for ElasticMQ and LocalStack wait on, with the members that they look for. */
 public final class EmulatorHealth {
-    public static final String PATHS = "regex:^/(?:health|_localstack/(?:health|init/ready))$";
+    public static final String PATHS = "regex:^/(?:health|_localstack/(?:health|init|init/ready))$";
 
     private static final List<String> SERVICES = List.of("dynamodb", "kinesis", "sns", "sqs", "sts");
 
     private EmulatorHealth() {}
 
-    /** Has a blank after each colon, as LocalStack's has: scripts search it as text. */
-    public static HttpResponse answer(boolean ready) {
-        String services = SERVICES.stream()
-                .map(service -> "\"%s\": \"%s\"".formatted(service, ready ? "running" : "starting"))
-                .collect(Collectors.joining(", "));
-        return HttpResponse.of(
-                ready ? HttpStatus.OK : HttpStatus.SERVICE_UNAVAILABLE,
-                MediaType.JSON_UTF_8,
-                "{\"services\": {" + services + "}, \"completed\": " + ready + "}");
+    /**
+     * Scripts search the response as text, so it has LocalStack's blanks and commas. LocalStack calls a service
+     * "available" before its first use and "running" afterwards; scripts wait for either word.
+     */
+    public static HttpResponse answer(String path, boolean ready) {
+        String body = path.endsWith("/init")
+                ? "{\"completed\": {\"BOOT\": true, \"START\": true, \"READY\": " + ready
+                        + ", \"SHUTDOWN\": false}, \"scripts\": []}"
+                : "{\"services\": %s, \"installed\": %s, \"completed\": %s, \"scripts\": []}"
+                        .formatted(
+                                services(ready ? "running" : "starting"),
+                                services(ready ? "available" : "starting"),
+                                ready);
+        return HttpResponse.of(ready ? HttpStatus.OK : HttpStatus.SERVICE_UNAVAILABLE, MediaType.JSON_UTF_8, body);
+    }
+
+    private static String services(String state) {
+        return SERVICES.stream()
+                .map(service -> "\"%s\": \"%s\"".formatted(service, state))
+                .collect(Collectors.joining(", ", "{", "}"));
     }
 }

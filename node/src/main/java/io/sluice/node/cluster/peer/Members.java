@@ -28,6 +28,7 @@ public final class Members {
 
     private volatile Membership membership;
     private volatile PeerId peer;
+    private volatile List<NodeAddress> applicants = List.of();
 
     /** @param self must be one of {@code configured} */
     public Members(NodeId self, List<NodeAddress> configured) {
@@ -99,10 +100,16 @@ public final class Members {
                 .toList();
     }
 
-    /** The hosts whose certificates belong to members. */
+    /** Names the nodes that are about to be added, so that this one can ask them for their status over TLS. */
+    public void setApplicants(List<NodeAddress> addresses) {
+        applicants = List.copyOf(addresses);
+    }
+
+    /** The hosts whose certificates belong to members, or to nodes that are about to be added. */
     public List<String> hosts() {
-        return membership.members().stream()
-                .flatMap(member -> candidates(member).stream())
+        return Stream.concat(
+                        membership.members().stream().flatMap(member -> candidates(member).stream()),
+                        applicants.stream())
                 .map(NodeAddress::host)
                 .toList();
     }

@@ -13,6 +13,7 @@ import java.util.Set;
 public record Action(String name, String comparable) {
 
     public static final Action GET_CALLER_IDENTITY = new Action("sts:GetCallerIdentity");
+    public static final Action ASSUME_ROLE = new Action("sts:AssumeRoleWithWebIdentity");
 
     private static final String ADMINISTRATION = "sluice:";
     private static final String BATCH = "Batch";

@@ -42,7 +42,7 @@ record Principals(boolean everybody, List<String> names, List<String> services) 
         if (call.isFromService()) {
             return everybody || services.contains(identity.name()) ? Match.CALLER : Match.NOBODY;
         }
-        if (everybody || names.contains(identity.arn())) {
+        if (everybody || names.contains(identity.arn()) || names.contains(identity.sessionArn())) {
             return Match.CALLER;
         }
         for (String name : names) {

@@ -41,12 +41,13 @@ public record RequestContext(
         return switch (key.toLowerCase(Locale.ROOT)) {
             case "aws:principalarn" -> Optional.of(identity.arn());
             case "aws:principalaccount" -> Optional.of(identity.account());
-            case "aws:principaltype" -> Optional.of(isFromService() ? "Service" : "User");
+            case "aws:principaltype" ->
+                Optional.of(isFromService() ? "Service" : identity.isRole() ? "AssumedRole" : "User");
             case "aws:sourcearn" -> Optional.of(sourceArn).filter(any -> isFromService());
             case "aws:sourceaccount", "aws:sourceowner" ->
                 Optional.of(identity.account()).filter(any -> isFromService());
-            case "aws:username" -> Optional.of(identity.name());
-            case "aws:userid" -> Optional.of(identity.credential());
+            case "aws:username" -> Optional.of(identity.name()).filter(any -> !identity.isRole());
+            case "aws:userid" -> Optional.of(identity.userId());
             case "aws:resourceaccount" -> Optional.of(owner);
             case "aws:sourceip" -> caller.address().map(InetAddress::getHostAddress);
             case "aws:securetransport" -> Optional.of(Boolean.toString(caller.secure()));

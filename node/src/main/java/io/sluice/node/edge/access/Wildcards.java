@@ -4,11 +4,11 @@ package io.sluice.node.edge.access;
  * Wildcard patterns as in AWS policies: {@code *} matches any number of characters, including none, and {@code ?}
  * exactly one. Patterns are not translated to regular expressions, so user input cannot inject one.
  */
-final class Wildcards {
+public final class Wildcards {
     private Wildcards() {}
 
     /** Worst-case time is the product of both lengths. */
-    static boolean match(String pattern, String text) {
+    public static boolean match(String pattern, String text) {
         int at = 0;
         int in = 0;
         int star = -1;

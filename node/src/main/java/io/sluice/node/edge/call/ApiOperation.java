@@ -68,7 +68,9 @@ public enum ApiOperation {
     CREATE_TABLE(63),
     UPDATE_TABLE(64),
     DELETE_TABLE(65),
-    WRITE_ITEMS(66);
+    WRITE_ITEMS(66),
+    CREATE_ROLE(67),
+    DELETE_ROLE(68);
 
     /** The operation takes seven bits of a request id. */
     static final int NUMBER_MAX = 127;

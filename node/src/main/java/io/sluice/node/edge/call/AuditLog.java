@@ -4,7 +4,10 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.google.protobuf.Message;
 import io.sluice.api.v1.AccessKeyInfo;
 import io.sluice.api.v1.ActivateEncryptionKeyResponse;
+import io.sluice.api.v1.AssumeRoleWithWebIdentityResponse;
 import io.sluice.api.v1.CreateAccessKeyResponse;
+import io.sluice.api.v1.CreateRoleResponse;
+import io.sluice.api.v1.RoleInfo;
 import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.access.Caller;
 import java.net.InetAddress;
@@ -56,7 +59,9 @@ public final class AuditLog {
         Optional<ErrorShape> error = thrown != null && Failures.cause(thrown) instanceof ApiFailure failure
                 ? Optional.of(failure.error().shape())
                 : Optional.empty();
-        boolean denied = error.equals(Optional.of(ErrorShape.ACCESS_DENIED));
+        // Anybody can try to log in, and only refusals have a limited rate.
+        boolean denied = error.equals(Optional.of(ErrorShape.ACCESS_DENIED))
+                || (thrown != null && call.action().equals(Action.ASSUME_ROLE));
         if (denied || administrative) {
             Caller caller = call.caller();
             event(
@@ -104,6 +109,19 @@ public final class AuditLog {
                     "created=" + key.getKeyId(),
                     "actions=" + key.getActionsList(),
                     "resources=" + key.getResourcesList());
+        }
+        if (response instanceof CreateRoleResponse created) {
+            RoleInfo role = created.getRole();
+            return Stream.of(
+                    "issuer=" + role.getIssuer(),
+                    "subjects=" + role.getSubjectsList(),
+                    "actions=" + role.getActionsList(),
+                    "resources=" + role.getResourcesList());
+        }
+        if (response instanceof AssumeRoleWithWebIdentityResponse session) {
+            return Stream.of(
+                    "subject=" + session.getSubjectFromWebIdentityToken(),
+                    "created=" + session.getCredentials().getAccessKeyId());
         }
         return response instanceof ActivateEncryptionKeyResponse activated
                 ? Stream.of("activated=" + activated.getKeyId())

@@ -4,6 +4,7 @@ import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.sluice.node.edge.access.Caller;
+import io.sluice.node.edge.access.Identity;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -26,6 +27,11 @@ public interface Authenticator {
     static Authenticator always(Caller caller) {
         CompletableFuture<Caller> known = CompletableFuture.completedFuture(caller);
         return (headers, connection) -> known;
+    }
+
+    /** Somebody on this connection. */
+    static Caller caller(Identity identity, Attributes connection) {
+        return new Caller(identity, address(connection), connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION) != null);
     }
 
     /** The remote address of a connection, if it has one. */

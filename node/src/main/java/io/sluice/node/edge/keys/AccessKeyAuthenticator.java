@@ -1,7 +1,6 @@
 package io.sluice.node.edge.keys;
 
 import io.grpc.Attributes;
-import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.ApiError;
@@ -47,11 +46,10 @@ public final class AccessKeyAuthenticator implements Authenticator {
         }
         byte[] secret = brought.substring(colon + 1).getBytes(StandardCharsets.UTF_8);
         CompletableFuture<Optional<CachedKey>> found = keys.find(brought.substring(SCHEME.length(), colon));
-        return found.thenApply(key -> new Caller(
+        return found.thenApply(key -> Authenticator.caller(
                 key.filter(known -> known.is(secret))
                         .orElseThrow(() -> new ApiFailure(unknown()))
                         .identity(),
-                Authenticator.address(connection),
-                connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION) != null));
+                connection));
     }
 }

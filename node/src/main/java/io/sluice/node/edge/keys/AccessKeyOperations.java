@@ -96,13 +96,13 @@ public final class AccessKeyOperations {
                 : bad("resources", "Must be 1 to 50 patterns of 1 to 512 visible characters.");
     }
 
-    private static boolean arePatterns(List<String> patterns) {
+    static boolean arePatterns(List<String> patterns) {
         return !patterns.isEmpty()
                 && patterns.size() <= Scope.PATTERNS_MAX
                 && patterns.stream().allMatch(one -> PATTERN.matcher(one).matches());
     }
 
-    private static <T> Validated<T> bad(String parameter, String reason) {
+    static <T> Validated<T> bad(String parameter, String reason) {
         return Validated.bad(new ApiError(
                 ErrorShape.INVALID_PARAMETER_VALUE,
                 "Value for parameter " + parameter + " is invalid. Reason: " + reason));
@@ -124,7 +124,7 @@ public final class AccessKeyOperations {
                 0);
     }
 
-    private AccessKey encrypted(AccessKey key) {
+    AccessKey encrypted(AccessKey key) {
         return router.format(TabletId.CATALOG) < Format.KEY_USAGE
                 ? key
                 : seal.encrypted(key).map(key::withEncrypted).orElse(key);
@@ -179,8 +179,8 @@ public final class AccessKeyOperations {
                 .thenApply(reply -> {
                     CatalogReply.Keys page = (CatalogReply.Keys) reply;
                     ListAccessKeysResponse.Builder response = ListAccessKeysResponse.newBuilder();
-                    page.keys().forEach(key -> response.addKeys(show(key)));
-                    if (page.more()) {
+                    page.keys().stream().filter(key -> !key.isRole()).forEach(key -> response.addKeys(show(key)));
+                    if (page.more() && response.getKeysCount() == page.keys().size()) {
                         response.setNextToken(
                                 page.keys().get(page.keys().size() - 1).id());
                     }

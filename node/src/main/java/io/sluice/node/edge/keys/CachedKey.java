@@ -1,6 +1,7 @@
 package io.sluice.node.edge.keys;
 
 import io.sluice.node.edge.access.Identity;
+import io.sluice.node.edge.oidc.VerifiedToken;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -8,6 +9,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -23,10 +25,17 @@ public final class CachedKey {
 
     private final Identity identity;
     private final byte[] secret;
+    private final Predicate<VerifiedToken> trust;
     private final AtomicBoolean used = new AtomicBoolean();
     private final Map<String, SecretKeySpec> derived = new ConcurrentHashMap<>();
 
     CachedKey(Identity identity, byte[] secret) {
+        this(identity, secret, token -> false);
+    }
+
+    /** @param trust the tokens that may assume it, if it is a role */
+    CachedKey(Identity identity, byte[] secret, Predicate<VerifiedToken> trust) {
+        this.trust = trust;
         this.identity = identity;
         this.secret = secret.clone();
     }
@@ -34,6 +43,20 @@ public final class CachedKey {
     /** The user that the key authenticates. */
     public Identity identity() {
         return identity;
+    }
+
+    boolean trusts(VerifiedToken token) {
+        return trust.test(token);
+    }
+
+    /** This role in a session of the holder of a token. */
+    Identity inSession(String session, String subject) {
+        return new Identity(identity.account(), identity.name(), subject, identity.scope(), false, session);
+    }
+
+    /** A MAC of a text, under the secret itself. */
+    byte[] mac(String text) {
+        return hmac(key(secret), text);
     }
 
     /** Compares a secret with the key's, in constant time. */

@@ -7,6 +7,8 @@ import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.edge.access.Identity;
 import io.sluice.node.edge.access.Scope;
+import io.sluice.node.edge.access.Wildcards;
+import io.sluice.node.edge.oidc.VerifiedToken;
 import io.sluice.node.edge.resource.Names;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
@@ -23,6 +25,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,12 +55,16 @@ public final class KeyRing {
     private static final Logger LOG = LoggerFactory.getLogger(KeyRing.class);
 
     private final Function<String, Optional<AccessKey>> own;
+    private final Supplier<List<AccessKey>> ownRoles;
     private final LongSupplier changes;
     private final Router router;
     private final SecretSeal seal;
     private final Optional<CachedKey> root;
     private final Map<String, Kept> kept = new ConcurrentHashMap<>();
     private final Semaphore questions = new Semaphore(QUESTIONS_MAX);
+    private volatile KeptRoles keptRoles = new KeptRoles(List.of(), -1);
+
+    private record KeptRoles(List<AccessKey> roles, long changes) {}
 
     /**
      * A cached answer. It is valid while the catalog's change counter equals {@code changes}; one without a key also
@@ -75,16 +82,18 @@ public final class KeyRing {
      * @param root the root key, which is not in the catalog and creates the first access key
      */
     public KeyRing(CatalogCache catalog, Router router, SecretSeal seal, Optional<CachedKey> root) {
-        this(catalog::accessKey, catalog::changes, router, seal, root);
+        this(catalog::accessKey, catalog::roles, catalog::changes, router, seal, root);
     }
 
     KeyRing(
             Function<String, Optional<AccessKey>> own,
+            Supplier<List<AccessKey>> ownRoles,
             LongSupplier changes,
             Router router,
             SecretSeal seal,
             Optional<CachedKey> root) {
         this.own = own;
+        this.ownRoles = ownRoles;
         this.changes = changes;
         this.router = router;
         this.seal = seal;
@@ -98,9 +107,41 @@ public final class KeyRing {
         if (root.isPresent() && root.get().identity().credential().equals(id)) {
             return CompletableFuture.completedFuture(root);
         }
-        if (!isId(id)) {
-            return CompletableFuture.completedFuture(Optional.empty());
+        return isId(id) ? findStored(id) : CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    /** Like {@link #find}. No id that a caller presents leads to a role. */
+    CompletableFuture<Optional<CachedKey>> findRole(RoleName role) {
+        return findStored(role.id());
+    }
+
+    /** The roles that a token may assume. If this node knows none, it asks the catalog's leader: one may be new. */
+    CompletableFuture<List<RoleName>> rolesOf(VerifiedToken token) {
+        long now = changes.getAsLong();
+        KeptRoles known = keptRoles;
+        if (known.changes() != now) {
+            known = new KeptRoles(ownRoles.get(), now);
+            keptRoles = known;
         }
+        List<RoleName> found = trusting(known.roles(), token);
+        return found.isEmpty()
+                ? ask(CatalogQuery.ListKeys.ROLES).thenApply(roles -> trusting(roles, token))
+                : CompletableFuture.completedFuture(found);
+    }
+
+    private static List<RoleName> trusting(List<AccessKey> roles, VerifiedToken token) {
+        return roles.stream()
+                .filter(role -> trusts(role, token))
+                .map(role -> new RoleName(role.account(), role.name()))
+                .toList();
+    }
+
+    private static boolean trusts(AccessKey role, VerifiedToken token) {
+        return role.issuer().equals(token.issuer().name())
+                && role.subjects().stream().anyMatch(pattern -> Wildcards.match(pattern, token.subject()));
+    }
+
+    private CompletableFuture<Optional<CachedKey>> findStored(String id) {
         // Read the change counter before the key, so that a change in between makes the cached entry stale.
         long now = changes.getAsLong();
         Kept known = kept.get(id);
@@ -109,18 +150,20 @@ public final class KeyRing {
             return CompletableFuture.completedFuture(known.key());
         }
         Optional<AccessKey> stored = own.apply(id);
-        return stored.isPresent() ? keep(id, stored, now) : ask(id, now);
+        return stored.isPresent()
+                ? keep(id, stored, now)
+                : ask(new CatalogQuery.FindKey(id))
+                        .thenCompose(found -> keep(id, found.stream().findFirst(), now));
     }
 
-    private CompletableFuture<Optional<CachedKey>> ask(String id, long now) {
+    private CompletableFuture<List<AccessKey>> ask(CatalogQuery query) {
         if (!questions.tryAcquire()) {
             return CompletableFuture.failedFuture(
                     ProposeFailure.overloaded("too many unknown access keys are asked for"));
         }
-        return router.query(TabletId.CATALOG, new CatalogQuery.FindKey(id), System.nanoTime() + QUESTION_NANOS)
+        return router.query(TabletId.CATALOG, query, System.nanoTime() + QUESTION_NANOS)
                 .whenComplete((reply, thrown) -> questions.release())
-                .thenCompose(reply ->
-                        keep(id, ((CatalogReply.Keys) reply).keys().stream().findFirst(), now));
+                .thenApply(reply -> ((CatalogReply.Keys) reply).keys());
     }
 
     private CompletableFuture<Optional<CachedKey>> keep(String id, Optional<AccessKey> stored, long now) {
@@ -141,8 +184,10 @@ public final class KeyRing {
                     stored.id());
         }
         Scope scope = new Scope(stored.actions(), stored.resources());
-        return secret.map(bytes ->
-                new CachedKey(new Identity(stored.account(), stored.name(), stored.id(), scope, false), bytes));
+        return secret.map(bytes -> new CachedKey(
+                new Identity(stored.account(), stored.name(), stored.id(), scope, false),
+                bytes,
+                token -> trusts(stored, token)));
     }
 
     static boolean isId(String id) {

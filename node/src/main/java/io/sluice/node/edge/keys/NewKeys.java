@@ -8,6 +8,7 @@ final class NewKeys {
     /** Prefix of all ids, so that scanners for leaked secrets recognize our keys. */
     private static final String PREFIX = "SLKY";
 
+    private static final String SESSION_PREFIX = "SLKT";
     private static final String LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
     private static final int SECRET_BYTES = 30;
 
@@ -15,7 +16,15 @@ final class NewKeys {
 
     /** Generates an id of 20 characters with 80 random bits. */
     static String id(SecureRandom random) {
-        StringBuilder id = new StringBuilder(PREFIX);
+        return id(PREFIX, random);
+    }
+
+    static String sessionId(SecureRandom random) {
+        return id(SESSION_PREFIX, random);
+    }
+
+    private static String id(String prefix, SecureRandom random) {
+        StringBuilder id = new StringBuilder(prefix);
         while (id.length() < KeyRing.ID_CHARS) {
             id.append(LETTERS.charAt(random.nextInt(LETTERS.length())));
         }

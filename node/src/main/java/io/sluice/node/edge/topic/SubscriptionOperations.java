@@ -72,6 +72,11 @@ record SubscriptionOperations(
         endpoints
                 .otherRegion(call, request.getEndpoint())
                 .ifPresent(region -> attributes.put(WrittenPolicies.ENDPOINT_REGION, region));
+        // With access keys a caller must not choose where the links of another endpoint lead.
+        call.origin()
+                .filter(origin -> subscriber.needsConfirmation()
+                        && call.caller().identity().trusted())
+                .ifPresent(origin -> attributes.put(WrittenPolicies.LINK_ORIGIN, origin));
         attributes.replaceAll(routing::storable);
         return requireDevice(call, subscriber)
                 .thenCompose(exists -> routing.change(

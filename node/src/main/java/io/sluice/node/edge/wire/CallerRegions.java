@@ -3,11 +3,7 @@ package io.sluice.node.edge.wire;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.resource.Arn;
-import io.sluice.node.edge.wire.shape.Shape;
 import io.sluice.node.edge.wire.shape.Structure;
-import io.sluice.node.edge.wire.shape.Value;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,42 +42,15 @@ record CallerRegions(String home) {
                 .orElse(error);
     }
 
-    private static Structure translate(Structure structure, Predicate<String> from, String to) {
-        String attribute = "";
-        for (Shape.Member member : structure.shape().members()) {
-            Value value = structure.of(member);
-            if (value instanceof Value.Text text && member.name().equals("AttributeName")) {
-                attribute = text.text();
-            } else if (value != null && !member.name().equalsIgnoreCase("tags")) {
-
-                structure.put(
-                        member,
-                        translate(member.name().equals("AttributeValue") ? attribute : member.name(), value, from, to));
-            }
-        }
-        return structure;
+    private static void translate(Structure structure, Predicate<String> from, String to) {
+        NamedTexts.replace(
+                structure,
+                (name, text) -> holdsArns(name, text)
+                        ? Arn.REGION.matcher(text).replaceAll(region -> from.test(region.group()) ? to : region.group())
+                        : text);
     }
 
-    private static Value translate(String name, Value value, Predicate<String> from, String to) {
-        if (value instanceof Value.Text text && holdsArns(name, text.text())) {
-            return new Value.Text(Arn.REGION
-                    .matcher(text.text())
-                    .replaceAll(region -> from.test(region.group()) ? to : region.group()));
-        }
-        if (value instanceof Value.Sequence list) {
-            return new Value.Sequence(list.elements().stream()
-                    .map(element -> translate(name, element, from, to))
-                    .toList());
-        }
-        if (value instanceof Value.Table map) {
-            Map<String, Value> entries = new LinkedHashMap<>(map.entries());
-            entries.replaceAll((key, entry) -> translate(key, entry, from, to));
-            return new Value.Table(entries);
-        }
-        return value instanceof Structure inner ? translate(inner, from, to) : value;
-    }
-
-    private static boolean holdsArns(String name, String text) {
+    static boolean holdsArns(String name, String text) {
         return name.startsWith("Redrive")
                 || (text.startsWith("arn:") && name.matches("\\w*(Arn|ARN)|TableName"))
                 // Subscriptions know the regions of their queues and streams.

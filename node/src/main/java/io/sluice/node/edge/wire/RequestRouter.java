@@ -1,6 +1,7 @@
 package io.sluice.node.edge.wire;
 
 import com.linecorp.armeria.common.HttpMethod;
+import com.linecorp.armeria.common.RequestHeaders;
 import io.sluice.node.edge.wire.codec.DocumentCodec;
 import io.sluice.node.edge.wire.codec.Form;
 import io.sluice.node.edge.wire.codec.MalformedInputException;
@@ -26,6 +27,7 @@ final class RequestRouter {
     private static final Pattern QUEUE_PATH = Pattern.compile("(/queue|(/queue/[a-z0-9-]+)?/[0-9]{12})/[^/]+/?");
 
     private static final List<String> LINKS = List.of("ConfirmSubscription", "Unsubscribe");
+    private static final int LOGIN_BYTES_MAX = 24 << 10;
     private static final byte[] NOTHING = new byte[0];
 
     /** Operations that are invalid at a queue's URL. */
@@ -206,6 +208,23 @@ final class RequestRouter {
 
     private static WireResponse bare(int status, String xml) {
         return WireResponse.of(status, WireResponse.XML, xml.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Whether its headers allow a request to be a log-in. A compressed body could decode to another call. */
+    static boolean mayBeLogin(RequestHeaders headers) {
+        return !headers.contains(TARGET)
+                && !headers.contains("content-encoding")
+                && headers.get("authorization", "/sts/").contains("/sts/")
+                && (headers.contentLength() < 0
+                        ? headers.method() == HttpMethod.GET
+                        : headers.contentLength() <= LOGIN_BYTES_MAX);
+    }
+
+    /** Whether a request assumes a role. Its token is the credential, even if an SDK has signed it too. */
+    boolean isLogin(WireRequest request) {
+        return mayBeLogin(request.headers())
+                && choose(request) instanceof RoutedRequest.Call call
+                && call.operation().operation().name().equals("AssumeRoleWithWebIdentity");
     }
 
     /** Whether a request follows a link that confirms or ends a subscription. The link itself is the credential. */

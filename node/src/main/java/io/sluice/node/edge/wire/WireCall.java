@@ -26,7 +26,12 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A single call, from decoding the request to its response. */
-record WireCall(RoutedRequest.Call choice, String requestId, ApiMetrics metrics, CallerRegions regions) {
+record WireCall(
+        RoutedRequest.Call choice,
+        String requestId,
+        ApiMetrics metrics,
+        CallerRegions regions,
+        Optional<CallerAccount> account) {
     /** The reply on the heap, and its encoding in the buffers of the socket. */
     private static final int RESPONSE_COPIES = 2;
 
@@ -61,6 +66,7 @@ record WireCall(RoutedRequest.Call choice, String requestId, ApiMetrics metrics,
             }
         }
         regions.translateRequest(input, caller);
+        account.ifPresent(chosen -> chosen.translate(input));
         Begun<?> begun;
         try {
             if (choice.service().model().name().equals("SNS")) {

@@ -150,7 +150,7 @@ public final class WireEndpoint implements HttpService {
 
     /**
      * A signature can be verified only after the body has come. Until then a large body counts against the account of
-     * the key that the request names, and without a known key it gets no memory at all.
+     * the key that the request names, and without a known key it gets no memory at all, beyond that of a log-in.
      */
     private CompletableFuture<?> assignUpload(ServiceRequestContext context, HttpRequest request, Reservation memory) {
         long announced = request.headers().contentLength();
@@ -158,7 +158,7 @@ public final class WireEndpoint implements HttpService {
                 ? request.method() == HttpMethod.POST
                 : CallMemory.ofHttpRequest(announced) > MemoryBudget.SMALL_BYTES_MAX;
         return parts.verifier()
-                .filter(verifier -> large)
+                .filter(verifier -> large && !RequestRouter.mayBeLogin(request.headers()))
                 .map(verifier -> verifier.claimedAccount(
                                 UnverifiedRequest.of(request.headers(), context.rawPath(), HttpData.empty()))
                         .thenAccept(memory::assignTo))
@@ -199,6 +199,9 @@ public final class WireEndpoint implements HttpService {
         if (parts.verifier().isEmpty()) {
             return CompletableFuture.completedFuture(parts.anybody());
         }
+        if (router.isLogin(came)) {
+            return CompletableFuture.completedFuture(new Caller(Identity.anonymous(false), sender, false));
+        }
         // The raw path is what the client signed; Armeria normalises the path in the headers.
         UnverifiedRequest signed = UnverifiedRequest.of(came.headers(), context.rawPath(), came.body());
         boolean secure = context.sessionProtocol().isTls() || forwarded.secure();
@@ -231,7 +234,10 @@ public final class WireEndpoint implements HttpService {
         RoutedRequest routed = router.choose(meant);
         if (routed instanceof RoutedRequest.Call call) {
             String invocation = came.header(INVOCATION).orElse("");
-            WireCall.Running running = new WireCall(call, id, parts.metrics(), regions)
+            Optional<CallerAccount> account = caller.identity().trusted()
+                    ? CallerAccount.of(came, parts.anybody().account())
+                    : Optional.empty();
+            WireCall.Running running = new WireCall(call, id, parts.metrics(), regions, account)
                     .begin(
                             invocation,
                             came.header(TRACE).orElse(""),

@@ -18,7 +18,14 @@ public final class WrittenPolicies {
     /** Never shown or compared: the region with which the endpoint was written, if it was not the caller's. */
     public static final String ENDPOINT_REGION = "EndpointRegion";
 
+    /** Never shown or compared: in development mode, the URL at which the subscriber called, for the links it gets. */
+    public static final String LINK_ORIGIN = "LinkOrigin";
+
     private WrittenPolicies() {}
+
+    public static boolean isHidden(String name) {
+        return name.equals(ENDPOINT_REGION) || name.equals(LINK_ORIGIN);
+    }
 
     public static Optional<String> text(String stored) {
         return Optional.of(stored.indexOf('{')).filter(at -> at >= 0).map(stored::substring);
@@ -26,7 +33,7 @@ public final class WrittenPolicies {
 
     /** Returns the value of any other attribute as it is. */
     public static String withoutText(String name, String stored) {
-        if (name.equals(ENDPOINT_REGION)) {
+        if (isHidden(name)) {
             return "";
         }
         if (name.equals(REDRIVE)) {

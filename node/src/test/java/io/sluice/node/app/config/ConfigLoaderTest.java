@@ -53,6 +53,54 @@ class ConfigLoaderTest {
     }
 
     @Test
+    void theVariablesOfAKubernetesServiceAreLeftAlone() {
+        Map<String, String> ofService = Map.of(
+                "SLUICE_HTTP_SERVICE_HOST", "127.0.0.1",
+                "SLUICE_HTTP_SERVICE_PORT_WEB", "80",
+                "SLUICE_HTTP_PORT", "tcp://127.0.0.1:80",
+                "SLUICE_HTTP_PORT_80_TCP_ADDR", "127.0.0.1");
+
+        assertThat(load("", ofService)).isEqualTo(NodeConfig.defaults());
+        assertThatThrownBy(() -> load("", Map.of("SLUICE_HTTP_PORT", "80"))).hasMessageContaining("no such key");
+    }
+
+    @Test
+    void loopbackBesideMembersOnOtherMachinesGetsAWarning() {
+        String members = """
+                cluster:
+                  members:
+                    - {id: n1, host: a.test, grpcPort: 1, httpPort: 2, peerPort: 3, raftPort: 4}
+                    - {id: n2, host: b.test, grpcPort: 1, httpPort: 2, peerPort: 3, raftPort: 4}
+                """;
+
+        assertThat(load(members).warning()).get().asString().contains("bindAddress");
+        assertThat(load(members + "bindAddress: 0.0.0.0").warning()).isEmpty();
+        assertThat(load("").warning()).isEmpty();
+    }
+
+    @Test
+    void anIssuerNeedsOnlySomeOfItsKeysButNoPlainHttp() {
+        String issuers = "access: {issuers: [{name: a, issuer: b, audience: c, keysUrl: '%s://keys.test'}]}";
+
+        assertThat(load(issuers.formatted("https")).access().issuers().get(0).sessionMax())
+                .hasHours(12);
+        assertThatThrownBy(() -> load(issuers.formatted("http"))).hasMessageContaining("keysUrl");
+    }
+
+    @Test
+    void aWatchedFileIsReadAgainUnlessItIsInvalid() throws IOException {
+        Path file = Files.writeString(directory.resolve("watched.yaml"), "");
+        WatchedConfig watched = new WatchedConfig(new ConfigLoader(Map.of()), Optional.of(file), NodeConfig.defaults());
+        assertThat(watched.current().cluster().addListedMembers()).isFalse();
+
+        Files.writeString(file, "cluster: {addListedMembers: true}");
+        assertThat(watched.current().cluster().addListedMembers()).isTrue();
+
+        Files.writeString(file, "cluster: {");
+        assertThat(watched.current().cluster().addListedMembers()).isTrue();
+    }
+
+    @Test
     void aVariableOfAnotherProgramIsLeftAlone() {
         assertThat(load(
                         "",

@@ -27,7 +27,10 @@ class ReferenceConfigTest {
 
     @Test
     void everyKeyStandsInTheReferenceUnderAComment() throws IOException {
-        List<String> lines = Files.readAllLines(REFERENCE);
+        // The element of a list that is empty by default is shown in a comment.
+        List<String> lines = Files.readAllLines(REFERENCE).stream()
+                .map(line -> line.replaceFirst("^  #   ", ""))
+                .toList();
 
         List<String> bare = new ArrayList<>();
         undocumented(NodeConfig.class, "", lines, bare);

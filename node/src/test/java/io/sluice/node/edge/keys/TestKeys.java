@@ -22,6 +22,7 @@ public final class TestKeys {
     private final AtomicLong changes = new AtomicLong();
     private final KeyRing ring = new KeyRing(
             id -> Optional.ofNullable(stored.get(id)),
+            () -> stored.values().stream().filter(AccessKey::isRole).toList(),
             changes::get,
             TestRouters.empty(),
             SecretSeal.none(),
@@ -36,6 +37,19 @@ public final class TestKeys {
     public TestKeys with(String id, String account, String name, List<String> actions, List<String> resources) {
         Bytes secret = new Bytes(SECRET.getBytes(StandardCharsets.US_ASCII));
         stored.put(id, new AccessKey(id, account, name, secret, AccessKey.Sealing.CLEAR, actions, resources, 1, 0));
+        changes.incrementAndGet();
+        return this;
+    }
+
+    /** Adds a role that may do everything, for tokens of the issuer {@code test}. */
+    public TestKeys withRole(String account, String name, String subject, String secret) {
+        String id = AccessKey.roleId(account, name);
+        Bytes bytes = new Bytes(secret.getBytes(StandardCharsets.US_ASCII));
+        List<String> all = List.of("*");
+        stored.put(
+                id,
+                new AccessKey(
+                        id, account, name, bytes, AccessKey.Sealing.CLEAR, all, all, 1, 0, "test", List.of(subject)));
         changes.incrementAndGet();
         return this;
     }

@@ -276,7 +276,7 @@ public final class FakeRouter implements Router {
         if (query instanceof CatalogQuery.Locate locate) {
             return active(locate.name()).<Reply>map(placed -> placed).orElseGet(FakeRouter::missing);
         }
-        if (query instanceof CatalogQuery.FindKey) {
+        if (query instanceof CatalogQuery.FindKey || query instanceof CatalogQuery.ListKeys) {
             return new CatalogReply.Keys(List.of(), false);
         }
         if (query instanceof QueueQuery.ListTags list) {

@@ -4,6 +4,7 @@ import com.google.common.base.Throwables;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.net.InetAddresses;
+import io.sluice.client.AccessCredentials;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.cli.apply.ResourceFile;
 import io.sluice.client.cli.support.ExitCode;
@@ -16,10 +17,12 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -53,8 +56,8 @@ public final class DevCommand implements Callable<Integer> {
     @Option(
             names = "--listen",
             paramLabel = "ADDRESS",
-            description = "0.0.0.0 in a container. Whoever reaches it can do anything (default: 127.0.0.1).")
-    private String listen = "127.0.0.1";
+            description = "0.0.0.0 in a container. Whoever reaches it can do anything (default: 127.0.0.1 and ::1).")
+    private @Nullable String listen;
 
     @Option(
             names = {"-f", "--file"},
@@ -69,8 +72,9 @@ public final class DevCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         GlobalOptions options = GlobalOptions.of(spec);
         Optional<ResourceFile> resources = file == null ? Optional.empty() : Optional.of(ResourceFile.read(file));
-        InetAddress address = InetAddress.getByName(listen);
-        DevPorts ports = DevPorts.find(address, port, grpcPort == null ? Math.max(0, port - 1) : grpcPort);
+        List<InetAddress> addresses = listen == null ? DevPorts.loopback() : List.of(InetAddress.getByName(listen));
+        InetAddress address = addresses.get(0);
+        DevPorts ports = DevPorts.find(addresses, port, grpcPort == null ? Math.max(0, port - 1) : grpcPort);
         String host = address.isAnyLocalAddress() ? "127.0.0.1" : InetAddresses.toUriString(address);
         String grpc = host + ":" + ports.grpc();
         if (!address.isLoopbackAddress()) {
@@ -84,8 +88,8 @@ public final class DevCommand implements Callable<Integer> {
                 : options.data().orElseThrow().resolve("dev");
         startNode(
                 settings(options, address, ports, data),
-                address,
-                () -> resources.ifPresent(given -> apply(given, grpc, options)),
+                addresses,
+                credentials -> resources.ifPresent(given -> apply(given, grpc, credentials, options)),
                 temporary ? () -> delete(data) : () -> {});
 
         boolean found = (port != 0 || !temporary)
@@ -132,13 +136,14 @@ public final class DevCommand implements Callable<Integer> {
         return settings;
     }
 
-    private static void startNode(Map<String, String> settings, InetAddress address, Runnable prepare, Runnable cleanUp)
+    private static void startNode(
+            Map<String, String> settings, List<InetAddress> addresses, Consumer<String> prepare, Runnable cleanUp)
             throws IOException {
         System.clearProperty("logback.configurationFile");
         try {
             Class.forName("io.sluice.node.app.DevNode")
-                    .getMethod("start", Map.class, InetAddress.class, Runnable.class, Runnable.class)
-                    .invoke(null, settings, address, prepare, cleanUp);
+                    .getMethod("start", Map.class, List.class, Consumer.class, Runnable.class)
+                    .invoke(null, settings, addresses, prepare, cleanUp);
         } catch (InvocationTargetException e) {
             Throwables.throwIfUnchecked(e.getTargetException());
             throw new IOException("cannot start: " + e.getTargetException().getMessage(), e);
@@ -148,8 +153,10 @@ public final class DevCommand implements Callable<Integer> {
         }
     }
 
-    private static void apply(ResourceFile resources, String grpc, GlobalOptions options) {
-        try (SluiceClient client = SluiceClient.builder(grpc).build()) {
+    private static void apply(ResourceFile resources, String grpc, String credentials, GlobalOptions options) {
+        try (SluiceClient client = SluiceClient.builder(grpc)
+                .credentials(AccessCredentials.parse(credentials))
+                .build()) {
             resources.apply(client, options, false);
         }
     }

@@ -1,18 +1,34 @@
 package io.sluice.client.cli.local;
 
+import com.google.common.net.InetAddresses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.List;
 
 /** The ports of {@code sluice dev}. Those between nodes are any free ones, because no other node comes. */
 record DevPorts(int http, int grpc, int peer, int raft) {
     /** Takes a free port for 0. */
-    static DevPorts find(InetAddress address, int http, int grpc) throws IOException {
-        try (ServerSocket first = open(address, http, "--port");
-                ServerSocket second = open(address, grpc, "--grpc-port");
+    static DevPorts find(List<InetAddress> addresses, int http, int grpc) throws IOException {
+        try (ServerSocket first = open(addresses.get(0), http, "--port");
+                ServerSocket second = open(addresses.get(0), grpc, "--grpc-port");
                 ServerSocket peer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 ServerSocket raft = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            for (InetAddress other : addresses.subList(1, addresses.size())) {
+                open(other, first.getLocalPort(), "--port").close();
+                open(other, second.getLocalPort(), "--grpc-port").close();
+            }
             return new DevPorts(first.getLocalPort(), second.getLocalPort(), peer.getLocalPort(), raft.getLocalPort());
+        }
+    }
+
+    /** Both addresses of localhost, because some clients try only one; just the first on a machine without IPv6. */
+    static List<InetAddress> loopback() {
+        InetAddress ipv4 = InetAddresses.forString("127.0.0.1");
+        try (ServerSocket ipv6 = new ServerSocket(0, 1, InetAddresses.forString("::1"))) {
+            return List.of(ipv4, ipv6.getInetAddress());
+        } catch (IOException noIpv6) {
+            return List.of(ipv4);
         }
     }
 

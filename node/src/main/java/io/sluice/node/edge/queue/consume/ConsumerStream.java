@@ -115,12 +115,13 @@ final class ConsumerStream implements StreamObserver<ConsumeRequest>, ConsumeStr
      * node.
      */
     void stop() {
-        inOrder(() -> {
-            if (end()) {
-                out.onError(
-                        StatusMapping.exception(new ApiError(ErrorShape.SERVICE_UNAVAILABLE, "The node is stopping.")));
-            }
-        });
+        inOrder(() -> interrupt("The node is stopping."));
+    }
+
+    private void interrupt(String why) {
+        if (end()) {
+            out.onError(StatusMapping.exception(new ApiError(ErrorShape.SERVICE_UNAVAILABLE, why)));
+        }
     }
 
     @Override
@@ -320,8 +321,17 @@ final class ConsumerStream implements StreamObserver<ConsumeRequest>, ConsumeStr
                     Optional<ApiError> refusal =
                             Optional.ofNullable(thrown).map(Failures::error).filter(StatusMapping::refusesCaller);
                     // Other errors, such as an unreachable cluster or a deleted queue, are left to the polls.
-                    refusal.ifPresentOrElse(this::fail, () -> reviewLater(queueUrl));
+                    refusal.ifPresentOrElse(this::refuse, () -> reviewLater(queueUrl));
                 }));
+    }
+
+    /** A client whose token has expired has a new one, and goes on with its messages on another stream. */
+    private void refuse(ApiError error) {
+        if (error.shape() == ErrorShape.EXPIRED_TOKEN) {
+            interrupt(error.text());
+        } else {
+            fail(error);
+        }
     }
 
     private Session session(LocatedResource queue, MessageView view, ConsumeStart start) {

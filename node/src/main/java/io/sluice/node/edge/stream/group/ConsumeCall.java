@@ -10,6 +10,7 @@ import io.sluice.api.v1.ShardCheckpoint;
 import io.sluice.node.command.ConsumerCommand;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.ApiError;
+import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.call.StatusMapping;
 import io.sluice.node.edge.stream.shard.StreamErrors;
@@ -216,7 +217,14 @@ final class ConsumeCall implements StreamObserver<ConsumeStreamRequest>, Session
         return step.whenComplete((done, thrown) -> Optional.ofNullable(thrown)
                 .map(Failures::error)
                 .filter(ends)
-                .ifPresent(error -> run(() -> ended(error))));
+                .ifPresent(error -> run(() -> ended(retryableIfExpired(error)))));
+    }
+
+    /** A member whose token expires during the call has a new one, and joins again. */
+    private ApiError retryableIfExpired(ApiError error) {
+        return error.shape() == ErrorShape.EXPIRED_TOKEN && joined().isPresent()
+                ? GroupSession.unavailable(error.text())
+                : error;
     }
 
     private void run(Runnable task) {

@@ -11,6 +11,7 @@ import java.util.function.LongSupplier;
 /**
  * What the deliveries of all topics share.
  *
+ * @param certificateUrl what envelopes name instead of our own URL
  * @param queuePolicies empty in development mode, where every delivery is allowed
  * @param seal protects the credentials of platform applications
  */
@@ -18,6 +19,7 @@ public record DeliveryParts(
         Router router,
         String region,
         String publicUrl,
+        Optional<String> certificateUrl,
         EnvelopeSigner signer,
         Optional<PolicyCache> queuePolicies,
         Providers providers,

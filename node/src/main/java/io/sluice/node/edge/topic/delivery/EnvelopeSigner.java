@@ -52,6 +52,10 @@ public final class EnvelopeSigner {
         var unused = key();
     }
 
+    public synchronized boolean isPrepared() {
+        return key.isPresent();
+    }
+
     /** Changes with the key, because validators cache certificates by their URL. */
     String certificatePath() {
         return knownKey().path();

@@ -69,7 +69,8 @@ record OutboundMessage(
         String id = topic.messageIds().ofDelivery(topic.id(), subscription.id(), stored.first());
         String token = new SubscriptionSecrets(subscription)
                 .token(new SubscriptionSecrets.Token(tablet, topic.id(), subscription.id(), stored.millis()));
-        String url = topic.url("/?Action=ConfirmSubscription&TopicArn=" + topic.arn() + "&Token=" + token);
+        String url =
+                topic.url(subscription, "/?Action=ConfirmSubscription&TopicArn=" + topic.arn() + "&Token=" + token);
         String message = subscribing
                 ? "You have chosen to subscribe to the topic " + topic.arn() + ".\nTo confirm the subscription"
                 : "You have chosen to deactivate subscription " + TopicArns.ofSubscription(topic.arn(), subscription)
@@ -88,11 +89,11 @@ record OutboundMessage(
                 stored.millis(),
                 subscribing ? "Subscription Confirmation" : "Unsubscribe Confirmation",
                 () -> message + ", visit:\n" + url,
-                () -> signed(topic, fields),
+                () -> signed(topic, subscription, fields),
                 PayloadRecord.getDefaultInstance());
     }
 
-    private static ByteString signed(SendingTopic topic, Map<String, String> fields) {
+    private static ByteString signed(SendingTopic topic, SubscriptionVersion subscription, Map<String, String> fields) {
         Map<String, String> all = new LinkedHashMap<>(fields);
         all.put("SignatureVersion", topic.signatureVersion());
         all.put(
@@ -102,7 +103,7 @@ record OutboundMessage(
                                 .signer()
                                 .sign(topic.signatureVersion(), fields)
                                 .toByteArray()));
-        all.put("SigningCertURL", topic.certificateUrl());
+        all.put("SigningCertURL", topic.certificateUrl(subscription));
         return ByteString.copyFromUtf8(Notifications.json(all));
     }
 

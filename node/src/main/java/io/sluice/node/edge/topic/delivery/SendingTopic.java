@@ -20,7 +20,9 @@ import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.topic.Subscriber;
+import io.sluice.node.model.topic.SubscriptionVersion;
 import io.sluice.node.model.topic.TopicSettings;
+import io.sluice.node.model.topic.WrittenPolicies;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,16 +40,29 @@ record SendingTopic(DeliveryParts parts, ResourceId id, TopicSettings settings) 
                 .of(settings);
     }
 
-    String url(String path) {
-        return (parts.publicUrl().endsWith("/") ? parts.publicUrl() + path.substring(1) : parts.publicUrl() + path);
+    /** A link for this subscriber. */
+    String url(SubscriptionVersion subscription, String path) {
+        String origin = subscription.attribute(WrittenPolicies.LINK_ORIGIN);
+        return origin.isEmpty() ? publicUrl(path) : origin + path;
+    }
+
+    private String publicUrl(String path) {
+        return parts.publicUrl().endsWith("/") ? parts.publicUrl() + path.substring(1) : parts.publicUrl() + path;
+    }
+
+    String certificateUrl() {
+        return parts.certificateUrl().orElseGet(() -> publicUrl(certificatePath()));
+    }
+
+    String certificateUrl(SubscriptionVersion subscription) {
+        return parts.certificateUrl().orElseGet(() -> url(subscription, certificatePath()));
     }
 
     /** Until all nodes are upgraded, a load balancer may lead to one that serves only the plain path. */
-    String certificateUrl() {
-        return url(
-                parts.router().format(TabletId.CATALOG) >= Format.SEVENTH
-                        ? parts.signer().certificatePath()
-                        : "/SimpleNotificationService.pem");
+    private String certificatePath() {
+        return parts.router().format(TabletId.CATALOG) >= Format.SEVENTH
+                ? parts.signer().certificatePath()
+                : "/SimpleNotificationService.pem";
     }
 
     String signatureVersion() {

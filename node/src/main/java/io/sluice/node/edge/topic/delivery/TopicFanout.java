@@ -15,6 +15,7 @@ import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.topic.Subscriber;
 import io.sluice.node.model.topic.SubscriptionVersion;
+import io.sluice.node.model.topic.WrittenPolicies;
 import io.sluice.record.v1.NotificationRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,12 +48,16 @@ final class TopicFanout implements Fanout {
                                 .attribute(TopicAttributes.SIGN_ENVELOPES)
                                 .isEmpty());
         String filter = version.attribute(SubscriptionVersion.FILTER_POLICY);
+        boolean hasOwnLinks = !version.attribute(WrittenPolicies.LINK_ORIGIN).isEmpty();
         Bytes suffix = Payloads.suffix(NotificationRecord.newBuilder()
                 .setUnsubscribeUrl(
                         raw
                                 ? ""
-                                : topic.url("/?Action=Unsubscribe&SubscriptionArn="
-                                        + TopicArns.ofSubscription(topic.arn(), version)))
+                                : topic.url(
+                                        version,
+                                        "/?Action=Unsubscribe&SubscriptionArn="
+                                                + TopicArns.ofSubscription(topic.arn(), version)))
+                .setCertificateUrl(signed && hasOwnLinks ? topic.certificateUrl(version) : "")
                 .setUngrouped(!grouped)
                 .build());
         routes.add(new Route(

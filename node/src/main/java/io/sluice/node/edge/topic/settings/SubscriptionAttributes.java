@@ -59,7 +59,7 @@ public record SubscriptionAttributes(TopicArns arns, Subscriber subscriber) {
         shown.put("TopicArn", arns.of(status.topic()));
         shown.put("Protocol", subscriber.protocol());
         shown.put("Endpoint", SubscriptionEndpoints.shown(call, subscription));
-        shown.remove(WrittenPolicies.ENDPOINT_REGION);
+        shown.keySet().removeIf(WrittenPolicies::isHidden);
         shown.computeIfPresent(REDRIVE, (name, stored) -> stored.substring(stored.indexOf('\n') + 1));
 
         shown.put("Owner", subscriber.owner());

@@ -150,7 +150,7 @@ public final class TopicRouting extends ResourceRouting {
 
     /** The value of an attribute in a form that all nodes understand. */
     public String storable(String name, String value) {
-        boolean later = name.equals(WrittenPolicies.REDRIVE) || name.equals(WrittenPolicies.ENDPOINT_REGION);
+        boolean later = name.equals(WrittenPolicies.REDRIVE) || WrittenPolicies.isHidden(name);
         return format(TabletId.CATALOG) >= (later ? Format.VALUES_AS_ON_AWS : Format.SEVENTH)
                 ? value
                 : WrittenPolicies.withoutText(name, value);

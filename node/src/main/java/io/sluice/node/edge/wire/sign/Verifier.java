@@ -5,6 +5,7 @@ import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.keys.CachedKey;
 import io.sluice.node.edge.keys.KeyRing;
+import io.sluice.node.edge.keys.SigningKeys;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -20,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
  * before that. Thread-safe.
  */
 public final class Verifier {
-    private final KeyRing keys;
+    private final SigningKeys keys;
     private final Settings settings;
 
     /**
@@ -32,7 +33,7 @@ public final class Verifier {
     public record Settings(String region, Duration skewMax, Clock clock) {}
 
     public Verifier(KeyRing keys, Settings settings) {
-        this.keys = keys;
+        this.keys = new SigningKeys(keys, settings.clock());
         this.settings = settings;
     }
 
@@ -44,7 +45,7 @@ public final class Verifier {
     /** The account of the key that a request names; fails with {@link ApiFailure} if it names no known key. */
     public CompletableFuture<String> claimedAccount(UnverifiedRequest request) {
         return SignedRequest.of(request)
-                .compose(signed -> keys.find(signed.keyId()))
+                .compose(signed -> keys.find(signed.keyId(), signed.token()))
                 .thenApply(key -> key.orElseThrow(() -> new ApiFailure(SignatureErrors.unknownKey()))
                         .identity()
                         .account());
@@ -74,11 +75,9 @@ public final class Verifier {
     }
 
     private CompletableFuture<Identity> signer(UnverifiedRequest request, SignedRequest signed, String service) {
-        CompletableFuture<Optional<CachedKey>> found = keys.find(signed.keyId());
+        CompletableFuture<Optional<CachedKey>> found = keys.find(signed.keyId(), signed.token());
         return found.thenApply(key -> {
-            // There are no temporary credentials, so a session token cannot be ours.
-            CachedKey known = key.filter(one -> signed.token().isEmpty())
-                    .orElseThrow(() -> new ApiFailure(SignatureErrors.unknownKey()));
+            CachedKey known = key.orElseThrow(() -> new ApiFailure(SignatureErrors.unknownKey()));
             Optional<ApiError> problem = problem(request, signed, known, service);
             if (problem.isPresent()) {
                 throw new ApiFailure(problem.get());
