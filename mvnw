@@ -23,7 +23,7 @@ fi
 
 found=$("$mvn" --batch-mode --version | sed -n 's/.*Apache Maven \([0-9.]*\).*/\1/p' | head -n 1) ||
     explain "'$mvn --version' failed; is there a JDK?"
-if [[ $(printf '%s\n' "$needed" "$found" | sort -V | head -n 1) != "$needed" ]]; then
+if [[ $(printf '%s\n' "$needed" "$found" | sort -t . -k 1,1n -k 2,2n -k 3,3n | head -n 1) != "$needed" ]]; then
     explain "found Maven '$found'"
 fi
 

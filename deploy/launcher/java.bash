@@ -1,12 +1,15 @@
 # shellcheck shell=bash disable=SC2034 # each script that reads this file uses some of its variables
 # Finds Java and the jars, in the source tree or in an unpacked release. Read by sluice and sluice-node, which set
-# `root` and `launcher`.
+# `root` and `launcher`. All three must run with the bash 3.2 and the BSD tools of macOS.
 
 if [[ $launcher == "$root/lib/launcher" ]]; then
     node_jar=$root/lib/node/sluice-node.jar
     cli_jar=$root/lib/client/sluice-cli.jar
     usual_data=${XDG_DATA_HOME:-${HOME:-}/.local/share}/sluice
-    ((EUID != 0)) || usual_data=/var/lib/sluice
+    if ((EUID == 0)); then # root loads no classes from a folder of another user, not even after sudo -E
+        usual_data=~root/.local/share/sluice
+        [[ ! -O /var/lib/sluice || ! -d /var/lib/sluice/n1 ]] || usual_data=/var/lib/sluice # a cluster of release 0.1.0
+    fi
     archives=$root/lib/archives # only the image has them; elsewhere the release may be read-only
     [[ -d $archives ]] || archives=$usual_data
 else
@@ -20,17 +23,23 @@ if ! java=$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java"); then
     echo "${0##*/}: no java on the PATH; Sluice needs Java 17 or newer" >&2
     exit 1
 fi
-release=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$(dirname "$(readlink -f "$java")")/../release" 2>/dev/null ||
-    "$java" -version 2>&1 | sed -n '1s/[^"]*"\([0-9]*\).*/\1/p')
+# The file saves the start of a JVM. On macOS, java is a stub without one.
+release=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$(dirname "$(readlink -f "$java" 2>/dev/null)")/../release" 2>/dev/null ||
+    "$java" -version 2>&1 | sed -n 's/^[^ ]* version "\([0-9]*\).*/\1/p') || true
+if ((${release:-0} < 17)); then
+    echo "${0##*/}: Sluice needs Java 17 or newer, but $java says: $("$java" -version 2>&1 | head -n 3)" >&2
+    exit 1
+fi
 
 # Java opens files by names that the locale can write; without one, as under cron, that is ASCII.
-[[ $(locale charmap 2>/dev/null) == UTF-8 ]] || export LC_ALL=C.UTF-8
+[[ $OSTYPE == darwin* || $(locale charmap 2>/dev/null) == UTF-8 ]] || export LC_ALL=C.UTF-8
 
 # With an archive of its classes, a JVM starts with half of the work or less.
 node_archive=$archives/classes-java$release.jsa
 cli_archive=$archives/client-classes-java$release.jsa
 aot_cache=$archives/node-java$release.aot
 
+node_options=
 jvm=(-Xlog:cds=off -Xlog:cds+dynamic=off)
 ((release < 24)) || jvm+=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
 
@@ -40,4 +49,36 @@ add_node_options() {
     # shellcheck disable=SC2207 # no option contains a blank
     jvm+=($(grep -Ev "^#|$1" "$launcher/node.options"))
     if grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then jvm+=(-XX:+UseTransparentHugePages); fi
+}
+
+# Takes out of `jvm` what the user's options replace or contradict, and adds `node_options` to it.
+apply_users_options() {
+    local users=" ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-} ${node_options:-} "
+    local max_heap='-Xmx|MaxHeapSize|MaxRAM' first_heap='-Xms|(Initial|Min)HeapSize|InitialRAM'
+    local collector='\+Use(G1|Parallel|Serial|Shenandoah|Z|Epsilon)GC' option name rivals kept=()
+    users=${users//[[:space:]]/ }
+    for option in "${jvm[@]}"; do
+        case $option in
+            -Xms*) rivals="$max_heap|$first_heap" ;;
+            -Xmx*) rivals=$max_heap ;;
+            -Xss*) rivals='-Xss|:ThreadStackSize' ;;
+            -XX:+Use*GC) rivals=$collector ;;
+            -XX:NewRatio=* | -XX:*TenuringThreshold=*) rivals="$collector|-Xmn|New(Ratio|Size)|TenuringThreshold" ;;
+            -XX:SharedArchiveFile=* | -XX:ArchiveClasses* | -XX:AOT*) rivals='-Xshare|SharedArchive|ArchiveClasses|:AOT' ;;
+            -XX:* | -D*)
+                name=${option%%=*} && name=${name#-XX:} && name=${name#[+-]}
+                rivals="[-+:]${name}[ =]"
+                ;;
+            *) rivals='^$' ;;
+        esac
+        if [[ $users =~ $rivals ]]; then
+            continue
+        elif [[ $option == -Xmx* && $users =~ $first_heap ]]; then # unlike -Xmx, this yields to a larger first size
+            kept+=(-XX:MaxRAMPercentage=100 "-XX:ErgoHeapSizeLimit=${option#-Xmx}")
+        else
+            kept+=("$option")
+        fi
+    done
+    # shellcheck disable=SC2206 # options are separated by blanks
+    jvm=("${kept[@]}" ${node_options:-})
 }

@@ -8,7 +8,7 @@ fi
 mkdir -p "$archives"
 scratch=$(mktemp -d)
 port=$((20000 + RANDOM % 10000))
-sluice() { "$(dirname "$0")/sluice" --data "$scratch" "$@" >/dev/null; }
+sluice() { "${self%/*}/sluice" --data "$scratch" "$@" >/dev/null; }
 trap 'sluice down; rm -r "$scratch"' EXIT
 
 echo "starting a temporary cluster" >&2

@@ -117,7 +117,7 @@ final class LauncherTest {
     void aNodeThatWasKilledIsToldAndComesBack() {
         assertThat(LAUNCHER.run("kill", "2").output()).isEqualTo("node 2 is dead\n");
         Result without = LAUNCHER.run("status");
-        assertThat(LAUNCHER.run("restart", "2").output()).isEqualTo("node 2 is ready\n");
+        assertThat(LAUNCHER.run("restart", "n2").output()).isEqualTo("node 2 is ready\n");
         Result with = LAUNCHER.run("status");
 
         assertThat(without.exitCode()).as(without.output()).isZero();

@@ -114,6 +114,7 @@ record LocalNode(Installation installation, int number, Path folder, int grpcPor
                 "--config",
                 configuration().toString());
         node.environment().put(NodeJvmOptions.VARIABLE, options.text());
+        node.environment().putAll(NodeJvmOptions.HEAP);
         if (withOthers
                 && !SETS_WARM_UP_MAX
                         .matcher(Files.readString(configuration(), StandardCharsets.ISO_8859_1))

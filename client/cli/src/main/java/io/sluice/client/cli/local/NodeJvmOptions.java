@@ -1,5 +1,6 @@
 package io.sluice.client.cli.local;
 
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -11,7 +12,8 @@ import java.util.Optional;
 record NodeJvmOptions(int nodes, int cores, String usersOptions) {
     static final String VARIABLE = "SLUICE_JVM_OPTS";
 
-    private static final String HEAP = "-Xms640m -Xmx640m";
+    /** The heap that the launcher gives a node unless the user chooses one. */
+    static final Map<String, String> HEAP = Map.of("NODE_HEAP_MB", "640");
 
     /** Without the second option, the first would shrink the code cache to 48 MB. */
     private static final String C1_ONLY = "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m";
@@ -27,7 +29,7 @@ record NodeJvmOptions(int nodes, int cores, String usersOptions) {
 
     /** The options, separated by blanks. */
     String text() {
-        return ((usesOnlyC1() ? HEAP + " " + C1_ONLY : HEAP) + " " + usersOptions).strip();
+        return ((usesOnlyC1() ? C1_ONLY : "") + " " + usersOptions).strip();
     }
 
     /** Tells the user of a choice that lowers the rate of a warm cluster. */

@@ -10,10 +10,12 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /** Commands for the processes of the cluster on this machine. */
 public final class ProcessCommands {
@@ -57,6 +59,17 @@ public final class ProcessCommands {
         }
     }
 
+    /** Takes a node's name as other commands print it. */
+    static final class NodeNumber implements ITypeConverter<Integer> {
+        @Override
+        public Integer convert(String text) {
+            if (!text.matches("n?\\d{1,9}")) {
+                throw new TypeConversionException("'" + text + "' is no node; write n1 or 1");
+            }
+            return Integer.valueOf(text.replace("n", ""));
+        }
+    }
+
     /** A command for one node. */
     abstract static class OnNode implements Callable<Integer> {
         @Spec
@@ -66,7 +79,8 @@ public final class ProcessCommands {
                 index = "0",
                 paramLabel = "N",
                 completionCandidates = UsualNumbers.class,
-                description = "Number of the node.")
+                converter = NodeNumber.class,
+                description = "Name or number of the node, such as n1 or 1.")
         private int number;
 
         abstract void run(LocalNode node) throws IOException, InterruptedException;

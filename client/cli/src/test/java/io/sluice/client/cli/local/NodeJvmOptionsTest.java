@@ -20,7 +20,7 @@ final class NodeJvmOptionsTest {
     void theUsersChoiceOfCompilerHolds() {
         NodeJvmOptions options = new NodeJvmOptions(3, 2, "-XX:TieredStopAtLevel=4");
 
-        assertThat(options.text()).isEqualTo("-Xms640m -Xmx640m -XX:TieredStopAtLevel=4");
+        assertThat(options.text()).isEqualTo("-XX:TieredStopAtLevel=4");
         assertThat(options.notice()).isEmpty();
     }
 
