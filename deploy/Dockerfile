@@ -1,7 +1,8 @@
 # One Sluice node. Build the jars first (`./mvnw -Dquick -DskipTests package`), then from the repository's root:
 #   docker build -f deploy/Dockerfile -t sluice-node .
 FROM eclipse-temurin:17-jre
-RUN groupadd --system --gid 10001 sluice \
+RUN apt-get update && apt-get install -y --no-install-recommends curl procps && rm -rf /var/lib/apt/lists/* \
+    && groupadd --system --gid 10001 sluice \
     && useradd --system --uid 10001 --gid sluice --home-dir /var/lib/sluice sluice \
     && install -d -o sluice -g sluice /var/lib/sluice
 COPY node/target/lib /opt/sluice/lib/node/lib
@@ -10,11 +11,14 @@ COPY deploy/launcher /opt/sluice/lib/launcher
 COPY client/cli/target/lib /opt/sluice/lib/client/lib
 COPY client/cli/target/sluice-cli.jar /opt/sluice/lib/client/
 COPY deploy/sluice deploy/sluice-node /opt/sluice/bin/
-USER sluice
+USER 10001:10001
 VOLUME /var/lib/sluice
 # Within a container every address is its own; who reaches it is decided by the published ports.
-ENV SLUICE_BIND_ADDRESS=0.0.0.0 \
+ENV PATH=/opt/sluice/bin:$PATH \
+    SLUICE_BIND_ADDRESS=0.0.0.0 \
     SLUICE_DATA_DIR=/var/lib/sluice \
+    SLUICE_HEALTH_FILE=/tmp/sluice-health \
     SLUICE_HTTP_METRICS_NEED_KEY=true
 EXPOSE 4565 4566 4567 4568
+HEALTHCHECK --interval=3s --timeout=3s --start-period=5m --retries=10 CMD ["sluice-node", "--health"]
 ENTRYPOINT ["/opt/sluice/bin/sluice-node"]

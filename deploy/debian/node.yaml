@@ -1,6 +1,8 @@
 # One node on loopback. /opt/sluice/config/node.yaml explains every setting, and /opt/sluice/node/docs/cluster.md how
 # to set up three machines. Name all members before the first start.
 nodeId: n1
+# With members on other machines: this machine's address, or 0.0.0.0.
+bindAddress: 127.0.0.1
 dataDir: /var/lib/sluice
 cluster:
   members:

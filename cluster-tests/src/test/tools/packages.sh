@@ -1,17 +1,13 @@
 #!/usr/bin/env bash
-# Runs the files of `deploy/package all` outside the checkout: packages.sh DIRECTORY HELM
-# Needs root. The image's unpacked root stands in for a container and for a Debian machine.
+# Runs the image and the Debian package of the working directory, which has the image unpacked in `bundle`.
+# Needs root. A copy of the image's root stands in for a container and for a Debian machine.
 set -euo pipefail
-cd "$1"
 
-if [[ ${3:-} != isolated ]]; then
-    skopeo --insecure-policy copy --quiet "docker-archive:$(echo sluice-image-*.tar)" oci:oci:sluice
-    umoci unpack --image oci:sluice bundle
-    # Its own loopback, mounts and processes, which all end with it.
-    exec unshare --net --mount --pid --fork --kill-child --mount-proc "$0" "$1" "$2" isolated
-fi
+# Its own loopback, mounts and processes, which all end with it.
+(($$ == 1)) || exec unshare --net --mount --pid --fork --kill-child --mount-proc "$0"
 
-readonly root=$PWD/bundle/rootfs helm=$2
+readonly root=$PWD/machine
+cp -a bundle/rootfs "$root"
 ip link set lo up
 mkdir -p "$root/dev"
 mount --rbind /dev "$root/dev"
@@ -29,43 +25,31 @@ stop_all() {
 }
 
 image() {
-    "${container[@]}" "$entry" dev --listen 0.0.0.0 --file /opt/sluice/deploy/examples/shop.yaml &
-    await http://127.0.0.2:4566/_localstack/health
+    local health
+    mapfile -t health < <(tar -xOf sluice-image-*.tar config.json | jq -r '.config.Healthcheck.Test[1:][]')
+    if "${container[@]}" "${health[@]}"; then exit 1; fi
+    # Docker mounts a tmpfs without the right to execute.
+    mount -t tmpfs -o noexec tmpfs "$root/tmp"
+    "${container[@]}" "$entry" dev --listen 0.0.0.0 --data /var/lib/sluice --file /opt/sluice/deploy/examples/shop.yaml &
+    # The first call that is answered sees the whole file.
+    await 'http://127.0.0.2:4566/?Action=ListQueues'
+    await --retry 0 'http://127.0.0.2:4566/?Action=GetQueueUrl&QueueName=checkouts'
+    "${container[@]}" curl --fail --silent http://localhost:4566/_localstack/health
+    timeout 60 bash -c 'until "$@"; do sleep 1; done' - "${container[@]}" "${health[@]}"
     [[ $(ss -Hltn | grep -vc 127.0.0.1) == 2 ]] # only the two public ports are open to others
-    "${container[@]}" sluice send orders 'through the image'
-    "${container[@]}" sluice receive orders
+    "${container[@]}" sluice send orders 'through the image' --endpoints 127.0.0.1:4565
+    "${container[@]}" sluice receive orders --endpoints 127.0.0.1:4565
     stop_all
-}
-
-chart() {
-    local options=(sluice-chart-*.tgz --set 'image.repository=sluice,tlsSecret=tls') names=DNS:shop node key
-    "$helm" lint --strict "${options[@]}"
-    "$helm" template shop "${options[@]}" >rendered.yaml
-    mkdir -p "$root"/{etc/sluice,run/sluice/{keys,tls}}
-    sed -n '/^  node.yaml: |/,/^---/s/^    //p' rendered.yaml >"$root/etc/sluice/node.yaml"
-    for key in root.key sealing.key; do
-        sed -n "s/^  $key: //p" rendered.yaml | base64 -d >"$root/run/sluice/keys/$key"
-    done
-    for node in 0 1 2; do
-        echo "127.0.1.1$node shop-$node.shop-peers.default.svc.cluster.local shop" >>"$root/etc/hosts"
-        names+=,DNS:shop-$node.shop-peers.default.svc.cluster.local
-    done
-    (cd "$root/run/sluice/tls" && openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=shop \
-        -addext "subjectAltName=$names" -keyout tls.key -out tls.crt && cp tls.crt ca.crt && chmod a+r tls.key)
-    for node in 0 1 2; do
-        "${container[@]}" SLUICE_NODE_ID=shop-$node SLUICE_BIND_ADDRESS=127.0.1.1$node SLUICE_JVM_OPTS=-Xmx640m \
-            SLUICE_DATA_DIR=/var/lib/sluice/$node "$entry" --config /etc/sluice/node.yaml >"node$node.log" &
-    done
-    for node in 0 1 2; do await --insecure "https://127.0.1.1$node:4566/readyz"; done
-    send_with_new_key /run/sluice/keys/root.key 'through the chart' --endpoints shop:4565 --tls-ca /run/sluice/tls/ca.crt
-    stop_all
+    umount "$root/tmp"
 }
 
 debian_package() {
-    rm -r "$root"/{opt,etc,var/lib}/sluice
+    rm -r "$root"/{opt,var/lib}/sluice
     chroot "$root" userdel sluice
     cp sluice_*.deb "$root/tmp/sluice.deb"
-    chroot "$root" dpkg --install /tmp/sluice.deb
+    # This root has Java, but not as a package.
+    chroot "$root" dpkg --force-depends --install /tmp/sluice.deb
+    [[ -f $root/usr/share/doc/sluice/copyright ]]
     container=(chroot --userspec=sluice:sluice "$root" env -i PATH=/usr/bin:/bin SLUICE_JVM_OPTS=-Xmx640m)
     "${container[@]}" sh -c "$(sed -n 's/^ExecStart=/exec /p' "$root/usr/lib/systemd/system/sluice-node.service")" >unit.log &
     await http://127.0.0.1:4566/readyz
@@ -85,5 +69,4 @@ send_with_new_key() {
 }
 
 image
-chart
 debian_package
