@@ -1,16 +1,17 @@
-{{- define "sluice.settings" -}}
-{{- $name := include "sluice.name" . -}}
-{{- $domain := printf "%s.svc.%s" .Release.Namespace .Values.clusterDomain -}}
+{{- define "sluice.ownSettings" -}}
 cluster:
   members:
-    {{- range until 3 }}
-    - id: {{ $name }}-{{ . }}
-      host: {{ $name }}-{{ . }}.{{ $name }}-peers.{{ $domain }}
+    {{- range include "sluice.hosts" . | splitList " " }}
+    - id: {{ splitList "." . | first }}
+      host: {{ . }}
       grpcPort: 4565
       httpPort: 4566
       peerPort: 4567
       raftPort: 4568
     {{- end }}
+  {{- if gt (include "sluice.replicas" . | int) 3 }}
+  addListedMembers: true
+  {{- end }}
 access:
   mode: keys
   rootKeyFile: /run/sluice/keys/root.key
@@ -24,6 +25,35 @@ tls:
   peerCaFile: /run/sluice/tls/ca.crt
 {{- end }}
 {{- end -}}
+
+{{- define "sluice.kubernetesIssuer" -}}
+name: kubernetes
+audience: {{ .Values.serviceAccountLogin.audience | default "sluice" | quote }}
+keysUrl: https://kubernetes.default.svc/openid/v1/jwks
+caFile: /run/sluice/kubernetes/ca.crt
+tokenFile: /run/sluice/kubernetes/token
+{{- end -}}
+
+{{/* An entry of the user's with the name of our issuer changes its keys. */}}
+{{- define "sluice.settings" -}}
+{{- $settings := mergeOverwrite (include "sluice.ownSettings" . | fromYaml) (deepCopy .Values.config) -}}
+{{- if (.Values.serviceAccountLogin).enabled -}}
+{{- $ours := include "sluice.kubernetesIssuer" . | fromYaml -}}
+{{- $issuers := list $ours -}}
+{{- range $settings.access.issuers -}}
+{{- if eq (toString .name) "kubernetes" }}{{ $_ := mergeOverwrite $ours . }}{{ else }}{{ $issuers = append $issuers . }}{{ end -}}
+{{- end -}}
+{{- $_ := set $settings.access "issuers" $issuers -}}
+{{- end -}}
+{{- toYaml $settings -}}
+{{- end -}}
+
+{{/* Running nodes read a longer list of members themselves. A rollout for it would wait for the new pods for ever. */}}
+{{- define "sluice.settingsChecksum" -}}
+{{- $settings := include "sluice.settings" . | fromYaml -}}
+{{- $_ := set $settings "cluster" (omit $settings.cluster "members" "addListedMembers") -}}
+{{- list $settings .Values.clusterDomain | toJson | sha256sum -}}
+{{- end -}}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -31,4 +61,4 @@ metadata:
   labels: {{ include "sluice.labels" . }}
 data:
   node.yaml: |
-    {{- mergeOverwrite (include "sluice.settings" . | fromYaml) .Values.config | toYaml | nindent 4 }}
+    {{- include "sluice.settings" . | nindent 4 }}

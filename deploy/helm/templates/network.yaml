@@ -3,8 +3,13 @@ kind: Service
 metadata:
   name: {{ include "sluice.name" . }}
   labels: {{ include "sluice.labels" . }}
+  annotations: {{ toJson ((.Values.service).annotations | default dict) }}
 spec:
-  selector: {{ include "sluice.labels" . }}
+  type: {{ (.Values.service).type | default "ClusterIP" }}
+  {{- with (.Values.service).loadBalancerSourceRanges }}
+  loadBalancerSourceRanges: {{ toJson . }}
+  {{- end }}
+  selector: {{ include "sluice.selector" . }}
   ports:
     - {name: grpc, port: 4565}
     - {name: http, port: 4566}
@@ -18,12 +23,12 @@ spec:
   clusterIP: None
   # Nodes become ready only after they have found each other.
   publishNotReadyAddresses: true
-  selector: {{ include "sluice.labels" . }}
+  selector: {{ include "sluice.selector" . }}
   ports:
     - {name: peer, port: 4567}
     - {name: raft, port: 4568}
+{{- if ne (toString (.Values.networkPolicy).enabled) "false" }}
 ---
-# The ports between nodes ask for no access key.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -31,10 +36,11 @@ metadata:
   labels: {{ include "sluice.labels" . }}
 spec:
   podSelector:
-    matchLabels: {{ include "sluice.labels" . }}
+    matchLabels: {{ include "sluice.selector" . }}
   ingress:
     - ports: [{port: 4565}, {port: 4566}]
     - ports: [{port: 4567}, {port: 4568}]
       from:
         - podSelector:
-            matchLabels: {{ include "sluice.labels" . }}
+            matchLabels: {{ include "sluice.selector" . }}
+{{- end }}
