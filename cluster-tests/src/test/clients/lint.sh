@@ -8,7 +8,7 @@ readonly target=$PWD/cluster-tests/target
 (cd client/python && PYTHONPATH=$target/python python3 -m mypy --cache-dir "$target/mypy" sluice/{,aio/}*.py \
     ../../cluster-tests/src/test/releases/released_api.py)
 npm run --silent --prefix client/typescript lint
-for module in client/go cluster-tests/src/test/go; do
+for module in client/go cluster-tests/src/test/{go,tools/paced-sender}; do
     diff <(gofmt -l $module) /dev/null
     go vet -C $module ./...
 done

@@ -8,7 +8,10 @@ readonly plugin=org.apache.maven.plugins:maven-dependency-plugin:3.9.0
 mkdir -p "$target"
 
 [[ -d $target/conda ]] || micromamba create --yes --quiet --prefix "$target/conda" --channel conda-forge \
-    opentofu terraform-provider-aws kubernetes-helm
+    opentofu terraform-provider-aws
+[[ -d $target/kubernetes ]] || micromamba create --yes --quiet --prefix "$target/kubernetes" --channel conda-forge \
+    etcd kubernetes-client kubernetes-helm kubernetes-server
+go build -C paced-sender -buildvcs=false -o "$target/paced-sender" .
 python3 -m pip install --quiet --upgrade --target "$target/python" 'async-kinesis[dynamodb]==3.0.1'
 python3 -m pip install --quiet --upgrade --target "$target/web" fastapi==0.170.4 gunicorn==27.0.1 uvicorn==0.58.0
 npm install --silent --no-audit --no-fund --prefix "$target/node" lifion-kinesis@1.3.3 esbuild@0.28.2
