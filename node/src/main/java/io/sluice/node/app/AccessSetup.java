@@ -1,6 +1,7 @@
 package io.sluice.node.app;
 
 import io.sluice.node.app.config.AccessSettings;
+import io.sluice.node.app.config.IssuerSettings;
 import io.sluice.node.app.config.NodeConfig;
 import io.sluice.node.edge.AccessMode;
 import io.sluice.node.edge.EdgeConfig;
@@ -24,6 +25,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * How this node authenticates callers, built from its configuration.
@@ -68,7 +70,8 @@ record AccessSetup(
                     running.catalog(),
                     running.router(),
                     seal,
-                    Optional.of(RootKey.of(rootKey, edge.account(), random)));
+                    Optional.of(RootKey.of(rootKey, edge.account(), random)),
+                    settings.issuers().stream().map(IssuerSettings::name).collect(Collectors.toSet()));
             tasks.every(USES_NOTED_MILLIS, "key-uses", keys::noteUses);
             Verifier verifier = new Verifier(
                     keys, new Verifier.Settings(edge.region(), settings.clockSkewMax(), Clock.systemUTC()));

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
 /** Makes the issuers of OIDC tokens from their settings. */
@@ -53,11 +52,11 @@ final class IssuerSetup {
         if (!settings.keysFile().isEmpty()) {
             return KeySource.ofFile(Path.of(settings.keysFile()));
         }
-        Optional<SSLSocketFactory> tls = Optional.empty();
+        Optional<SSLContext> tls = Optional.empty();
         if (!settings.caFile().isEmpty()) {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, new TrustManager[] {TrustedAuthorities.systemAnd(Path.of(settings.caFile()))}, null);
-            tls = Optional.of(context.getSocketFactory());
+            tls = Optional.of(context);
         }
         Optional<Path> tokenFile = Optional.of(settings.tokenFile())
                 .filter(file -> !file.isEmpty())

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -60,6 +61,7 @@ public final class KeyRing {
     private final Router router;
     private final SecretSeal seal;
     private final Optional<CachedKey> root;
+    private final Set<String> issuers;
     private final Map<String, Kept> kept = new ConcurrentHashMap<>();
     private final Semaphore questions = new Semaphore(QUESTIONS_MAX);
     private volatile KeptRoles keptRoles = new KeptRoles(List.of(), -1);
@@ -80,9 +82,11 @@ public final class KeyRing {
      * Looks up keys in this catalog.
      *
      * @param root the root key, which is not in the catalog and creates the first access key
+     * @param issuers the names of the issuers that this node trusts; the roles of others do not count
      */
-    public KeyRing(CatalogCache catalog, Router router, SecretSeal seal, Optional<CachedKey> root) {
-        this(catalog::accessKey, catalog::roles, catalog::changes, router, seal, root);
+    public KeyRing(
+            CatalogCache catalog, Router router, SecretSeal seal, Optional<CachedKey> root, Set<String> issuers) {
+        this(catalog::accessKey, catalog::roles, catalog::changes, router, seal, root, issuers);
     }
 
     KeyRing(
@@ -91,13 +95,15 @@ public final class KeyRing {
             LongSupplier changes,
             Router router,
             SecretSeal seal,
-            Optional<CachedKey> root) {
+            Optional<CachedKey> root,
+            Set<String> issuers) {
         this.own = own;
         this.ownRoles = ownRoles;
         this.changes = changes;
         this.router = router;
         this.seal = seal;
         this.root = root;
+        this.issuers = Set.copyOf(issuers);
     }
 
     /**
@@ -170,7 +176,8 @@ public final class KeyRing {
         if (kept.size() >= KEPT_MAX) {
             kept.clear();
         }
-        Optional<CachedKey> key = stored.flatMap(this::open);
+        Optional<CachedKey> key = stored.filter(found -> !found.isRole() || issuers.contains(found.issuer()))
+                .flatMap(this::open);
         kept.put(id, new Kept(key, now, System.nanoTime() + MISSING_NANOS));
         key.ifPresent(CachedKey::use);
         return CompletableFuture.completedFuture(key);

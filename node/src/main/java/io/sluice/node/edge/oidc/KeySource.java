@@ -1,16 +1,21 @@
 package io.sluice.node.edge.oidc;
 
 import io.sluice.node.edge.file.SavedText;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
-import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLSocketFactory;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLContext;
 
 /** Reads the public keys of an issuer, as the text of a JWK set. Blocks. */
 @FunctionalInterface
@@ -25,25 +30,19 @@ public interface KeySource {
     }
 
     /** Uses no proxy and follows no redirect, so the bearer token reaches only this URL. */
-    static KeySource ofUrl(URI url, Optional<SSLSocketFactory> tls, Optional<Path> tokenFile) {
+    static KeySource ofUrl(URI url, Optional<SSLContext> tls, Optional<Path> tokenFile) {
+        HttpClient.Builder settings =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).proxy(HttpClient.Builder.NO_PROXY);
+        tls.ifPresent(settings::sslContext);
+        HttpClient client = settings.build();
         return () -> {
-            HttpURLConnection request = (HttpURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
-            try {
-                if (request instanceof HttpsURLConnection secure) {
-                    tls.ifPresent(secure::setSSLSocketFactory);
-                }
-                request.setInstanceFollowRedirects(false);
-                request.setConnectTimeout(TIMEOUT_MILLIS);
-                request.setReadTimeout(TIMEOUT_MILLIS);
-                // Kubernetes serves only the first type.
-                request.setRequestProperty("Accept", "application/jwk-set+json, application/json");
-                if (tokenFile.isPresent()) {
-                    request.setRequestProperty("Authorization", "Bearer " + readToken(tokenFile.get()));
-                }
-                return body(request);
-            } finally {
-                request.disconnect();
+            // Kubernetes serves only the first type.
+            HttpRequest.Builder request =
+                    HttpRequest.newBuilder(url).header("Accept", "application/jwk-set+json, application/json");
+            if (tokenFile.isPresent()) {
+                request.header("Authorization", "Bearer " + readToken(tokenFile.get()));
             }
+            return fetch(client, request.build());
         };
     }
 
@@ -56,16 +55,27 @@ public interface KeySource {
         return token;
     }
 
-    private static String body(HttpURLConnection request) throws IOException {
-        if (request.getResponseCode() != HttpURLConnection.HTTP_OK) {
-            throw new IOException(request.getURL() + " responds with status " + request.getResponseCode());
-        }
-        try (InputStream in = request.getInputStream()) {
-            byte[] bytes = in.readNBytes(BYTES_MAX + 1);
-            if (bytes.length > BYTES_MAX) {
-                throw new IOException(request.getURL() + " responds with more than " + BYTES_MAX + " bytes");
+    /** The time limit is for the whole response, because no other read begins while this one lasts. */
+    private static String fetch(HttpClient client, HttpRequest request) throws IOException {
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        var response = client.sendAsync(
+                request,
+                BodyHandlers.ofByteArrayConsumer(part -> part.ifPresent(
+                        bytes -> body.write(bytes, 0, Math.min(bytes.length, BYTES_MAX - body.size())))));
+        try {
+            int status = response.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).statusCode();
+            if (status != HttpURLConnection.HTTP_OK || body.size() == BYTES_MAX) {
+                throw new IOException(
+                        request.uri() + " responds with status " + status + " and " + body.size() + " bytes");
             }
-            return new String(bytes, StandardCharsets.UTF_8);
+            return body.toString(StandardCharsets.UTF_8);
+        } catch (ExecutionException | TimeoutException e) {
+            throw new IOException(request.uri() + " does not respond: " + e, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the node stops");
+        } finally {
+            response.cancel(true);
         }
     }
 }

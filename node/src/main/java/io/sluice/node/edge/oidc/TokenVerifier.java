@@ -4,6 +4,7 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jose.crypto.RSASSAVerifier;
 import com.nimbusds.jose.jwk.JWK;
@@ -122,8 +123,12 @@ public final class TokenVerifier {
                 .orElseThrow(() -> invalid("its audience is not " + named.get(0).audience()));
     }
 
+    /** By algorithm and key id alone: a header may also have a thumbprint that the published key lacks. */
     private static List<JWK> candidates(SignedJWT jwt, JWKSet keys) {
-        return new JWKSelector(JWKMatcher.forJWSHeader(jwt.getHeader())).select(keys);
+        JWSHeader wanted = new JWSHeader.Builder(jwt.getHeader().getAlgorithm())
+                .keyID(jwt.getHeader().getKeyID())
+                .build();
+        return new JWKSelector(JWKMatcher.forJWSHeader(wanted)).select(keys);
     }
 
     private static void requireSignature(SignedJWT jwt, Issuer issuer, JWKSet keys) {

@@ -92,6 +92,18 @@ final class RoleLoginTest {
     }
 
     @Test
+    void aSessionEndsWithItsIssuer() {
+        SessionCredentials session = session(request("shop:a"));
+
+        SigningKeys afterRestart = new SigningKeys(keys.ringTrusting("another"), TestIssuer.CLOCK);
+
+        assertThat(afterRestart
+                        .find(session.getAccessKeyId(), session.getSessionToken())
+                        .join())
+                .isEmpty();
+    }
+
+    @Test
     void aRoleIsNoAccessKey() {
         assertThat(keys.ring().find(AccessKey.roleId(ACCOUNT, "worker")).join()).isEmpty();
     }

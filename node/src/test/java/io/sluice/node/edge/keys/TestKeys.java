@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -20,13 +21,19 @@ public final class TestKeys {
 
     private final Map<String, AccessKey> stored = new ConcurrentHashMap<>();
     private final AtomicLong changes = new AtomicLong();
-    private final KeyRing ring = new KeyRing(
-            id -> Optional.ofNullable(stored.get(id)),
-            () -> stored.values().stream().filter(AccessKey::isRole).toList(),
-            changes::get,
-            TestRouters.empty(),
-            SecretSeal.none(),
-            Optional.empty());
+    private final KeyRing ring = ringTrusting("test");
+
+    /** The ring of a node with this issuer. */
+    KeyRing ringTrusting(String issuer) {
+        return new KeyRing(
+                id -> Optional.ofNullable(stored.get(id)),
+                () -> stored.values().stream().filter(AccessKey::isRole).toList(),
+                changes::get,
+                TestRouters.empty(),
+                SecretSeal.none(),
+                Optional.empty(),
+                Set.of(issuer));
+    }
 
     /** The ring. */
     public KeyRing ring() {
