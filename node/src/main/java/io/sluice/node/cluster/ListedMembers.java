@@ -2,6 +2,7 @@ package io.sluice.node.cluster;
 
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.routing.CatalogCache;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.NodeAddress;
@@ -32,9 +33,14 @@ public record ListedMembers(
 
     /** Blocks. Contacts no node while all listed ones are members. */
     public void round() {
-        List<NodeAddress> missing = tablets.leads(TabletId.CATALOG)
-                ? listed.get().stream()
-                        .filter(address -> !isMember(address.node()))
+        List<NodeAddress> wanted = listed.get();
+        List<NodeId> known = wanted.isEmpty() ? List.of() : votersInCatalog();
+        // After a restart the nodes that are yet to be added would count towards the majority.
+        members.retainFounders(known);
+        List<NodeAddress> missing = !known.isEmpty() && tablets.leads(TabletId.CATALOG)
+                ? wanted.stream()
+                        .filter(address ->
+                                members.membership().find(address.node()).isEmpty())
                         .toList()
                 : List.of();
         members.setApplicants(missing);
@@ -46,14 +52,10 @@ public record ListedMembers(
         }
     }
 
-    /** Until the first change, {@link Members} has all that the configuration listed at the start. */
-    private boolean isMember(NodeId node) {
-        return members.membership().epoch() > 0
-                ? members.membership().find(node).isPresent()
-                : catalog.cluster()
-                        .map(cluster -> cluster.members().isEmpty()
-                                || cluster.members().stream()
-                                        .anyMatch(founder -> founder.node().equals(node)))
-                        .orElse(true);
+    private List<NodeId> votersInCatalog() {
+        return catalog.cluster().stream()
+                .flatMap(cluster -> cluster.members().stream())
+                .map(CatalogReply.Member::node)
+                .toList();
     }
 }

@@ -132,8 +132,16 @@ public final class Members {
         addresses.put(address.node(), address);
     }
 
+    /** Until the first change: forgets the configured nodes that did not found the cluster, and so have no vote. */
+    public synchronized void retainFounders(List<NodeId> founders) {
+        if (membership.epoch() == 0 && founders.contains(self)) {
+            membership =
+                    Membership.of(0, membership.members().stream().filter(member -> founders.contains(member.node())));
+        }
+    }
+
     /** A running member keeps its address in use until it answers at the new one, so a wrong address does no harm. */
-    public void adopt(Membership next) {
+    public synchronized void adopt(Membership next) {
         for (ClusterMember member : next.members()) {
             boolean isNew = membership.stateOf(member.peer()).isEmpty() || member.state() == MemberState.EXPECTED;
             if (isNew && !member.node().equals(self)) {
