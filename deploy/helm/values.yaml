@@ -1,12 +1,13 @@
 # Pods, 3 to 9. Raising it adds nodes and restarts none. The manual's page on Kubernetes has the steps to lower it.
 replicas: 3
 # Confirms a lower `replicas`, after `sluice node remove` for each pod above it: the same number.
+# Set it to 0 again before the next growth.
 shrinkTo: 0
 
 image:
   # Required: where you pushed the image of `deploy/package image`.
   repository: ""
-  # By default the chart's version. Quote it if it looks like a fraction.
+  # By default the chart's version. Quote a tag that YAML could take for a number, such as 1.10, 0123 or 12e3.
   tag: ""
   # Such as sha256:...; it comes before the tag.
   digest: ""
@@ -71,6 +72,7 @@ service:
 
 # Of the nodes, and of the jobs for backups and restores. Its annotations can grant access to S3.
 serviceAccount:
+  # Without a name, annotations or zoneFromNode create it too.
   create: false
   name: ""
   annotations: {}

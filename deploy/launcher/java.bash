@@ -54,8 +54,12 @@ add_node_options() {
 # Takes out of `jvm` what the user's options replace or contradict, and adds `node_options` to it.
 apply_users_options() {
     local users=" ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-} ${node_options:-} "
-    local max_heap='-Xmx|MaxHeapSize|MaxRAM' first_heap='-Xms|(Initial|Min)HeapSize|InitialRAM'
+    local max_heap='-Xmx|:MaxHeapSize|MaxRAM' first_heap='-Xms|(Initial|Min)HeapSize|InitialRAM'
     local collector='\+Use(G1|Parallel|Serial|Shenandoah|Z|Epsilon)GC' option name rivals kept=()
+    for option in $users; do
+        name=${option#@} && name=${name#-XX:VMOptionsFile=}
+        [[ $name == "$option" || ! -r $name ]] || users+="$(grep -v '^#' "$name" || true) "
+    done
     users=${users//[[:space:]]/ }
     for option in "${jvm[@]}"; do
         case $option in

@@ -35,7 +35,8 @@
 
 {{/* Not empty if the chart creates one. */}}
 {{- define "sluice.createsServiceAccount" -}}
-{{- if or (.Values.serviceAccount).create (and .Values.zoneFromNode (not (.Values.serviceAccount).name)) }}yes{{ end -}}
+{{- $account := .Values.serviceAccount | default dict -}}
+{{- if or $account.create (and (or .Values.zoneFromNode $account.annotations) (not $account.name)) }}yes{{ end -}}
 {{- end -}}
 
 {{/* Empty for the namespace's default. */}}

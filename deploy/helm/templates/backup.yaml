@@ -1,7 +1,12 @@
 {{- if and (.Values.backup).schedule (not (.Values.restore).from) }}
 {{- $location := required "set backup.location" .Values.backup.location }}
-{{- if not (or (hasPrefix "s3://" $location) .Values.backup.claim .Values.extraVolumeMounts) }}
-{{- fail "backup.location is a directory, so set backup.claim too" }}
+{{- $path := printf "%s/" (clean $location) }}
+{{- $lasts := or (hasPrefix "s3://" $location) (and .Values.backup.claim (hasPrefix "/backups/" $path)) }}
+{{- range .Values.extraVolumeMounts }}
+{{- $lasts = or $lasts (hasPrefix (printf "%s/" (clean .mountPath)) $path) }}
+{{- end }}
+{{- if not $lasts }}
+{{- fail "backup.location must be in S3, below /backups with backup.claim, or below one of extraVolumeMounts" }}
 {{- end }}
 {{- $endpoints := printf "%s:4565" (include "sluice.hosts" . | replace " " ":4565,") }}
 {{- $env := list (dict "name" "SLUICE_ENDPOINTS" "value" $endpoints) (dict "name" "SLUICE_CREDENTIALS_FILE" "value" "/run/sluice/keys/root.key") }}

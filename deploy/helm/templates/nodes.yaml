@@ -4,6 +4,9 @@
 {{- if and (lt $replicas $running) (ne (int .Values.shrinkTo) $replicas) -}}
 {{- fail (printf "%d pods run, and fewer would take replicas with them: first run 'sluice node remove' for %s-%d and above, then set shrinkTo=%d too" $running $name $replicas $replicas) -}}
 {{- end -}}
+{{- if and .Values.shrinkTo (ne (int .Values.shrinkTo) $replicas) -}}
+{{- fail "set shrinkTo=0, or it would confirm a later shrink" -}}
+{{- end -}}
 {{- if and (.Values.restore).from $running -}}
 {{- fail "restore.from is for a new installation, and this one runs" -}}
 {{- end -}}

@@ -58,6 +58,7 @@ def install_upgrade_grow_and_roll(shop: Release) -> None:
     upgrade(shop, zoneFromNode=True, jvmOptions=SMALL_JVM, backup=BACKUP, **login)
     shop.await_rollout()
     refused("tlsSecretName", shop, tlsSecretName="tls")
+    refused("backup.location", shop, backup={"location": "/tmp/shop"})
     passed("it is upgraded")
 
     starts = shop.kubelet.starts
@@ -114,7 +115,8 @@ def turn_tls_on(shop: Release) -> None:
     shop.await_rollout()
     assert all(pod.probe("livenessProbe") for pod in shop.kubelet.pods.values())
 
-    upgrade(shop, replicas=4)
+    refused("shrinkTo=0", shop, replicas=4)
+    upgrade(shop, replicas=4, shrinkTo=0)
     shop.await_rollout()
     assert all_active(shop, 4)
     passed("it demands certificates, and grows with them")

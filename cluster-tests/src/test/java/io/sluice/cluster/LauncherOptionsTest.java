@@ -34,6 +34,7 @@ final class LauncherOptionsTest {
             SLUICE_JVM_OPTS   | -Xms64m                       | $sluice-node --check-config | MaxHeapSize 671088640
             SLUICE_JVM_OPTS   | -Xmx256m                      | $sluice-node --check-config | MaxHeapSize 268435456
             SLUICE_JVM_OPTS   | -XX:MaxTenuringThreshold=0    | $sluice-node --check-config | UseParallelGC true
+            SLUICE_JVM_OPTS   | -XX:SoftMaxHeapSize=500m      | $sluice-node --check-config | MaxHeapSize 671088640
             JAVA_TOOL_OPTIONS | -XX:+UseSerialGC              | $sluice-node --check-config | UseParallelGC false
             JAVA_TOOL_OPTIONS | -XX:-AlwaysPreTouch           | $sluice-node --check-config | AlwaysPreTouch false
             _JAVA_OPTIONS     | -XX:+UseG1GC -XX:MaxRAM=2g    | $sluice-node --check-config | MaxHeapSize 536870912
@@ -45,6 +46,13 @@ final class LauncherOptionsTest {
 
         assertThat(result.exitCode()).as(result.output()).isZero();
         assertThat(result.output()).containsPattern(" " + flag.replace(" ", " += ") + " ");
+    }
+
+    @Test
+    void optionsInAFileHoldToo() throws IOException {
+        Path file = Files.writeString(folder.resolve("options"), "-XX:+UseG1GC\r\n");
+
+        theUsersOptionsHold("JDK_JAVA_OPTIONS", "@" + file, "$sluice --version", "UseG1GC true");
     }
 
     @Test
