@@ -71,6 +71,7 @@ final class HttpApiServer implements AutoCloseable {
     private final ConsoleFiles console = new ConsoleFiles();
     private final MetricsAccess metricsAccess = new MetricsAccess();
     private final EventLoopGroup workers = eventLoop(Runtime.getRuntime().availableProcessors());
+    private final PipelineLimit connections = new PipelineLimit();
     private final Server server;
     private final List<String> bindAddresses;
     private final Preparation preparation;
@@ -110,7 +111,7 @@ final class HttpApiServer implements AutoCloseable {
                 .http2MaxHeaderListSize(FIRST_LINE_BYTES_MAX + HEADER_BYTES_MAX)
                 .http1MaxInitialLineLength(FIRST_LINE_BYTES_MAX)
                 .http1MaxHeaderSize(HEADER_BYTES_MAX)
-                .decorator(new PipelineLimit())
+                .decorator(connections)
                 .errorHandler(rejections)
                 .disableServerHeader()
                 // Each response sets its own Date header: the library's format does not conform to HTTP.
@@ -195,9 +196,13 @@ final class HttpApiServer implements AutoCloseable {
                 .orElseGet(() -> rejections.of(HttpStatus.SERVICE_UNAVAILABLE));
     }
 
-    /** Answers AWS requests with 503 from now on. */
+    /**
+     * Answers AWS requests with 503 from now on, and ends the connections that clients keep. Otherwise an SDK could use
+     * up its few attempts on one pooled connection to this node after the other.
+     */
     void stopServingAws() {
         aws = this::unavailable;
+        connections.closeWhenIdle();
     }
 
     /** Clients of all AWS protocols retry on status 503; on a new connection, a load balancer leads them elsewhere. */

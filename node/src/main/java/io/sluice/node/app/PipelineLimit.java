@@ -8,6 +8,8 @@ import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +24,13 @@ final class PipelineLimit implements DecoratingHttpServiceFunction {
     static final int REQUESTS_MAX = 64;
 
     private static final AttributeKey<ConnectionRequests> LINE = AttributeKey.valueOf(PipelineLimit.class, "line");
+
+    private final Set<ConnectionRequests> open = ConcurrentHashMap.newKeySet();
+
+    /** Closes each present connection as soon as it has no unanswered request. */
+    void closeWhenIdle() {
+        open.forEach(line -> line.channel.eventLoop().execute(line::closeWhenIdle));
+    }
 
     @Override
     public HttpResponse serve(HttpService delegate, ServiceRequestContext context, HttpRequest request)
@@ -52,10 +61,15 @@ final class PipelineLimit implements DecoratingHttpServiceFunction {
         }
     }
 
-    private static ConnectionRequests line(Channel channel) {
+    private ConnectionRequests line(Channel channel) {
         ConnectionRequests made = new ConnectionRequests(channel);
         ConnectionRequests before = channel.attr(LINE).setIfAbsent(made);
-        return before == null ? made : before;
+        if (before != null) {
+            return before;
+        }
+        open.add(made);
+        var unused = channel.closeFuture().addListener(closed -> open.remove(made));
+        return made;
     }
 
     /** Counts the unanswered requests of a connection; used only on its event loop. */
@@ -63,6 +77,7 @@ final class PipelineLimit implements DecoratingHttpServiceFunction {
         private final Channel channel;
         private int requests;
         private boolean stopped;
+        private boolean closing;
 
         ConnectionRequests(Channel channel) {
             this.channel = channel;
@@ -77,8 +92,18 @@ final class PipelineLimit implements DecoratingHttpServiceFunction {
             }
         }
 
+        void closeWhenIdle() {
+            closing = true;
+            if (requests == 0) {
+                var unused = channel.close();
+            }
+        }
+
         void ended() {
             requests--;
+            if (closing) {
+                closeWhenIdle();
+            }
             if (stopped && requests < REQUESTS_MAX) {
                 stopped = false;
                 channel.config().setAutoRead(true);

@@ -96,4 +96,8 @@ final class TestHttpServer implements AutoCloseable {
     public void close() {
         face.close();
     }
+
+    HttpApiServer face() {
+        return face;
+    }
 }
