@@ -92,7 +92,8 @@ def encode(data: bytes) -> str:
 def send_through_changes(release: Release, senders: dict[str, list[str]]) -> None:
     sqs, token_file, running = sqs_client(), release.api.folder / "token", {}
     for name, command in senders.items():
-        variables = {"AWS_ENDPOINT_URL": SERVICE, "AWS_REGION": "us-east-1", "AWS_DEFAULT_REGION": "us-east-1"}
+        variables = {"AWS_ENDPOINT_URL": SERVICE, "AWS_ENDPOINT_URL_STS": SERVICE}
+        variables |= {"AWS_REGION": "us-east-1", "AWS_DEFAULT_REGION": "us-east-1"}
         variables |= {"AWS_ROLE_ARN": ROLE, "AWS_ROLE_SESSION_NAME": name, "AWS_WEB_IDENTITY_TOKEN_FILE": token_file}
         words = [*command, sqs.create_queue(QueueName=name)["QueueUrl"], str(MESSAGES), str(PAUSE_MILLIS)]
         running[name] = subprocess.Popen(words, env=os.environ | variables)
