@@ -9,8 +9,8 @@ readonly target=$PWD/cluster-tests/target
     ../../cluster-tests/src/test/releases/released_api.py)
 npm run --silent --prefix client/typescript lint
 for module in client/go cluster-tests/src/test/{go,tools/paced-sender}; do
-    diff <(gofmt -l $module) /dev/null
-    go vet -C $module ./...
+    diff <(gofmt -l "$module") /dev/null
+    go vet -C "$module" ./...
 done
 client/go/generate "$target"
 diff -rq client/go/apiv1 "$target/apiv1" || { echo "Run client/go/generate." >&2 && false; }
