@@ -156,7 +156,7 @@ final class TokenLoginTest {
         }
         assertThat(CLUSTER.get().nodes().get(0).log())
                 .content()
-                .contains("ExpiredToken")
+                .contains("token expired")
                 .doesNotContain("eyJ");
     }
 
