@@ -13,6 +13,7 @@ class Release:
         self.api, self.kubelet, self.name = api, kubelet, name
 
     def helm(self, verb: str, chart: Path, values: object, *options: str) -> None:
+        run("helm", "lint", "--strict", chart)
         run("helm", verb, self.name, chart, "--values", "-", *options, input=json.dumps(values))
 
     def await_rollout(self) -> None:

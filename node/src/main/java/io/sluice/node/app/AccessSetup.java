@@ -1,7 +1,6 @@
 package io.sluice.node.app;
 
 import io.sluice.node.app.config.AccessSettings;
-import io.sluice.node.app.config.IssuerSettings;
 import io.sluice.node.app.config.NodeConfig;
 import io.sluice.node.edge.AccessMode;
 import io.sluice.node.edge.EdgeConfig;
@@ -25,7 +24,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.Set;
 
 /**
  * How this node authenticates callers, built from its configuration.
@@ -71,7 +70,7 @@ record AccessSetup(
                     running.router(),
                     seal,
                     Optional.of(RootKey.of(rootKey, edge.account(), random)),
-                    settings.issuers().stream().map(IssuerSettings::name).collect(Collectors.toSet()));
+                    Set.copyOf(settings.issuerNames()));
             tasks.every(USES_NOTED_MILLIS, "key-uses", keys::noteUses);
             Verifier verifier = new Verifier(
                     keys, new Verifier.Settings(edge.region(), settings.clockSkewMax(), Clock.systemUTC()));

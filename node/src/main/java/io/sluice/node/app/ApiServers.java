@@ -6,7 +6,6 @@ import io.grpc.ServerServiceDefinition;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sluice.api.v1.RestoreNeeds;
-import io.sluice.node.app.config.IssuerSettings;
 import io.sluice.node.app.config.NodeConfig;
 import io.sluice.node.app.config.ProviderSettings;
 import io.sluice.node.app.meters.MemoryMeters;
@@ -263,11 +262,7 @@ final class ApiServers {
                 signer.prepare();
             }
         };
-        tasks.every(
-                TimeUnit.SECONDS.toMillis(atOnce ? 1 : 60),
-                "envelope-key",
-                prepare,
-                () -> atOnce && !signer.isPrepared());
+        tasks.until(signer::isPrepared, atOnce ? 50 : TimeUnit.MINUTES.toMillis(1), "envelope-key", prepare);
     }
 
     /** Lets the deliveries of topics begin. */
@@ -371,8 +366,7 @@ final class ApiServers {
                 parts.callers(), parts.times(), access.developmentCaller().account());
         AccessKeyOperations keys =
                 new AccessKeyOperations(running.router(), parts.ids(), access.seal(), new SecureRandom());
-        List<String> issuers =
-                config.access().issuers().stream().map(IssuerSettings::name).toList();
+        List<String> issuers = config.access().issuerNames();
         return List.of(
                 new AdminEndpoint(running.administration(), parts.ids(), binder, access.mode(), keys),
                 new RoleEndpoint(

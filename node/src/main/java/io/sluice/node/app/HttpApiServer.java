@@ -71,7 +71,7 @@ final class HttpApiServer implements AutoCloseable {
     private final ConsoleFiles console = new ConsoleFiles();
     private final MetricsAccess metricsAccess = new MetricsAccess();
     private final EventLoopGroup workers = eventLoop(Runtime.getRuntime().availableProcessors());
-    private final PipelineLimit connections = new PipelineLimit();
+    private final Http1Connections connections = new Http1Connections();
     private final Server server;
     private final List<String> bindAddresses;
     private final Preparation preparation;

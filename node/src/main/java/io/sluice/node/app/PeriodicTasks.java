@@ -30,6 +30,16 @@ final class PeriodicTasks implements AutoCloseable {
         hurry(HURRIED_RUNS_MAX, () -> run(name, round), awaited, () -> every(millis, name, round));
     }
 
+    void until(BooleanSupplier done, long millis, String name, Runnable round) {
+        Runnable step = () -> {
+            run(name, round);
+            if (!done.getAsBoolean()) {
+                until(done, millis, name, round);
+            }
+        };
+        var unused = executor.schedule(step, millis, TimeUnit.MILLISECONDS);
+    }
+
     /** Runs a round now, beside the periodic ones. */
     void once(String name, Runnable round) {
         executor.execute(() -> run(name, round));

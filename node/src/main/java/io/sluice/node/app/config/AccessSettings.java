@@ -33,6 +33,10 @@ public record AccessSettings(
                 "a name is used twice");
     }
 
+    public List<String> issuerNames() {
+        return issuers.stream().map(IssuerSettings::name).toList();
+    }
+
     static AccessSettings defaults() {
         return new AccessSettings(Mode.AUTO, "", "", Duration.ofMinutes(15), List.of());
     }

@@ -8,6 +8,7 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.ErrorShape;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -36,20 +37,26 @@ public final class AccessKeyAuthenticator implements Authenticator {
 
     @Override
     public CompletableFuture<Caller> of(Metadata headers, Attributes connection) {
-        String brought = headers.get(AUTHORIZATION);
-        if (brought == null) {
+        if (!headers.containsKey(AUTHORIZATION)) {
             return ApiFailure.future(missing());
         }
-        int colon = brought.indexOf(':', SCHEME.length());
-        if (!brought.regionMatches(true, 0, SCHEME, 0, SCHEME.length()) || colon < 0) {
+        String brought = bearer(headers);
+        int colon = brought.indexOf(':');
+        if (colon < 0) {
             return ApiFailure.future(unknown());
         }
         byte[] secret = brought.substring(colon + 1).getBytes(StandardCharsets.UTF_8);
-        CompletableFuture<Optional<CachedKey>> found = keys.find(brought.substring(SCHEME.length(), colon));
+        CompletableFuture<Optional<CachedKey>> found = keys.find(brought.substring(0, colon));
         return found.thenApply(key -> Authenticator.caller(
                 key.filter(known -> known.is(secret))
                         .orElseThrow(() -> new ApiFailure(unknown()))
                         .identity(),
                 connection));
+    }
+
+    /** What follows the scheme in the header {@code authorization}; empty for another scheme. */
+    static String bearer(Metadata headers) {
+        String header = Objects.requireNonNullElse(headers.get(AUTHORIZATION), "");
+        return header.regionMatches(true, 0, SCHEME, 0, SCHEME.length()) ? header.substring(SCHEME.length()) : "";
     }
 }

@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Creates, lists and deletes access keys. Never blocks. */
@@ -211,11 +212,16 @@ public final class AccessKeyOperations {
     }
 
     private CompletableFuture<Reply> execute(ApiCall call, RequestId id, Command command) {
+        return execute(call, id, command, AccessKeyOperations::error);
+    }
+
+    CompletableFuture<Reply> execute(
+            ApiCall call, RequestId id, Command command, Function<Reply.Rejected, ApiError> errors) {
         return call.await(router.execute(TabletId.CATALOG, id, command, call.deadlineNanos(), OptionalLong.empty()))
                 .thenApply(RequestIdErrors::check)
                 .thenApply(reply -> {
                     if (reply instanceof Reply.Rejected rejected) {
-                        throw new ApiFailure(error(rejected));
+                        throw new ApiFailure(errors.apply(rejected));
                     }
                     return reply;
                 });

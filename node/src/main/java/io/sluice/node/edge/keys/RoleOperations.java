@@ -16,11 +16,11 @@ import io.sluice.node.command.Command;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.ErrorShape;
-import io.sluice.node.edge.call.RequestIdErrors;
 import io.sluice.node.edge.call.Validated;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.RequestId;
@@ -30,7 +30,6 @@ import io.sluice.node.raft.api.ProposeFailure;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -112,23 +111,16 @@ public record RoleOperations(
     }
 
     private CompletableFuture<Reply> execute(ApiCall call, RequestId id, Command command, RoleName role) {
-        return call.await(router.execute(TabletId.CATALOG, id, command, call.deadlineNanos(), OptionalLong.empty()))
-                .thenApply(RequestIdErrors::check)
-                .thenApply(reply -> {
-                    if (reply instanceof Reply.Rejected rejected) {
-                        throw failure(rejected, role);
-                    }
-                    return reply;
-                });
+        return keys.execute(call, id, command, rejected -> error(rejected, role));
     }
 
-    private static ApiFailure failure(Reply.Rejected rejected, RoleName role) {
+    private static ApiError error(Reply.Rejected rejected, RoleName role) {
         if (rejected.code() == RejectionCode.ACCESS_KEY_EXISTS) {
-            return new ApiFailure(ErrorShape.RESOURCE_IN_USE, "The role " + role.arn() + " exists already.");
+            return new ApiError(ErrorShape.RESOURCE_IN_USE, "The role " + role.arn() + " exists already.");
         }
         return rejected.code() == RejectionCode.ACCESS_KEY_MISSING
-                ? new ApiFailure(ErrorShape.RESOURCE_NOT_FOUND, "There is no role " + role.arn() + ".")
-                : new ApiFailure(ErrorShape.OVER_LIMIT, "No further role can be made: " + rejected.detail());
+                ? new ApiError(ErrorShape.RESOURCE_NOT_FOUND, "There is no role " + role.arn() + ".")
+                : new ApiError(ErrorShape.OVER_LIMIT, "No further role can be made: " + rejected.detail());
     }
 
     private static RoleInfo show(AccessKey role) {

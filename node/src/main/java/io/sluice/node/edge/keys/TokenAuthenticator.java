@@ -13,15 +13,14 @@ import java.util.concurrent.CompletableFuture;
  */
 public record TokenAuthenticator(RoleLogin login, Authenticator otherwise) implements Authenticator {
     private static final Metadata.Key<String> ROLE = Metadata.Key.of("sluice-role", Metadata.ASCII_STRING_MARSHALLER);
-    private static final String SCHEME = "Bearer ";
 
     @Override
     public CompletableFuture<Caller> of(Metadata headers, Attributes connection) {
-        String given = Objects.requireNonNullElse(headers.get(AUTHORIZATION), "");
-        if (!given.regionMatches(true, 0, SCHEME, 0, SCHEME.length()) || given.contains(":") || !given.contains(".")) {
+        String given = AccessKeyAuthenticator.bearer(headers);
+        if (given.contains(":") || !given.contains(".")) {
             return otherwise.of(headers, connection);
         }
-        return login.asBearer(given.substring(SCHEME.length()), Objects.requireNonNullElse(headers.get(ROLE), ""))
+        return login.asBearer(given, Objects.requireNonNullElse(headers.get(ROLE), ""))
                 .thenApply(identity -> Authenticator.caller(identity, connection));
     }
 }

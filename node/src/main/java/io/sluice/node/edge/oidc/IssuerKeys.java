@@ -50,7 +50,7 @@ public final class IssuerKeys {
     }
 
     /** Why the last read has failed. */
-    public Optional<String> failure() {
+    Optional<String> failure() {
         return failure;
     }
 

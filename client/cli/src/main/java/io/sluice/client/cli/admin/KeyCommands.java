@@ -46,29 +46,8 @@ public final class KeyCommands implements Runnable {
         @Parameters(paramLabel = "NAME", description = "User name of the key: 1 to 64 letters, digits and +=,.@_-")
         private String name;
 
-        @Option(
-                names = "--account",
-                paramLabel = "12-DIGITS",
-                defaultValue = "",
-                description = "Account of the key (default: your own).")
-        private String account;
-
-        @Option(
-                names = "--allow",
-                split = ",",
-                paramLabel = "ACTION",
-                defaultValue = "sqs:*",
-                description =
-                        "Allowed actions, such as sqs:SendMessage (default: ${DEFAULT-VALUE}); sluice:* to administer.")
-        private List<String> actions;
-
-        @Option(
-                names = "--on",
-                split = ",",
-                paramLabel = "ARN",
-                defaultValue = "*",
-                description = "ARNs of the allowed resources, with wildcards * and ? (default: ${DEFAULT-VALUE}).")
-        private List<String> resources;
+        @Mixin
+        private ScopeOptions scope;
 
         @Option(
                 names = "--credentials",
@@ -80,13 +59,13 @@ public final class KeyCommands implements Runnable {
         public Integer call() throws IOException {
             return cluster.run((client, out) -> {
                 NewAccessKey made = chosen.isEmpty()
-                        ? client.keys().create(account, name, actions, resources)
+                        ? client.keys().create(scope.account, name, scope.actions, scope.resources)
                         : client.keys()
                                 .create(
-                                        account,
+                                        scope.account,
                                         name,
-                                        actions,
-                                        resources,
+                                        scope.actions,
+                                        scope.resources,
                                         AccessCredentials.parse(
                                                 BodyText.setting(chosen).strip()));
                 Map<String, Object> object = object(made.key());

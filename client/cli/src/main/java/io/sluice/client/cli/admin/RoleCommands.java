@@ -50,33 +50,14 @@ public final class RoleCommands implements Runnable {
                 description = "Whose tokens may assume it, such as 'system:serviceaccount:shop:*'; repeatable.")
         private List<String> subjects;
 
-        @Option(
-                names = "--account",
-                paramLabel = "12-DIGITS",
-                defaultValue = "",
-                description = "Account of the role (default: your own).")
-        private String account;
-
-        @Option(
-                names = "--allow",
-                split = ",",
-                paramLabel = "ACTION",
-                defaultValue = "sqs:*",
-                description = "Allowed actions, as for a key (default: ${DEFAULT-VALUE}).")
-        private List<String> actions;
-
-        @Option(
-                names = "--on",
-                split = ",",
-                paramLabel = "ARN",
-                defaultValue = "*",
-                description = "ARNs of the allowed resources, as for a key (default: ${DEFAULT-VALUE}).")
-        private List<String> resources;
+        @Mixin
+        private ScopeOptions scope;
 
         @Override
         public Integer call() {
             return cluster.run((client, out) -> {
-                Role role = client.roles().create(account, name, new Grant(issuer, subjects, actions, resources));
+                Role role = client.roles()
+                        .create(scope.account, name, new Grant(issuer, subjects, scope.actions, scope.resources));
                 out.print(() -> object(role), role::arn);
             });
         }

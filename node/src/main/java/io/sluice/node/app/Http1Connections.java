@@ -13,17 +13,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops reading from an HTTP/1.1 connection while too many of its requests are unanswered. The library has no such
+ * Counts the unanswered requests of each HTTP/1.1 connection, and stops reading from it while they are too many. The library has no such
  * limit: it calls the service for each pipelined request at once and buffers responses until the earlier ones are sent,
  * so a single connection could open any number of long polls. HTTP/2 limits streams instead.
  *
  * <p>Requests that arrive in a single socket read (at most 64 KiB) are served even beyond the limit.
  */
-final class PipelineLimit implements DecoratingHttpServiceFunction {
+final class Http1Connections implements DecoratingHttpServiceFunction {
     /** Requests per connection without a complete response. Common clients send one request at a time. */
     static final int REQUESTS_MAX = 64;
 
-    private static final AttributeKey<ConnectionRequests> LINE = AttributeKey.valueOf(PipelineLimit.class, "line");
+    private static final AttributeKey<ConnectionRequests> LINE = AttributeKey.valueOf(Http1Connections.class, "line");
 
     private final Set<ConnectionRequests> open = ConcurrentHashMap.newKeySet();
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One connection holds few requests at a time, however many it has sent. */
-final class PipelineLimitTest {
+final class Http1ConnectionsTest {
     private static final int REQUESTS = 800;
     private static final int REQUEST_BYTES = 8_000;
     /** What is read at once, beyond what the limit lets begin. */
@@ -35,7 +35,7 @@ final class PipelineLimitTest {
     private final AtomicInteger begun = new AtomicInteger();
     private final TestHttpServer face = TestHttpServer.started();
 
-    PipelineLimitTest() throws StartException {}
+    Http1ConnectionsTest() throws StartException {}
 
     @AfterEach
     void stop() {
@@ -47,7 +47,7 @@ final class PipelineLimitTest {
         face.serve((context, request) -> {
             context.clearRequestTimeout();
             int before = begun.getAndIncrement();
-            if (before % HELD_UP_EACH == 0 && before < PipelineLimit.REQUESTS_MAX) {
+            if (before % HELD_UP_EACH == 0 && before < Http1Connections.REQUESTS_MAX) {
                 letMuchComeIn();
             }
             if (before > 0 && onlyTheFirstWaits) {
@@ -102,10 +102,10 @@ final class PipelineLimitTest {
         serve(onlyTheFirstWaits);
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), face.port())) {
             CompletableFuture<Void> sent = CompletableFuture.runAsync(() -> send(output(socket)));
-            await().until(() -> begun.get() >= PipelineLimit.REQUESTS_MAX);
+            await().until(() -> begun.get() >= Http1Connections.REQUESTS_MAX);
             others();
 
-            assertThat(begun.get()).isLessThanOrEqualTo(PipelineLimit.REQUESTS_MAX + BEYOND);
+            assertThat(begun.get()).isLessThanOrEqualTo(Http1Connections.REQUESTS_MAX + BEYOND);
             answered(socket, sent);
         }
     }
