@@ -36,9 +36,13 @@ class Options:
     name: str | None
 
     def __post_init__(self) -> None:
-        whole = (self.concurrency, self.batch, self.lease_seconds, self.retry_seconds, self.retry_seconds_max or 0)
-        if not all(isinstance(number, int | float) and number % 1 == 0 for number in whole):
-            raise TypeError("concurrency, batch, lease_seconds, retry_seconds and retry_seconds_max are whole numbers")
+        for name in ("concurrency", "batch", "lease_seconds", "retry_seconds", "retry_seconds_max"):
+            number = getattr(self, name)
+            if name == "retry_seconds_max":
+                number = min(number or 0, _RETRY_SECONDS_MAX)
+            if not isinstance(number, int | float) or number % 1 != 0:
+                raise TypeError(f"{name} must be a whole number")
+            object.__setattr__(self, name, int(number))
         if min(self.concurrency, self.batch, self.lease_seconds) < 1:
             raise ValueError("concurrency, batch and lease_seconds must be at least 1")
         if self.timeout is not None and self.timeout <= 0:

@@ -68,10 +68,11 @@ class WorkersTest(unittest.TestCase):
         self.run_async(wrapper)
         self.assertEqual([release.reason for release in self.node.settled("release")], ["ValueError('it ran')"])
 
-    def test_an_awaitable_result_is_not_awaited(self):
+    def test_a_result_that_awaits_itself_ends_the_handler(self):
         class Row:
             def __await__(self):
-                raise AssertionError("an ORM's row would return itself for ever")
+                yield from ()
+                return self
 
         async def handle(worker, message):
             worker.stop()
@@ -80,6 +81,26 @@ class WorkersTest(unittest.TestCase):
         self.push("m")
         self.run_async(handle)
         self.assertEqual(self.node.settled("acknowledge")[0].receipt_handles, ["m"])
+
+    def test_lazy_work_that_a_handler_returns_is_done_before_the_acknowledgement(self):
+        done = []
+
+        class Query:
+            def __await__(self):
+                yield from ()
+                done.append("update")
+
+        async def handle(worker, message):
+            worker.stop()
+            return Query()
+
+        self.push("m")
+        self.run_async(handle)
+        self.assertEqual(done, ["update"])
+
+    def test_whole_floats_and_an_endless_limit_are_taken(self):
+        worker = sluice.Worker(self.node.client(), "q", lease_seconds=30.0, retry_seconds_max=float("inf"))
+        self.assertEqual(worker._options.start("q").visibility_timeout, 30)
 
     def test_a_task_sees_the_context_variables_of_its_caller(self):
         database, seen = contextvars.ContextVar("database", default="unset"), []

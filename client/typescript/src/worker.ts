@@ -92,6 +92,10 @@ function limitsOf(options: WorkOptions): Limits {
   if (Number.isNaN(Math.min(retrySeconds, retrySecondsMax, drainMs))) {
     throw new RangeError('retrySeconds, retrySecondsMax and drainMs must be numbers');
   }
+  // A node counts whole seconds, so these would retry without any delay.
+  if (String(retrySeconds).trim() === '' || (retrySeconds > 0 && retrySeconds < 1)) {
+    throw new RangeError('retrySeconds must be 0, or 1 or more');
+  }
   if (!(timeoutMs > 0)) throw new RangeError('timeoutMs must be positive');
   // Plain JavaScript may pass what an environment variable holds.
   const whole = { concurrency: Math.floor(concurrency), leaseSeconds: Math.floor(leaseSeconds) };

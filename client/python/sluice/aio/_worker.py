@@ -11,6 +11,8 @@ from .._worker import BaseWorker
 from ..api.v1.queue_pb2 import Message
 from ._client import Client
 
+_AWAITS_MAX = 100
+
 
 class _NotAwaitable(TypeError):
     pass
@@ -58,10 +60,13 @@ async def _handle(handle: Callable[[Message], Awaitable[object]], delivery: Deli
         result: object = handle(delivery.message)
         if not inspect.isawaitable(result):
             raise _NotAwaitable("sluice.aio.Worker needs an async handler; give a plain function to sluice.Worker")
-        result = await result
-        # A wrapper may return its work instead of awaiting it. Other results, such as an ORM's rows, await themselves.
-        while inspect.iscoroutine(result) or asyncio.isfuture(result):
-            result = await result
+        # A wrapper may return its work instead of awaiting it. An ORM's row can be awaited too, and gives itself.
+        for _ in range(_AWAITS_MAX):
+            if not inspect.isawaitable(result):
+                break
+            awaited, result = result, await result
+            if result is awaited:
+                break
         if inspect.isgenerator(result) or inspect.isasyncgen(result):
             raise _NotAwaitable("a handler is a function that does not yield")
 

@@ -14,7 +14,8 @@ import java.util.function.Consumer;
  * @param visibility visibility timeout, 1 s to 12 h in whole seconds; the consumer extends it after a third of the time
  *     until the message is acknowledged or returned
  * @param extendMax how long the consumer keeps extending the visibility timeout of a message
- * @param retryDelay how long a message stays hidden after its handler failed, 0 s to 12 h in whole seconds
+ * @param retryDelay how long a message stays hidden after its handler failed, in whole seconds; more than 11 h count
+ *     as 11 h
  * @param answerTimeout how long a node may take to answer before the consumer switches to another node
  * @param drain how long handlers may continue when the consumer is closed
  * @param systemAttributes AWS names to receive, or {@code All}
@@ -152,7 +153,7 @@ public record ConsumerSettings(
         return with(draft -> draft.name = newName);
     }
 
-    /** Returns a copy whose retry delay doubles from the first to the longest, which is at most 12 h. */
+    /** Returns a copy whose retry delay doubles from the first to the longest, which counts up to 11 h. */
     public ConsumerSettings withRetryDelay(Duration first, Duration longest) {
         return with(draft -> {
             draft.retryDelay = first;
@@ -173,8 +174,8 @@ public record ConsumerSettings(
     /** A node hides a message for at most 12 h from its receive, so the longest delay leaves the handler an hour. */
     Duration retryDelayAfter(long receiveCount) {
         long doubled = retryDelay.toSeconds() << Math.max(0, Math.min(16, receiveCount - 1));
-        long longest = Math.min(retryDelayMax.toSeconds(), Duration.ofHours(11).toSeconds());
-        return Duration.ofSeconds(Math.max(retryDelay.toSeconds(), Math.min(doubled, longest)));
+        long delay = Math.max(retryDelay.toSeconds(), Math.min(doubled, retryDelayMax.toSeconds()));
+        return Duration.ofSeconds(Math.min(delay, Duration.ofHours(11).toSeconds()));
     }
 
     private ConsumerSettings with(Consumer<Draft> change) {

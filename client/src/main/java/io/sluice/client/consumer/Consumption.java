@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * State machine of a consumer: its stream, credit and pending requests, reconnects and shutdown. Runs on the consumer's
@@ -43,6 +44,7 @@ final class Consumption {
     private long openedNanos;
     private boolean started;
     private boolean session;
+    private boolean warnedOfDenial;
     private boolean returnsUnseen;
     private boolean abandoned;
     private long beatNanos;
@@ -150,6 +152,7 @@ final class Consumption {
         if (step == null) {
             return;
         }
+        warnOnceIfDenied(failed);
         if (step.kind() == Kind.EXTEND) {
             extended(step, failed);
             return;
@@ -164,6 +167,15 @@ final class Consumption {
             }
         }
         flush();
+    }
+
+    private void warnOnceIfDenied(Map<String, BatchResult.Failure> failed) {
+        if (!warnedOfDenial
+                && failed.values().stream().anyMatch(one -> one.code().startsWith("AccessDenied"))) {
+            warnedOfDenial = true;
+            LoggerFactory.getLogger(Consumption.class)
+                    .warn("without sqs:ChangeMessageVisibility a consumer cannot extend leases or set retry delays");
+        }
     }
 
     private void extended(Step step, Map<String, BatchResult.Failure> failed) {

@@ -83,4 +83,11 @@ final class HandlerTest {
                         .map(Duration::toSeconds))
                 .containsExactly(2L, 4L, 8L, 9L, 9L);
     }
+
+    @Test
+    void aFirstRetryDelayOfTwelveHoursIsShortenedToWhatANodeTakes() {
+        ConsumerSettings settings = ConsumerSettings.of(1).withRetryDelay(Duration.ofHours(12), Duration.ofHours(12));
+
+        assertThat(settings.retryDelayAfter(1)).isEqualTo(Duration.ofHours(11));
+    }
 }
