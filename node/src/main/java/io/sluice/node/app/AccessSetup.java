@@ -1,6 +1,7 @@
 package io.sluice.node.app;
 
 import io.sluice.node.app.config.AccessSettings;
+import io.sluice.node.app.config.IssuerSettings;
 import io.sluice.node.app.config.NodeConfig;
 import io.sluice.node.edge.AccessMode;
 import io.sluice.node.edge.EdgeConfig;
@@ -24,7 +25,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * How this node authenticates callers, built from its configuration.
@@ -70,7 +71,9 @@ record AccessSetup(
                     running.router(),
                     seal,
                     Optional.of(RootKey.of(rootKey, edge.account(), random)),
-                    Set.copyOf(settings.issuerNames()));
+                    settings.issuers().stream()
+                            .collect(Collectors.toMap(
+                                    IssuerSettings::name, one -> one.issuer() + " " + one.audience())));
             tasks.every(USES_NOTED_MILLIS, "key-uses", keys::noteUses);
             Verifier verifier = new Verifier(
                     keys, new Verifier.Settings(edge.region(), settings.clockSkewMax(), Clock.systemUTC()));

@@ -1,5 +1,6 @@
 package io.sluice.node.edge.keys;
 
+import com.google.common.hash.Hashing;
 import io.sluice.node.cluster.routing.CatalogCache;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.command.CatalogCommand;
@@ -14,12 +15,12 @@ import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.AccessKey;
 import io.sluice.node.raft.api.ProposeFailure;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -61,7 +62,7 @@ public final class KeyRing {
     private final Router router;
     private final SecretSeal seal;
     private final Optional<CachedKey> root;
-    private final Set<String> issuers;
+    private final Map<String, String> issuers;
     private final Map<String, Kept> kept = new ConcurrentHashMap<>();
     private final Semaphore questions = new Semaphore(QUESTIONS_MAX);
     private volatile KeptRoles keptRoles = new KeptRoles(List.of(), -1);
@@ -82,10 +83,14 @@ public final class KeyRing {
      * Looks up keys in this catalog.
      *
      * @param root the root key, which is not in the catalog and creates the first access key
-     * @param issuers the names of the issuers that this node trusts; the roles of others do not count
+     * @param issuers what identifies each issuer that this node trusts, by name; the roles of others do not count
      */
     public KeyRing(
-            CatalogCache catalog, Router router, SecretSeal seal, Optional<CachedKey> root, Set<String> issuers) {
+            CatalogCache catalog,
+            Router router,
+            SecretSeal seal,
+            Optional<CachedKey> root,
+            Map<String, String> issuers) {
         this(catalog::accessKey, catalog::roles, catalog::changes, router, seal, root, issuers);
     }
 
@@ -96,14 +101,14 @@ public final class KeyRing {
             Router router,
             SecretSeal seal,
             Optional<CachedKey> root,
-            Set<String> issuers) {
+            Map<String, String> issuers) {
         this.own = own;
         this.ownRoles = ownRoles;
         this.changes = changes;
         this.router = router;
         this.seal = seal;
         this.root = root;
-        this.issuers = Set.copyOf(issuers);
+        this.issuers = Map.copyOf(issuers);
     }
 
     /**
@@ -176,7 +181,7 @@ public final class KeyRing {
         if (kept.size() >= KEPT_MAX) {
             kept.clear();
         }
-        Optional<CachedKey> key = stored.filter(found -> !found.isRole() || issuers.contains(found.issuer()))
+        Optional<CachedKey> key = stored.filter(found -> !found.isRole() || issuers.containsKey(found.issuer()))
                 .flatMap(this::open);
         kept.put(id, new Kept(key, now, System.nanoTime() + MISSING_NANOS));
         key.ifPresent(CachedKey::use);
@@ -193,8 +198,15 @@ public final class KeyRing {
         Scope scope = new Scope(stored.actions(), stored.resources());
         return secret.map(bytes -> new CachedKey(
                 new Identity(stored.account(), stored.name(), stored.id(), scope, false),
-                bytes,
+                stored.isRole() ? boundToIssuer(bytes, stored) : bytes,
                 token -> trusts(stored, token)));
+    }
+
+    /** Sessions are derived from this, so they end when another issuer gets the name. */
+    private byte[] boundToIssuer(byte[] secret, AccessKey role) {
+        return Hashing.hmacSha256(secret)
+                .hashString(issuers.getOrDefault(role.issuer(), ""), StandardCharsets.UTF_8)
+                .asBytes();
     }
 
     static boolean isId(String id) {

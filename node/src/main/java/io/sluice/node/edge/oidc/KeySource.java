@@ -12,6 +12,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -58,19 +59,26 @@ public interface KeySource {
     /** The time limit is for the whole response, because no other read begins while this one lasts. */
     private static String fetch(HttpClient client, HttpRequest request) throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
+        CompletableFuture<Integer> answered = new CompletableFuture<>();
         var response = client.sendAsync(
                 request,
-                BodyHandlers.ofByteArrayConsumer(part -> part.ifPresent(
-                        bytes -> body.write(bytes, 0, Math.min(bytes.length, BYTES_MAX - body.size())))));
+                BodyHandlers.ofByteArrayConsumer(part -> part.ifPresent(bytes -> {
+                    body.write(bytes, 0, Math.min(bytes.length, BYTES_MAX - body.size()));
+                    if (body.size() == BYTES_MAX) {
+                        answered.completeExceptionally(new IOException("it sends more than " + BYTES_MAX + " bytes"));
+                    }
+                })));
+        var unused = response.handle((whole, thrown) ->
+                thrown == null ? answered.complete(whole.statusCode()) : answered.completeExceptionally(thrown));
         try {
-            int status = response.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).statusCode();
-            if (status != HttpURLConnection.HTTP_OK || body.size() == BYTES_MAX) {
+            int status = answered.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+            if (status != HttpURLConnection.HTTP_OK) {
                 throw new IOException(
                         request.uri() + " responds with status " + status + " and " + body.size() + " bytes");
             }
             return body.toString(StandardCharsets.UTF_8);
         } catch (ExecutionException | TimeoutException e) {
-            throw new IOException(request.uri() + " does not respond: " + e, e);
+            throw new IOException(request.uri() + " does not respond properly: " + e, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the node stops");

@@ -17,6 +17,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class RoleLoginTest {
     private static final String ACCOUNT = "111111111111";
@@ -91,11 +93,12 @@ final class RoleLoginTest {
                 .isEmpty();
     }
 
-    @Test
-    void aSessionEndsWithItsIssuer() {
+    @ParameterizedTest
+    @CsvSource({"another, first", "test, second"})
+    void aSessionEndsWhenItsIssuerIsRemovedOrReplaced(String name, String identity) {
         SessionCredentials session = session(request("shop:a"));
 
-        SigningKeys afterRestart = new SigningKeys(keys.ringTrusting("another"), TestIssuer.CLOCK);
+        SigningKeys afterRestart = new SigningKeys(keys.ringTrusting(name, identity), TestIssuer.CLOCK);
 
         assertThat(afterRestart
                         .find(session.getAccessKeyId(), session.getSessionToken())

@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -21,10 +20,10 @@ public final class TestKeys {
 
     private final Map<String, AccessKey> stored = new ConcurrentHashMap<>();
     private final AtomicLong changes = new AtomicLong();
-    private final KeyRing ring = ringTrusting("test");
+    private final KeyRing ring = ringTrusting("test", "first");
 
     /** The ring of a node with this issuer. */
-    KeyRing ringTrusting(String issuer) {
+    KeyRing ringTrusting(String issuer, String identity) {
         return new KeyRing(
                 id -> Optional.ofNullable(stored.get(id)),
                 () -> stored.values().stream().filter(AccessKey::isRole).toList(),
@@ -32,7 +31,7 @@ public final class TestKeys {
                 TestRouters.empty(),
                 SecretSeal.none(),
                 Optional.empty(),
-                Set.of(issuer));
+                Map.of(issuer, identity));
     }
 
     /** The ring. */
