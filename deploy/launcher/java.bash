@@ -58,7 +58,7 @@ apply_users_options() {
     local collector='\+Use(G1|Parallel|Serial|Shenandoah|Z|Epsilon)GC' option name rivals kept=()
     for option in $users; do
         name=${option#@} && name=${name#-XX:VMOptionsFile=}
-        [[ $name == "$option" || ! -r $name ]] || users+="$(grep -v '^#' "$name" || true) "
+        [[ $name == "$option" || ! -r $name ]] || users+="$(sed 's/#.*//' "$name") "
     done
     users=${users//[[:space:]]/ }
     for option in "${jvm[@]}"; do

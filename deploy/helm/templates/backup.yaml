@@ -2,11 +2,17 @@
 {{- $location := required "set backup.location" .Values.backup.location }}
 {{- $path := printf "%s/" (clean $location) }}
 {{- $lasts := or (hasPrefix "s3://" $location) (and .Values.backup.claim (hasPrefix "/backups/" $path)) }}
+{{- $vanishing := list }}
+{{- range .Values.extraVolumes }}
+{{- if or (hasKey . "emptyDir") (hasKey . "ephemeral") }}
+{{- $vanishing = append $vanishing .name }}
+{{- end }}
+{{- end }}
 {{- range .Values.extraVolumeMounts }}
-{{- $lasts = or $lasts (hasPrefix (printf "%s/" (clean .mountPath)) $path) }}
+{{- $lasts = or $lasts (and (not (has .name $vanishing)) (hasPrefix (printf "%s/" (clean .mountPath)) $path)) }}
 {{- end }}
 {{- if not $lasts }}
-{{- fail "backup.location must be in S3, below /backups with backup.claim, or below one of extraVolumeMounts" }}
+{{- fail "backup.location must be in S3, below /backups with backup.claim, or on a lasting volume of extraVolumeMounts" }}
 {{- end }}
 {{- $endpoints := printf "%s:4565" (include "sluice.hosts" . | replace " " ":4565,") }}
 {{- $env := list (dict "name" "SLUICE_ENDPOINTS" "value" $endpoints) (dict "name" "SLUICE_CREDENTIALS_FILE" "value" "/run/sluice/keys/root.key") }}
