@@ -1,12 +1,18 @@
 package io.sluice.cluster.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.sluice.client.SluiceClient;
 import io.sluice.client.cli.Main;
 import io.sluice.junit.SluiceExtension;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,6 +42,21 @@ final class DevTest {
     void programsForAwsAndItsEmulatorsWork() {
         assertThat(AwsClients.python("drop_in.py").output(SLUICE.endpoint().toString()))
                 .contains("all held");
+    }
+
+    /** Node.js takes localhost for ::1. */
+    @Test
+    void bothPortsAnswerOverIpv6() throws IOException {
+        InetAddress loopback = InetAddress.getByName("::1");
+        assumeTrue(NetworkInterface.getByInetAddress(loopback) != null, "this machine has no IPv6");
+        URI health = URI.create("http://[::1]:" + SLUICE.endpoint().getPort() + "/readyz");
+
+        try (InputStream response = health.toURL().openStream();
+                SluiceClient client = SluiceClient.builder(SLUICE.grpcAddress().replace("127.0.0.1", "[::1]"))
+                        .build()) {
+            assertThat(response).isNotEmpty();
+            assertThat(client.queues().listQueues("checkouts")).hasSize(1);
+        }
     }
 
     @Test
