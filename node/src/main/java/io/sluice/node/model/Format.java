@@ -83,6 +83,12 @@ public final class Format {
     /** The table of access keys also holds roles. */
     public static final int ROLES = TENTH;
 
+    /** Queues have the attribute {@code Extensions}. */
+    public static final int QUEUE_EXTENSIONS = TENTH;
+
+    /** Pipes can call handlers, read queues, and be changed and paused. */
+    public static final int HANDLER_PIPES = TENTH;
+
     /** The newest version that this release supports. */
     public static final int NEWEST = TENTH;
 

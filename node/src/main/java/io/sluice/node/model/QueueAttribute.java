@@ -29,6 +29,8 @@ public enum QueueAttribute {
     IN_FLIGHT_LIMIT(Limits.IN_FLIGHT_ATTRIBUTE, number(1, Limits.IN_FLIGHT_MAX, Limits.IN_FLIGHT_MAX), Shown.IF_SET),
     /** Not in AWS: whether messages can have priorities. */
     MESSAGE_PRIORITIES("MessagePriorities", choice(Kind.FLAG, "false", "true"), Shown.IF_SET),
+    /** Not in AWS: whether sends can ask for Sluice's own features through AWS's parameters. */
+    EXTENSIONS("Extensions", choice(Kind.FLAG, "false", "true"), Shown.IF_SET),
     FIFO_QUEUE("FifoQueue", new Values(Kind.FIFO, 0, 0, List.of("true"), ""), Shown.IF_SET),
     CONTENT_BASED_DEDUPLICATION("ContentBasedDeduplication", choice(Kind.FIFO, "false", "true"), Shown.ALWAYS),
     DEDUPLICATION_SCOPE("DeduplicationScope", choice(Kind.FIFO, "queue", "messageGroup"), Shown.ALWAYS),

@@ -20,6 +20,7 @@ import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.queue.browse.BrowseOperations;
 import io.sluice.node.edge.queue.consume.ConsumeServices;
 import io.sluice.node.edge.queue.consume.ConsumerStreams;
+import io.sluice.node.edge.queue.message.ExtendedQueues;
 import io.sluice.node.edge.queue.message.MessageGroupOperations;
 import io.sluice.node.edge.queue.message.MessageValidator;
 import io.sluice.node.edge.queue.message.MessageView;
@@ -72,6 +73,7 @@ public final class QueueEndpoint implements ServiceEndpoint {
     private final TraceOperations traces;
     private final MessageGroupOperations groups;
     private final DeliveryOperations delivery;
+    private final ConsumeServices consuming;
     private final ConsumerStreams sessions;
     private final QueueRouting routing;
 
@@ -124,13 +126,19 @@ public final class QueueEndpoint implements ServiceEndpoint {
         this.schedules = new ScheduleOperations(
                 routing, ids, validator, digests, new ScheduleTimes(parts.clockMillis()), parts.cipher());
         this.permissions = new PermissionOperations(routing, parts.addresses(), ids);
-        this.sends = new SendOperations(routing, ids, validator);
+        this.sends = new SendOperations(routing, ids, validator, new ExtendedQueues(routing, parts.clockMillis()));
         this.receives = new ReceiveOperations(routing, ids, parts.receipts(), views);
         this.settling = new SettleOperations(routing, ids, parts.receipts());
         this.groups = new MessageGroupOperations(routing, ids, parts.receipts());
         this.delivery = new DeliveryOperations(routing, ids);
-        this.sessions = new ConsumerStreams(
-                new ConsumeServices(parts.router(), routing, ids, views, parts.node(), parts.timer(), parts.memory()));
+        this.consuming =
+                new ConsumeServices(parts.router(), routing, ids, views, parts.node(), parts.timer(), parts.memory());
+        this.sessions = new ConsumerStreams(consuming);
+    }
+
+    /** For the pipes of queues. */
+    public ConsumeServices consumeServices() {
+        return consuming;
     }
 
     @Override

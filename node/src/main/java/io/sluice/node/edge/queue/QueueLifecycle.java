@@ -17,6 +17,7 @@ import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.Validated;
+import io.sluice.node.edge.queue.message.ExtendedQueues;
 import io.sluice.node.edge.queue.policy.RedrivePolicy;
 import io.sluice.node.edge.queue.redrive.DeadLetterTargets;
 import io.sluice.node.edge.queue.routing.QueueAddresses;
@@ -79,6 +80,7 @@ final class QueueLifecycle {
     }
 
     private Validated<Plan> plan(ApiCall call, CreateQueueRequest request) {
+        ExtendedQueues.requireFormat(request.getAttributesMap(), routing);
         return name(call.account(), request)
                 .then(name -> QueueAttributes.forCreate(request.getAttributesMap(), Names.isFifo(name.name()))
                         .then(attributes -> QueueTags.check(request.getTagsMap(), name)

@@ -14,6 +14,7 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.CallIds;
+import io.sluice.node.edge.queue.message.ExtendedQueues;
 import io.sluice.node.edge.queue.policy.RedrivePolicy;
 import io.sluice.node.edge.queue.redrive.DeadLetterTargets;
 import io.sluice.node.edge.queue.routing.QueueAddresses;
@@ -50,6 +51,7 @@ final class QueueSettings {
             if (request.getAttributesCount() == 0) {
                 return ApiFailure.future(QueueErrors.missing("Attributes"));
             }
+            ExtendedQueues.requireFormat(request.getAttributesMap(), routing);
             return QueueAttributes.forSet(request.getAttributesMap(), locatedQueue.isFifo())
                     .compose(attributes -> ids.of(
                                     call,

@@ -13,7 +13,8 @@ final class MessageParameters {
     /** Longest long poll (AWS: 20 seconds). */
     static final int WAIT_SECONDS_MAX = 20;
 
-    private static final int DELAY_SECONDS_MAX = 900;
+    static final int DELAY_SECONDS_MAX = 900;
+
     private static final int VISIBILITY_SECONDS_MAX = 43_200;
 
     private MessageParameters() {}

@@ -9,6 +9,7 @@ import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.EmptyTexts;
 import io.sluice.node.edge.call.Validated;
 import io.sluice.node.edge.encryption.PayloadCipher;
+import io.sluice.node.edge.queue.message.ExtendedQueues.Extensions;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.resource.Digests;
 import io.sluice.node.edge.resource.MessageText;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,28 +62,47 @@ public final class MessageValidator {
             boolean fifo,
             @Nullable ApiError emptyIds,
             SendOptions terms,
-            int priority) {}
+            int priority) {
+        Given with(OptionalLong delay, SendOptions options, int otherPriority) {
+            return new Given(
+                    prefix,
+                    senderId,
+                    body,
+                    delay,
+                    attributes,
+                    systemAttributes,
+                    deduplicationId,
+                    groupId,
+                    fifo,
+                    emptyIds,
+                    options,
+                    otherPriority);
+        }
+    }
 
     /** Validates a message that is sent by itself. */
-    Validated<ValidatedMessage> of(String senderId, SendMessageRequest request, boolean fifo) {
+    Validated<ValidatedMessage> of(
+            String senderId, SendMessageRequest request, boolean fifo, Optional<Extensions> extensions) {
         OptionalLong delay =
                 request.hasDelaySeconds() ? OptionalLong.of(request.getDelaySeconds()) : OptionalLong.empty();
-        return draft(new Given(
-                "",
-                senderId,
-                request.getMessageBody(),
-                delay,
-                request.getMessageAttributesMap(),
-                request.getMessageSystemAttributesMap(),
-                request.getMessageDeduplicationId(),
-                request.getMessageGroupId(),
-                fifo,
-                IdValidator.emptyProblem(
-                        EmptyTexts.isIn(request, SendMessageRequest.MESSAGE_GROUP_ID_FIELD_NUMBER),
-                        EmptyTexts.isIn(request, SendMessageRequest.MESSAGE_DEDUPLICATION_ID_FIELD_NUMBER),
-                        fifo),
-                SendOptions.of(request),
-                request.hasPriority() ? request.getPriority() : Limits.PRIORITY_DEFAULT));
+        return draft(
+                extensions,
+                new Given(
+                        "",
+                        senderId,
+                        request.getMessageBody(),
+                        delay,
+                        request.getMessageAttributesMap(),
+                        request.getMessageSystemAttributesMap(),
+                        request.getMessageDeduplicationId(),
+                        request.getMessageGroupId(),
+                        fifo,
+                        IdValidator.emptyProblem(
+                                EmptyTexts.isIn(request, SendMessageRequest.MESSAGE_GROUP_ID_FIELD_NUMBER),
+                                EmptyTexts.isIn(request, SendMessageRequest.MESSAGE_DEDUPLICATION_ID_FIELD_NUMBER),
+                                fifo),
+                        SendOptions.of(request),
+                        request.hasPriority() ? request.getPriority() : Limits.PRIORITY_DEFAULT));
     }
 
     /**
@@ -125,23 +146,72 @@ public final class MessageValidator {
     /** Validates a message of a batch; entries are numbered from 1. */
     public Validated<ValidatedMessage> of(
             String senderId, SendMessageBatchRequestEntry entry, int number, boolean fifo) {
+        return of(senderId, entry, number, fifo, Optional.empty());
+    }
+
+    Validated<ValidatedMessage> of(
+            String senderId,
+            SendMessageBatchRequestEntry entry,
+            int number,
+            boolean fifo,
+            Optional<Extensions> extensions) {
         OptionalLong delay = entry.hasDelaySeconds() ? OptionalLong.of(entry.getDelaySeconds()) : OptionalLong.empty();
-        return draft(new Given(
-                ENTRY + number + ".",
-                senderId,
-                entry.getMessageBody(),
-                delay,
-                entry.getMessageAttributesMap(),
-                entry.getMessageSystemAttributesMap(),
-                entry.getMessageDeduplicationId(),
-                entry.getMessageGroupId(),
-                fifo,
-                IdValidator.emptyProblem(
-                        EmptyTexts.isIn(entry, SendMessageBatchRequestEntry.MESSAGE_GROUP_ID_FIELD_NUMBER),
-                        EmptyTexts.isIn(entry, SendMessageBatchRequestEntry.MESSAGE_DEDUPLICATION_ID_FIELD_NUMBER),
-                        fifo),
-                SendOptions.of(entry),
-                entry.hasPriority() ? entry.getPriority() : Limits.PRIORITY_DEFAULT));
+        return draft(
+                extensions,
+                new Given(
+                        ENTRY + number + ".",
+                        senderId,
+                        entry.getMessageBody(),
+                        delay,
+                        entry.getMessageAttributesMap(),
+                        entry.getMessageSystemAttributesMap(),
+                        entry.getMessageDeduplicationId(),
+                        entry.getMessageGroupId(),
+                        fifo,
+                        IdValidator.emptyProblem(
+                                EmptyTexts.isIn(entry, SendMessageBatchRequestEntry.MESSAGE_GROUP_ID_FIELD_NUMBER),
+                                EmptyTexts.isIn(
+                                        entry, SendMessageBatchRequestEntry.MESSAGE_DEDUPLICATION_ID_FIELD_NUMBER),
+                                fifo),
+                        SendOptions.of(entry),
+                        entry.hasPriority() ? entry.getPriority() : Limits.PRIORITY_DEFAULT));
+    }
+
+    private Validated<ValidatedMessage> draft(Optional<Extensions> extensions, Given given) {
+        return extensions.isEmpty()
+                ? draft(given)
+                : ExtensionAttributes.read(given.attributes()).then(asked -> extended(given, asked, extensions.get()));
+    }
+
+    private Validated<ValidatedMessage> extended(Given given, ExtensionAttributes asked, Extensions queue) {
+        long delaySeconds = given.delaySeconds().orElse(0);
+        if ((asked.deliverAtMillis().isPresent() && delaySeconds != 0)
+                || (asked.priority().isPresent() && given.priority() != Limits.PRIORITY_DEFAULT)
+                || given.terms().overlaps(asked)) {
+            return Validated.bad(QueueErrors.invalid(
+                    "A delay, priority, idempotency key or time to live is given both as a parameter and as a message"
+                            + " attribute."));
+        }
+        boolean longDelay = ExtensionAttributes.needsSchedule(delaySeconds, given.fifo());
+        OptionalLong dueMillis = longDelay
+                ? OptionalLong.of(queue.nowMillis() + TimeUnit.SECONDS.toMillis(delaySeconds))
+                : asked.deliverAtMillis();
+        Given message = given.with(
+                longDelay ? OptionalLong.empty() : given.delaySeconds(),
+                given.terms().with(asked, longDelay ? "in " + delaySeconds : ""),
+                asked.priority().orElse(given.priority()));
+        ApiError error = problem(message);
+        if (error == null
+                && dueMillis.isPresent()
+                && given.fifo()
+                && given.deduplicationId().isEmpty()
+                && !queue.contentBasedDeduplication()) {
+            error = QueueErrors.deduplication();
+        }
+        return error != null
+                ? Validated.bad(error)
+                : UserAttributes.check(given.attributes(), ExtensionAttributes.counted(given.attributes()))
+                        .then(attributes -> seal(message, attributes, dueMillis));
     }
 
     private Validated<ValidatedMessage> draft(Given given) {
@@ -149,7 +219,8 @@ public final class MessageValidator {
         if (error != null) {
             return Validated.bad(error);
         }
-        return UserAttributes.check(given.attributes()).then(attributes -> seal(given, attributes));
+        return UserAttributes.check(given.attributes())
+                .then(attributes -> seal(given, attributes, OptionalLong.empty()));
     }
 
     private static @Nullable ApiError problem(Given given) {
@@ -191,7 +262,7 @@ public final class MessageValidator {
         return error == null && fifo && seconds > 0 ? QueueErrors.notForThisType(seconds, "DelaySeconds") : error;
     }
 
-    private Validated<ValidatedMessage> seal(Given given, List<UserAttribute> attributes) {
+    private Validated<ValidatedMessage> seal(Given given, List<UserAttribute> attributes, OptionalLong dueMillis) {
         if (!MessageText.isLegal(given.body())) {
             return Validated.bad(QueueErrors.characters());
         }
@@ -222,8 +293,8 @@ public final class MessageValidator {
         SendOptions terms = given.terms();
         Optional<IdempotencyKey> key = Optional.empty();
         if (!terms.key().isEmpty()) {
-            Bytes content =
-                    Payloads.encode(body, bodyMd5, attributes, "", "", given.groupId(), given.deduplicationId());
+            Bytes content = Payloads.encode(
+                    body, bodyMd5, compared(attributes, given), "", "", given.groupId(), given.deduplicationId());
             key = terms.sealed(content, delayMillis, given.priority(), digests);
         }
         Outgoing outgoing = new Outgoing(
@@ -240,6 +311,16 @@ public final class MessageValidator {
                 outgoing,
                 Digests.hex(bodyMd5),
                 attributes.isEmpty() ? "" : digests.ofAttributes(attributes),
-                trace.isEmpty() ? "" : digests.ofAttributes(TraceHeader.asAttributes(given.systemAttributes()))));
+                trace.isEmpty() ? "" : digests.ofAttributes(TraceHeader.asAttributes(given.systemAttributes())),
+                dueMillis));
+    }
+
+    /** What must be the same when a key is used again. Instrumented SDKs give each attempt a new trace context. */
+    private static List<UserAttribute> compared(List<UserAttribute> attributes, Given given) {
+        return given.terms().keyFromAttribute()
+                ? attributes.stream()
+                        .filter(attribute -> !ExtensionAttributes.isTraceContext(attribute.name()))
+                        .toList()
+                : attributes;
     }
 }

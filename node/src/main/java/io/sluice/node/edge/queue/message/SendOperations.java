@@ -6,7 +6,6 @@ import io.sluice.api.v1.SendMessageBatchResponse;
 import io.sluice.api.v1.SendMessageBatchResultEntry;
 import io.sluice.api.v1.SendMessageRequest;
 import io.sluice.api.v1.SendMessageResponse;
-import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
@@ -22,11 +21,10 @@ import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.BatchRules;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.SequenceNumbers;
-import io.sluice.node.model.Format;
-import io.sluice.node.model.queue.Outgoing;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -37,8 +35,11 @@ public final class SendOperations {
     private final QueueRouting routing;
     private final CallIds ids;
     private final MessageValidator validator;
+    private final ExtendedQueues extendedQueues;
 
-    public SendOperations(QueueRouting routing, CallIds ids, MessageValidator validator) {
+    public SendOperations(
+            QueueRouting routing, CallIds ids, MessageValidator validator, ExtendedQueues extendedQueues) {
+        this.extendedQueues = extendedQueues;
         this.routing = routing;
         this.ids = ids;
         this.validator = validator;
@@ -47,27 +48,35 @@ public final class SendOperations {
     public CompletableFuture<SendMessageResponse> send(ApiCall call, SendMessageRequest request) {
         return routing.locate(call, request.getQueueUrl())
                 .thenCompose(queue -> ids.of(call, request.getRequestId(), ApiOperation.SEND_MESSAGE, queue.name())
-                        .compose(id -> validator
-                                .of(call.account(), request, queue.isFifo())
-                                .compose(message -> send(call, queue, id, message))));
+                        .compose(id -> send(call, queue, id, request)));
+    }
+
+    private CompletableFuture<SendMessageResponse> send(
+            ApiCall call, LocatedResource queue, CallId id, SendMessageRequest request) {
+        boolean extendable = ExtensionAttributes.mayApply(
+                request.getMessageAttributesMap(), request.getDelaySeconds(), queue.isFifo());
+        return extendedQueues
+                .of(call, queue, extendable)
+                .thenCompose(extensions -> validator
+                        .of(call.account(), request, queue.isFifo(), extensions)
+                        .compose(message -> send(call, queue, id, message)));
     }
 
     private CompletableFuture<SendMessageResponse> send(
             ApiCall call, LocatedResource queue, CallId id, ValidatedMessage message) {
-        var command = new QueueCommand.Send(queue.id(), List.of(message.outgoing()));
-        return routing.execute(call, queue, id.only(), command).thenApply(reply -> {
-            QueueReply.Sent sent = QueueRouting.expect(QueueReply.Sent.class, reply, queue.name());
-            QueueReply.SentOne one = QueueRouting.expect(
-                    QueueReply.SentOne.class, sent.messages().get(0), queue.name());
-            return SendMessageResponse.newBuilder()
-                    .setMessageId(routing.messageIds().of(queue.id(), one.sequence()))
-                    .setMd5OfMessageBody(message.bodyMd5())
-                    .setMd5OfMessageAttributes(message.attributesMd5())
-                    .setMd5OfMessageSystemAttributes(message.systemMd5())
-                    .setSequenceNumber(sequenceNumber(queue, one))
-                    .setReplayed(one.replayed())
-                    .build();
-        });
+        return new SendCommands(routing, call, queue, id)
+                .execute(List.of(message), false)
+                .thenApply(replies -> {
+                    Stored stored = stored(queue, QueueRouting.expect(Reply.class, replies.get(0), queue.name()));
+                    return SendMessageResponse.newBuilder()
+                            .setMessageId(stored.id())
+                            .setMd5OfMessageBody(message.bodyMd5())
+                            .setMd5OfMessageAttributes(message.attributesMd5())
+                            .setMd5OfMessageSystemAttributes(message.systemMd5())
+                            .setSequenceNumber(stored.sequenceNumber())
+                            .setReplayed(stored.replayed())
+                            .build();
+                });
     }
 
     public CompletableFuture<SendMessageBatchResponse> sendBatch(ApiCall call, SendMessageBatchRequest request) {
@@ -78,9 +87,13 @@ public final class SendOperations {
                 return ApiFailure.future(error);
             }
             BatchRules.requireAllNodesAccept(entries.size(), routing);
+            boolean extendable = entries.stream()
+                    .anyMatch(entry -> ExtensionAttributes.mayApply(
+                            entry.getMessageAttributesMap(), entry.getDelaySeconds(), queue.isFifo()));
             return ids.of(call, request.getRequestId(), ApiOperation.SEND_MESSAGE_BATCH, queue.name())
-                    .compose(id ->
-                            sendBatch(call, queue, id, entries, queue.isFifo() && request.getStopGroupAtFailure()));
+                    .compose(id -> extendedQueues
+                            .of(call, queue, extendable)
+                            .thenCompose(extensions -> sendBatch(call, queue, id, request, extensions)));
         });
     }
 
@@ -95,54 +108,56 @@ public final class SendOperations {
         return error == null ? Batches.tooLong(entries) : error;
     }
 
-    private static String sequenceNumber(LocatedResource queue, QueueReply.SentOne one) {
-        return queue.isFifo() ? SequenceNumbers.of(one.sequence()) : "";
+    /** What a sender learns about its message, or about the schedule that will send it. */
+    private record Stored(String id, String sequenceNumber, boolean replayed) {}
+
+    private Stored stored(LocatedResource queue, Reply reply) {
+        if (reply instanceof QueueReply.Scheduled scheduled) {
+            return new Stored(scheduled.id(), "", false);
+        }
+        QueueReply.SentOne one = (QueueReply.SentOne) reply;
+        return new Stored(
+                routing.messageIds().of(queue.id(), one.sequence()),
+                queue.isFifo() ? SequenceNumbers.of(one.sequence()) : "",
+                one.replayed());
     }
 
     private CompletableFuture<SendMessageBatchResponse> sendBatch(
             ApiCall call,
             LocatedResource queue,
             CallId id,
-            List<SendMessageBatchRequestEntry> entries,
-            boolean stopsGroups) {
+            SendMessageBatchRequest request,
+            Optional<ExtendedQueues.Extensions> extensions) {
+        List<SendMessageBatchRequestEntry> entries = request.getEntriesList();
+        boolean stopsGroups = queue.isFifo() && request.getStopGroupAtFailure();
         SendMessageBatchResponse.Builder response =
                 SendMessageBatchResponse.newBuilder().setMaxEntries(BatchRules.entriesAllNodesAccept(routing));
         List<String> names = new ArrayList<>(entries.size());
         List<ValidatedMessage> good = new ArrayList<>(entries.size());
-        List<Outgoing> outgoing = new ArrayList<>(entries.size());
         Set<String> stopped = new HashSet<>();
         for (int i = 0; i < entries.size(); i++) {
             String name = entries.get(i).getId();
             String group = entries.get(i).getMessageGroupId();
-            Validated<ValidatedMessage> result = validator.of(call.account(), entries.get(i), i + 1, queue.isFifo());
+            Validated<ValidatedMessage> result =
+                    validator.of(call.account(), entries.get(i), i + 1, queue.isFifo(), extensions);
             if (stopsGroups && stopped.contains(group)) {
                 response.addFailed(BatchRules.failed(name, QueueErrors.invalid(BatchRules.EARLIER_ENTRY_FAILED)));
             } else if (result instanceof Validated.Good<ValidatedMessage> message) {
                 names.add(name);
                 good.add(message.value());
-                outgoing.add(message.value().outgoing());
             } else if (result instanceof Validated.Bad<ValidatedMessage> bad) {
                 response.addFailed(BatchRules.failed(name, bad.error()));
                 stopped.add(group);
             }
         }
-        if (outgoing.isEmpty()) {
-            return CompletableFuture.completedFuture(response.build());
-        }
-        var command = new QueueCommand.Send(
-                queue.id(), outgoing, stopsGroups && routing.format(queue.tablet()) >= Format.STOPPED_GROUPS);
-        return routing.execute(call, queue, id.only(), command).thenApply(reply -> {
-            QueueReply.Sent sent = QueueRouting.expect(QueueReply.Sent.class, reply, queue.name());
-            for (int i = 0; i < names.size(); i++) {
-                write(
-                        response,
-                        queue,
-                        names.get(i),
-                        good.get(i),
-                        sent.messages().get(i));
-            }
-            return response.build();
-        });
+        return new SendCommands(routing, call, queue, id)
+                .execute(good, stopsGroups)
+                .thenApply(replies -> {
+                    for (int i = 0; i < names.size(); i++) {
+                        write(response, queue, names.get(i), good.get(i), replies.get(i));
+                    }
+                    return response.build();
+                });
     }
 
     private void write(
@@ -158,14 +173,14 @@ public final class SendOperations {
             response.addFailed(BatchRules.failed(name, error));
             return;
         }
-        QueueReply.SentOne one = (QueueReply.SentOne) reply;
+        Stored stored = stored(queue, reply);
         response.addSuccessful(SendMessageBatchResultEntry.newBuilder()
                 .setId(name)
-                .setMessageId(routing.messageIds().of(queue.id(), one.sequence()))
+                .setMessageId(stored.id())
                 .setMd5OfMessageBody(message.bodyMd5())
                 .setMd5OfMessageAttributes(message.attributesMd5())
                 .setMd5OfMessageSystemAttributes(message.systemMd5())
-                .setSequenceNumber(sequenceNumber(queue, one))
-                .setReplayed(one.replayed()));
+                .setSequenceNumber(stored.sequenceNumber())
+                .setReplayed(stored.replayed()));
     }
 }

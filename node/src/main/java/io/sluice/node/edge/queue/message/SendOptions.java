@@ -22,9 +22,34 @@ import org.jspecify.annotations.Nullable;
  * @param ttlSeconds time to live of the message; empty for the queue's retention period
  * @param scheduleFingerprint further content that must match when a key is reused, such as the time of a schedule;
  *     empty for a send
+ * @param keyFromAttribute whether the key is one of the {@link ExtensionAttributes}
  */
-record SendOptions(String key, OptionalInt windowSeconds, OptionalInt ttlSeconds, String scheduleFingerprint) {
+record SendOptions(
+        String key,
+        OptionalInt windowSeconds,
+        OptionalInt ttlSeconds,
+        String scheduleFingerprint,
+        boolean keyFromAttribute) {
     private static final long MILLIS_PER_SECOND = 1000;
+
+    SendOptions(String key, OptionalInt windowSeconds, OptionalInt ttlSeconds, String scheduleFingerprint) {
+        this(key, windowSeconds, ttlSeconds, scheduleFingerprint, false);
+    }
+
+    boolean overlaps(ExtensionAttributes asked) {
+        return (!key.isEmpty() && !asked.idempotencyKey().isEmpty())
+                || (ttlSeconds.isPresent() && asked.ttlSeconds().isPresent());
+    }
+
+    SendOptions with(ExtensionAttributes asked, String fingerprint) {
+        boolean keyed = !asked.idempotencyKey().isEmpty();
+        return new SendOptions(
+                keyed ? asked.idempotencyKey() : key,
+                windowSeconds,
+                ttlSeconds.isPresent() ? ttlSeconds : asked.ttlSeconds(),
+                fingerprint,
+                keyed);
+    }
 
     static SendOptions of(SendMessageRequest request) {
         return new SendOptions(

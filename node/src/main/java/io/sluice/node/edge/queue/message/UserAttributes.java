@@ -29,11 +29,16 @@ final class UserAttributes {
 
     /** Returns the validated attributes, sorted by name. */
     static Validated<List<UserAttribute>> check(Map<String, MessageAttributeValue> given) {
+        return check(given, given.size());
+    }
+
+    /** @param counted how many of them count towards the limit */
+    static Validated<List<UserAttribute>> check(Map<String, MessageAttributeValue> given, int counted) {
         if (given.isEmpty()) {
             return Validated.good(List.of());
         }
-        if (given.size() > ATTRIBUTES_MAX) {
-            return Validated.bad(QueueErrors.invalid("Number of message attributes [" + given.size()
+        if (counted > ATTRIBUTES_MAX) {
+            return Validated.bad(QueueErrors.invalid("Number of message attributes [" + counted
                     + "] exceeds the allowed maximum [" + ATTRIBUTES_MAX + "]."));
         }
         List<UserAttribute> checked = new ArrayList<>(given.size());

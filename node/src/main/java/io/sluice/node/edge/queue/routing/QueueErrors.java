@@ -115,7 +115,7 @@ public final class QueueErrors {
     }
 
     /** A FIFO message without a deduplication id while ContentBasedDeduplication is off. */
-    static ApiError deduplication() {
+    public static ApiError deduplication() {
         return invalid("The queue should either have ContentBasedDeduplication enabled or MessageDeduplicationId"
                 + " provided explicitly");
     }

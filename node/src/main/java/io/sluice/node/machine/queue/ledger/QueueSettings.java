@@ -59,7 +59,9 @@ public record QueueSettings(QueueSettingsRow row) {
     }
     /** Whether messages may have this priority: always the default, others if the queue allows priorities. */
     public boolean knows(int priority) {
-        return priority == Limits.PRIORITY_DEFAULT || QueueAttribute.MESSAGE_PRIORITIES.isTrueIn(row.attributes());
+        return priority == Limits.PRIORITY_DEFAULT
+                || QueueAttribute.MESSAGE_PRIORITIES.isTrueIn(row.attributes())
+                || (!isFifo() && QueueAttribute.EXTENSIONS.isTrueIn(row.attributes()));
     }
 
     private long millis(QueueAttribute seconds) {

@@ -1,0 +1,78 @@
+package io.sluice.node.edge.queue.message;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.queue.routing.QueueRouting;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.model.Format;
+import io.sluice.node.model.QueueAttribute;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.api.ProposeFailure;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/**
+ * Finds out whether a queue has {@code Extensions}. Only a yes is cached: a stale no would ignore an idempotency key
+ * without an error. Thread-safe.
+ */
+public final class ExtendedQueues {
+    private static final int KEPT_MAX = 10_000;
+
+    private final QueueRouting routing;
+    private final LongSupplier clockMillis;
+
+    /** Whether each has content-based deduplication. */
+    private final Cache<ResourceId, Boolean> extended = CacheBuilder.newBuilder()
+            .maximumSize(KEPT_MAX)
+            .expireAfterWrite(Duration.ofSeconds(1))
+            .build();
+
+    /** What a send to a queue with extensions needs to know. */
+    record Extensions(long nowMillis, boolean contentBasedDeduplication) {}
+
+    public ExtendedQueues(QueueRouting routing, LongSupplier clockMillis) {
+        this.routing = routing;
+        this.clockMillis = clockMillis;
+    }
+
+    /** Refuses the attribute while some node would not understand it. */
+    public static void requireFormat(Map<String, String> attributes, QueueRouting routing) {
+        int format = routing.format(TabletId.CATALOG);
+        if (format < Format.QUEUE_EXTENSIONS && attributes.containsKey(QueueAttribute.EXTENSIONS.awsName())) {
+            throw ProposeFailure.laterFormat(TabletId.CATALOG, Format.QUEUE_EXTENSIONS, format);
+        }
+    }
+
+    /** @param needed false if the send uses no extension, which saves the query */
+    CompletableFuture<Optional<Extensions>> of(ApiCall call, LocatedResource queue, boolean needed) {
+        Boolean known = needed ? extended.getIfPresent(queue.id()) : null;
+        if (!needed || known != null) {
+            return CompletableFuture.completedFuture(Optional.ofNullable(known).map(this::extensions));
+        }
+        return routing.query(call, queue.tablet(), new QueueQuery.DescribeQueue(queue.id()))
+                .thenApply(reply -> note(
+                        queue,
+                        QueueRouting.expect(QueueReply.QueueDescribed.class, reply, queue.name())
+                                .attributes()));
+    }
+
+    private Optional<Extensions> note(LocatedResource queue, Map<String, String> attributes) {
+        if (!QueueAttribute.EXTENSIONS.isTrueIn(attributes)) {
+            return Optional.empty();
+        }
+        boolean contentBased = QueueAttribute.CONTENT_BASED_DEDUPLICATION.isTrueIn(attributes);
+        extended.put(queue.id(), contentBased);
+        return Optional.of(extensions(contentBased));
+    }
+
+    private Extensions extensions(boolean contentBased) {
+        return new Extensions(clockMillis.getAsLong(), contentBased);
+    }
+}
