@@ -643,9 +643,11 @@ type CreatePipeRequest struct {
 	// TRIM_HORIZON (the default), LATEST or AT_TIMESTAMP.
 	StartingPosition *StartingPosition `protobuf:"bytes,3,opt,name=starting_position,json=startingPosition,proto3" json:"starting_position,omitempty"`
 	// Makes a retry within two minutes take effect once; at most 64 characters.
-	RequestId     string `protobuf:"bytes,4,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	RequestId string `protobuf:"bytes,4,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
+	// Name of the queue that the pipe reads, instead of `stream_name`.
+	SourceQueueName string `protobuf:"bytes,5,opt,name=source_queue_name,json=sourceQueueName,proto3" json:"source_queue_name,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *CreatePipeRequest) Reset() {
@@ -706,6 +708,13 @@ func (x *CreatePipeRequest) GetRequestId() string {
 	return ""
 }
 
+func (x *CreatePipeRequest) GetSourceQueueName() string {
+	if x != nil {
+		return x.SourceQueueName
+	}
+	return ""
+}
+
 // Response of CreatePipe.
 type CreatePipeResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -743,22 +752,259 @@ func (*CreatePipeResponse) Descriptor() ([]byte, []int) {
 	return file_sluice_api_v1_consumer_group_proto_rawDescGZIP(), []int{11}
 }
 
-// A pipe from a stream to a queue.
+// Request of UpdatePipe.
+type UpdatePipeRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Name of the stream.
+	StreamName string `protobuf:"bytes,1,opt,name=stream_name,json=streamName,proto3" json:"stream_name,omitempty"`
+	// Name of the queue that the pipe reads, instead of `stream_name`.
+	SourceQueueName string `protobuf:"bytes,2,opt,name=source_queue_name,json=sourceQueueName,proto3" json:"source_queue_name,omitempty"`
+	// Names the pipe, and has all its new settings.
+	Pipe *StreamPipe `protobuf:"bytes,3,opt,name=pipe,proto3" json:"pipe,omitempty"`
+	// Makes a retry within two minutes take effect once; at most 64 characters.
+	RequestId     string `protobuf:"bytes,4,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *UpdatePipeRequest) Reset() {
+	*x = UpdatePipeRequest{}
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *UpdatePipeRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*UpdatePipeRequest) ProtoMessage() {}
+
+func (x *UpdatePipeRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use UpdatePipeRequest.ProtoReflect.Descriptor instead.
+func (*UpdatePipeRequest) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_consumer_group_proto_rawDescGZIP(), []int{12}
+}
+
+func (x *UpdatePipeRequest) GetStreamName() string {
+	if x != nil {
+		return x.StreamName
+	}
+	return ""
+}
+
+func (x *UpdatePipeRequest) GetSourceQueueName() string {
+	if x != nil {
+		return x.SourceQueueName
+	}
+	return ""
+}
+
+func (x *UpdatePipeRequest) GetPipe() *StreamPipe {
+	if x != nil {
+		return x.Pipe
+	}
+	return nil
+}
+
+func (x *UpdatePipeRequest) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
+	}
+	return ""
+}
+
+// Response of UpdatePipe.
+type UpdatePipeResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *UpdatePipeResponse) Reset() {
+	*x = UpdatePipeResponse{}
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[13]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *UpdatePipeResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*UpdatePipeResponse) ProtoMessage() {}
+
+func (x *UpdatePipeResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[13]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use UpdatePipeResponse.ProtoReflect.Descriptor instead.
+func (*UpdatePipeResponse) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_consumer_group_proto_rawDescGZIP(), []int{13}
+}
+
+// Request of SetPipePaused.
+type SetPipePausedRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Name of the stream.
+	StreamName string `protobuf:"bytes,1,opt,name=stream_name,json=streamName,proto3" json:"stream_name,omitempty"`
+	// Name of the queue that the pipe reads, instead of `stream_name`.
+	SourceQueueName string `protobuf:"bytes,2,opt,name=source_queue_name,json=sourceQueueName,proto3" json:"source_queue_name,omitempty"`
+	// Name of the pipe.
+	PipeName string `protobuf:"bytes,3,opt,name=pipe_name,json=pipeName,proto3" json:"pipe_name,omitempty"`
+	// False resumes it.
+	Paused bool `protobuf:"varint,4,opt,name=paused,proto3" json:"paused,omitempty"`
+	// Makes a retry within two minutes take effect once; at most 64 characters.
+	RequestId     string `protobuf:"bytes,5,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SetPipePausedRequest) Reset() {
+	*x = SetPipePausedRequest{}
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[14]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SetPipePausedRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SetPipePausedRequest) ProtoMessage() {}
+
+func (x *SetPipePausedRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[14]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SetPipePausedRequest.ProtoReflect.Descriptor instead.
+func (*SetPipePausedRequest) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_consumer_group_proto_rawDescGZIP(), []int{14}
+}
+
+func (x *SetPipePausedRequest) GetStreamName() string {
+	if x != nil {
+		return x.StreamName
+	}
+	return ""
+}
+
+func (x *SetPipePausedRequest) GetSourceQueueName() string {
+	if x != nil {
+		return x.SourceQueueName
+	}
+	return ""
+}
+
+func (x *SetPipePausedRequest) GetPipeName() string {
+	if x != nil {
+		return x.PipeName
+	}
+	return ""
+}
+
+func (x *SetPipePausedRequest) GetPaused() bool {
+	if x != nil {
+		return x.Paused
+	}
+	return false
+}
+
+func (x *SetPipePausedRequest) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
+	}
+	return ""
+}
+
+// Response of SetPipePaused.
+type SetPipePausedResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SetPipePausedResponse) Reset() {
+	*x = SetPipePausedResponse{}
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[15]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SetPipePausedResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SetPipePausedResponse) ProtoMessage() {}
+
+func (x *SetPipePausedResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[15]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SetPipePausedResponse.ProtoReflect.Descriptor instead.
+func (*SetPipePausedResponse) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_consumer_group_proto_rawDescGZIP(), []int{15}
+}
+
+// A pipe from a stream to a queue, or from a stream or a queue to a handler.
 type StreamPipe struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Like a group name.
 	PipeName string `protobuf:"bytes,1,opt,name=pipe_name,json=pipeName,proto3" json:"pipe_name,omitempty"`
-	// A queue of the same account.
+	// The target: a queue of the same account. Empty if there is a handler.
 	QueueName string `protobuf:"bytes,2,opt,name=queue_name,json=queueName,proto3" json:"queue_name,omitempty"`
 	// A filter policy of SNS for records that are JSON objects, of at most 4096 bytes; empty passes all records.
-	FilterPolicy  string `protobuf:"bytes,3,opt,name=filter_policy,json=filterPolicy,proto3" json:"filter_policy,omitempty"`
+	FilterPolicy string `protobuf:"bytes,3,opt,name=filter_policy,json=filterPolicy,proto3" json:"filter_policy,omitempty"`
+	// The target, instead of a queue.
+	Handler *PipeHandler `protobuf:"bytes,4,opt,name=handler,proto3" json:"handler,omitempty"`
+	// Whether it is paused. UpdatePipe ignores it.
+	Paused bool `protobuf:"varint,5,opt,name=paused,proto3" json:"paused,omitempty"`
+	// In listings: why its last delivery has failed; up to five seconds old.
+	LastError string `protobuf:"bytes,6,opt,name=last_error,json=lastError,proto3" json:"last_error,omitempty"`
+	// In listings with secrets: the key of its calls' signatures, as libraries for Standard Webhooks take it.
+	SigningSecret string `protobuf:"bytes,7,opt,name=signing_secret,json=signingSecret,proto3" json:"signing_secret,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *StreamPipe) Reset() {
 	*x = StreamPipe{}
-	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[12]
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -770,7 +1016,7 @@ func (x *StreamPipe) String() string {
 func (*StreamPipe) ProtoMessage() {}
 
 func (x *StreamPipe) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[12]
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -783,7 +1029,7 @@ func (x *StreamPipe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StreamPipe.ProtoReflect.Descriptor instead.
 func (*StreamPipe) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_consumer_group_proto_rawDescGZIP(), []int{12}
+	return file_sluice_api_v1_consumer_group_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *StreamPipe) GetPipeName() string {
@@ -807,18 +1053,50 @@ func (x *StreamPipe) GetFilterPolicy() string {
 	return ""
 }
 
+func (x *StreamPipe) GetHandler() *PipeHandler {
+	if x != nil {
+		return x.Handler
+	}
+	return nil
+}
+
+func (x *StreamPipe) GetPaused() bool {
+	if x != nil {
+		return x.Paused
+	}
+	return false
+}
+
+func (x *StreamPipe) GetLastError() string {
+	if x != nil {
+		return x.LastError
+	}
+	return ""
+}
+
+func (x *StreamPipe) GetSigningSecret() string {
+	if x != nil {
+		return x.SigningSecret
+	}
+	return ""
+}
+
 // Request of ListPipes.
 type ListPipesRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Name of the stream.
-	StreamName    string `protobuf:"bytes,1,opt,name=stream_name,json=streamName,proto3" json:"stream_name,omitempty"`
+	StreamName string `protobuf:"bytes,1,opt,name=stream_name,json=streamName,proto3" json:"stream_name,omitempty"`
+	// Name of the queue that the pipe reads, instead of `stream_name`.
+	SourceQueueName string `protobuf:"bytes,2,opt,name=source_queue_name,json=sourceQueueName,proto3" json:"source_queue_name,omitempty"`
+	// Needs sluice:CreateHandler.
+	WithSecrets   bool `protobuf:"varint,3,opt,name=with_secrets,json=withSecrets,proto3" json:"with_secrets,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ListPipesRequest) Reset() {
 	*x = ListPipesRequest{}
-	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[13]
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -830,7 +1108,7 @@ func (x *ListPipesRequest) String() string {
 func (*ListPipesRequest) ProtoMessage() {}
 
 func (x *ListPipesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[13]
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -843,7 +1121,7 @@ func (x *ListPipesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListPipesRequest.ProtoReflect.Descriptor instead.
 func (*ListPipesRequest) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_consumer_group_proto_rawDescGZIP(), []int{13}
+	return file_sluice_api_v1_consumer_group_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *ListPipesRequest) GetStreamName() string {
@@ -851,6 +1129,20 @@ func (x *ListPipesRequest) GetStreamName() string {
 		return x.StreamName
 	}
 	return ""
+}
+
+func (x *ListPipesRequest) GetSourceQueueName() string {
+	if x != nil {
+		return x.SourceQueueName
+	}
+	return ""
+}
+
+func (x *ListPipesRequest) GetWithSecrets() bool {
+	if x != nil {
+		return x.WithSecrets
+	}
+	return false
 }
 
 // Response of ListPipes.
@@ -864,7 +1156,7 @@ type ListPipesResponse struct {
 
 func (x *ListPipesResponse) Reset() {
 	*x = ListPipesResponse{}
-	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[14]
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -876,7 +1168,7 @@ func (x *ListPipesResponse) String() string {
 func (*ListPipesResponse) ProtoMessage() {}
 
 func (x *ListPipesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[14]
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -889,7 +1181,7 @@ func (x *ListPipesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListPipesResponse.ProtoReflect.Descriptor instead.
 func (*ListPipesResponse) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_consumer_group_proto_rawDescGZIP(), []int{14}
+	return file_sluice_api_v1_consumer_group_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *ListPipesResponse) GetPipes() []*StreamPipe {
@@ -907,14 +1199,16 @@ type DeletePipeRequest struct {
 	// Name of the pipe.
 	PipeName string `protobuf:"bytes,2,opt,name=pipe_name,json=pipeName,proto3" json:"pipe_name,omitempty"`
 	// Makes a retry within two minutes take effect once; at most 64 characters.
-	RequestId     string `protobuf:"bytes,3,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	RequestId string `protobuf:"bytes,3,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
+	// Name of the queue that the pipe reads, instead of `stream_name`.
+	SourceQueueName string `protobuf:"bytes,4,opt,name=source_queue_name,json=sourceQueueName,proto3" json:"source_queue_name,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *DeletePipeRequest) Reset() {
 	*x = DeletePipeRequest{}
-	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[15]
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -926,7 +1220,7 @@ func (x *DeletePipeRequest) String() string {
 func (*DeletePipeRequest) ProtoMessage() {}
 
 func (x *DeletePipeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[15]
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -939,7 +1233,7 @@ func (x *DeletePipeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeletePipeRequest.ProtoReflect.Descriptor instead.
 func (*DeletePipeRequest) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_consumer_group_proto_rawDescGZIP(), []int{15}
+	return file_sluice_api_v1_consumer_group_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *DeletePipeRequest) GetStreamName() string {
@@ -963,6 +1257,13 @@ func (x *DeletePipeRequest) GetRequestId() string {
 	return ""
 }
 
+func (x *DeletePipeRequest) GetSourceQueueName() string {
+	if x != nil {
+		return x.SourceQueueName
+	}
+	return ""
+}
+
 // Response of DeletePipe.
 type DeletePipeResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -972,7 +1273,7 @@ type DeletePipeResponse struct {
 
 func (x *DeletePipeResponse) Reset() {
 	*x = DeletePipeResponse{}
-	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[16]
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -984,7 +1285,7 @@ func (x *DeletePipeResponse) String() string {
 func (*DeletePipeResponse) ProtoMessage() {}
 
 func (x *DeletePipeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[16]
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -997,14 +1298,14 @@ func (x *DeletePipeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeletePipeResponse.ProtoReflect.Descriptor instead.
 func (*DeletePipeResponse) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_consumer_group_proto_rawDescGZIP(), []int{16}
+	return file_sluice_api_v1_consumer_group_proto_rawDescGZIP(), []int{20}
 }
 
 var File_sluice_api_v1_consumer_group_proto protoreflect.FileDescriptor
 
 const file_sluice_api_v1_consumer_group_proto_rawDesc = "" +
 	"\n" +
-	"\"sluice/api/v1/consumer_group.proto\x12\rsluice.api.v1\x1a\"sluice/api/v1/consume_stream.proto\x1a$sluice/api/v1/stream_consumers.proto\"<\n" +
+	"\"sluice/api/v1/consumer_group.proto\x12\rsluice.api.v1\x1a\"sluice/api/v1/consume_stream.proto\x1a sluice/api/v1/pipe_handler.proto\x1a$sluice/api/v1/stream_consumers.proto\"<\n" +
 	"\x19ListConsumerGroupsRequest\x12\x1f\n" +
 	"\vstream_name\x18\x01 \x01(\tR\n" +
 	"streamName\"=\n" +
@@ -1057,33 +1358,59 @@ const file_sluice_api_v1_consumer_group_proto_rawDesc = "" +
 	"group_name\x18\x02 \x01(\tR\tgroupName\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x03 \x01(\tR\trequestId\"\x1d\n" +
-	"\x1bDeleteConsumerGroupResponse\"\xd0\x01\n" +
+	"\x1bDeleteConsumerGroupResponse\"\xfc\x01\n" +
 	"\x11CreatePipeRequest\x12\x1f\n" +
 	"\vstream_name\x18\x01 \x01(\tR\n" +
 	"streamName\x12-\n" +
 	"\x04pipe\x18\x02 \x01(\v2\x19.sluice.api.v1.StreamPipeR\x04pipe\x12L\n" +
 	"\x11starting_position\x18\x03 \x01(\v2\x1f.sluice.api.v1.StartingPositionR\x10startingPosition\x12\x1d\n" +
 	"\n" +
+	"request_id\x18\x04 \x01(\tR\trequestId\x12*\n" +
+	"\x11source_queue_name\x18\x05 \x01(\tR\x0fsourceQueueName\"\x14\n" +
+	"\x12CreatePipeResponse\"\xae\x01\n" +
+	"\x11UpdatePipeRequest\x12\x1f\n" +
+	"\vstream_name\x18\x01 \x01(\tR\n" +
+	"streamName\x12*\n" +
+	"\x11source_queue_name\x18\x02 \x01(\tR\x0fsourceQueueName\x12-\n" +
+	"\x04pipe\x18\x03 \x01(\v2\x19.sluice.api.v1.StreamPipeR\x04pipe\x12\x1d\n" +
+	"\n" +
 	"request_id\x18\x04 \x01(\tR\trequestId\"\x14\n" +
-	"\x12CreatePipeResponse\"m\n" +
+	"\x12UpdatePipeResponse\"\xb7\x01\n" +
+	"\x14SetPipePausedRequest\x12\x1f\n" +
+	"\vstream_name\x18\x01 \x01(\tR\n" +
+	"streamName\x12*\n" +
+	"\x11source_queue_name\x18\x02 \x01(\tR\x0fsourceQueueName\x12\x1b\n" +
+	"\tpipe_name\x18\x03 \x01(\tR\bpipeName\x12\x16\n" +
+	"\x06paused\x18\x04 \x01(\bR\x06paused\x12\x1d\n" +
+	"\n" +
+	"request_id\x18\x05 \x01(\tR\trequestId\"\x17\n" +
+	"\x15SetPipePausedResponse\"\x81\x02\n" +
 	"\n" +
 	"StreamPipe\x12\x1b\n" +
 	"\tpipe_name\x18\x01 \x01(\tR\bpipeName\x12\x1d\n" +
 	"\n" +
 	"queue_name\x18\x02 \x01(\tR\tqueueName\x12#\n" +
-	"\rfilter_policy\x18\x03 \x01(\tR\ffilterPolicy\"3\n" +
+	"\rfilter_policy\x18\x03 \x01(\tR\ffilterPolicy\x124\n" +
+	"\ahandler\x18\x04 \x01(\v2\x1a.sluice.api.v1.PipeHandlerR\ahandler\x12\x16\n" +
+	"\x06paused\x18\x05 \x01(\bR\x06paused\x12\x1d\n" +
+	"\n" +
+	"last_error\x18\x06 \x01(\tR\tlastError\x12%\n" +
+	"\x0esigning_secret\x18\a \x01(\tR\rsigningSecret\"\x82\x01\n" +
 	"\x10ListPipesRequest\x12\x1f\n" +
 	"\vstream_name\x18\x01 \x01(\tR\n" +
-	"streamName\"D\n" +
+	"streamName\x12*\n" +
+	"\x11source_queue_name\x18\x02 \x01(\tR\x0fsourceQueueName\x12!\n" +
+	"\fwith_secrets\x18\x03 \x01(\bR\vwithSecrets\"D\n" +
 	"\x11ListPipesResponse\x12/\n" +
-	"\x05pipes\x18\x01 \x03(\v2\x19.sluice.api.v1.StreamPipeR\x05pipes\"p\n" +
+	"\x05pipes\x18\x01 \x03(\v2\x19.sluice.api.v1.StreamPipeR\x05pipes\"\x9c\x01\n" +
 	"\x11DeletePipeRequest\x12\x1f\n" +
 	"\vstream_name\x18\x01 \x01(\tR\n" +
 	"streamName\x12\x1b\n" +
 	"\tpipe_name\x18\x02 \x01(\tR\bpipeName\x12\x1d\n" +
 	"\n" +
-	"request_id\x18\x03 \x01(\tR\trequestId\"\x14\n" +
-	"\x12DeletePipeResponse2\xa4\x06\n" +
+	"request_id\x18\x03 \x01(\tR\trequestId\x12*\n" +
+	"\x11source_queue_name\x18\x04 \x01(\tR\x0fsourceQueueName\"\x14\n" +
+	"\x12DeletePipeResponse2\xd3\a\n" +
 	"\x14ConsumerGroupService\x12^\n" +
 	"\rConsumeStream\x12#.sluice.api.v1.ConsumeStreamRequest\x1a$.sluice.api.v1.ConsumeStreamResponse(\x010\x01\x12i\n" +
 	"\x12ListConsumerGroups\x12(.sluice.api.v1.ListConsumerGroupsRequest\x1a).sluice.api.v1.ListConsumerGroupsResponse\x12r\n" +
@@ -1091,7 +1418,10 @@ const file_sluice_api_v1_consumer_group_proto_rawDesc = "" +
 	"\x12ResetConsumerGroup\x12(.sluice.api.v1.ResetConsumerGroupRequest\x1a).sluice.api.v1.ResetConsumerGroupResponse\x12l\n" +
 	"\x13DeleteConsumerGroup\x12).sluice.api.v1.DeleteConsumerGroupRequest\x1a*.sluice.api.v1.DeleteConsumerGroupResponse\x12Q\n" +
 	"\n" +
-	"CreatePipe\x12 .sluice.api.v1.CreatePipeRequest\x1a!.sluice.api.v1.CreatePipeResponse\x12N\n" +
+	"CreatePipe\x12 .sluice.api.v1.CreatePipeRequest\x1a!.sluice.api.v1.CreatePipeResponse\x12Q\n" +
+	"\n" +
+	"UpdatePipe\x12 .sluice.api.v1.UpdatePipeRequest\x1a!.sluice.api.v1.UpdatePipeResponse\x12Z\n" +
+	"\rSetPipePaused\x12#.sluice.api.v1.SetPipePausedRequest\x1a$.sluice.api.v1.SetPipePausedResponse\x12N\n" +
 	"\tListPipes\x12\x1f.sluice.api.v1.ListPipesRequest\x1a .sluice.api.v1.ListPipesResponse\x12Q\n" +
 	"\n" +
 	"DeletePipe\x12 .sluice.api.v1.DeletePipeRequest\x1a!.sluice.api.v1.DeletePipeResponseB@\n" +
@@ -1109,7 +1439,7 @@ func file_sluice_api_v1_consumer_group_proto_rawDescGZIP() []byte {
 	return file_sluice_api_v1_consumer_group_proto_rawDescData
 }
 
-var file_sluice_api_v1_consumer_group_proto_msgTypes = make([]protoimpl.MessageInfo, 17)
+var file_sluice_api_v1_consumer_group_proto_msgTypes = make([]protoimpl.MessageInfo, 21)
 var file_sluice_api_v1_consumer_group_proto_goTypes = []any{
 	(*ListConsumerGroupsRequest)(nil),     // 0: sluice.api.v1.ListConsumerGroupsRequest
 	(*ListConsumerGroupsResponse)(nil),    // 1: sluice.api.v1.ListConsumerGroupsResponse
@@ -1123,43 +1453,54 @@ var file_sluice_api_v1_consumer_group_proto_goTypes = []any{
 	(*DeleteConsumerGroupResponse)(nil),   // 9: sluice.api.v1.DeleteConsumerGroupResponse
 	(*CreatePipeRequest)(nil),             // 10: sluice.api.v1.CreatePipeRequest
 	(*CreatePipeResponse)(nil),            // 11: sluice.api.v1.CreatePipeResponse
-	(*StreamPipe)(nil),                    // 12: sluice.api.v1.StreamPipe
-	(*ListPipesRequest)(nil),              // 13: sluice.api.v1.ListPipesRequest
-	(*ListPipesResponse)(nil),             // 14: sluice.api.v1.ListPipesResponse
-	(*DeletePipeRequest)(nil),             // 15: sluice.api.v1.DeletePipeRequest
-	(*DeletePipeResponse)(nil),            // 16: sluice.api.v1.DeletePipeResponse
-	(*StartingPosition)(nil),              // 17: sluice.api.v1.StartingPosition
-	(*ConsumeStreamRequest)(nil),          // 18: sluice.api.v1.ConsumeStreamRequest
-	(*ConsumeStreamResponse)(nil),         // 19: sluice.api.v1.ConsumeStreamResponse
+	(*UpdatePipeRequest)(nil),             // 12: sluice.api.v1.UpdatePipeRequest
+	(*UpdatePipeResponse)(nil),            // 13: sluice.api.v1.UpdatePipeResponse
+	(*SetPipePausedRequest)(nil),          // 14: sluice.api.v1.SetPipePausedRequest
+	(*SetPipePausedResponse)(nil),         // 15: sluice.api.v1.SetPipePausedResponse
+	(*StreamPipe)(nil),                    // 16: sluice.api.v1.StreamPipe
+	(*ListPipesRequest)(nil),              // 17: sluice.api.v1.ListPipesRequest
+	(*ListPipesResponse)(nil),             // 18: sluice.api.v1.ListPipesResponse
+	(*DeletePipeRequest)(nil),             // 19: sluice.api.v1.DeletePipeRequest
+	(*DeletePipeResponse)(nil),            // 20: sluice.api.v1.DeletePipeResponse
+	(*StartingPosition)(nil),              // 21: sluice.api.v1.StartingPosition
+	(*PipeHandler)(nil),                   // 22: sluice.api.v1.PipeHandler
+	(*ConsumeStreamRequest)(nil),          // 23: sluice.api.v1.ConsumeStreamRequest
+	(*ConsumeStreamResponse)(nil),         // 24: sluice.api.v1.ConsumeStreamResponse
 }
 var file_sluice_api_v1_consumer_group_proto_depIdxs = []int32{
 	4,  // 0: sluice.api.v1.DescribeConsumerGroupResponse.shards:type_name -> sluice.api.v1.GroupShard
-	17, // 1: sluice.api.v1.ResetConsumerGroupRequest.position:type_name -> sluice.api.v1.StartingPosition
+	21, // 1: sluice.api.v1.ResetConsumerGroupRequest.position:type_name -> sluice.api.v1.StartingPosition
 	7,  // 2: sluice.api.v1.ResetConsumerGroupResponse.shards:type_name -> sluice.api.v1.ShardReset
-	12, // 3: sluice.api.v1.CreatePipeRequest.pipe:type_name -> sluice.api.v1.StreamPipe
-	17, // 4: sluice.api.v1.CreatePipeRequest.starting_position:type_name -> sluice.api.v1.StartingPosition
-	12, // 5: sluice.api.v1.ListPipesResponse.pipes:type_name -> sluice.api.v1.StreamPipe
-	18, // 6: sluice.api.v1.ConsumerGroupService.ConsumeStream:input_type -> sluice.api.v1.ConsumeStreamRequest
-	0,  // 7: sluice.api.v1.ConsumerGroupService.ListConsumerGroups:input_type -> sluice.api.v1.ListConsumerGroupsRequest
-	2,  // 8: sluice.api.v1.ConsumerGroupService.DescribeConsumerGroup:input_type -> sluice.api.v1.DescribeConsumerGroupRequest
-	5,  // 9: sluice.api.v1.ConsumerGroupService.ResetConsumerGroup:input_type -> sluice.api.v1.ResetConsumerGroupRequest
-	8,  // 10: sluice.api.v1.ConsumerGroupService.DeleteConsumerGroup:input_type -> sluice.api.v1.DeleteConsumerGroupRequest
-	10, // 11: sluice.api.v1.ConsumerGroupService.CreatePipe:input_type -> sluice.api.v1.CreatePipeRequest
-	13, // 12: sluice.api.v1.ConsumerGroupService.ListPipes:input_type -> sluice.api.v1.ListPipesRequest
-	15, // 13: sluice.api.v1.ConsumerGroupService.DeletePipe:input_type -> sluice.api.v1.DeletePipeRequest
-	19, // 14: sluice.api.v1.ConsumerGroupService.ConsumeStream:output_type -> sluice.api.v1.ConsumeStreamResponse
-	1,  // 15: sluice.api.v1.ConsumerGroupService.ListConsumerGroups:output_type -> sluice.api.v1.ListConsumerGroupsResponse
-	3,  // 16: sluice.api.v1.ConsumerGroupService.DescribeConsumerGroup:output_type -> sluice.api.v1.DescribeConsumerGroupResponse
-	6,  // 17: sluice.api.v1.ConsumerGroupService.ResetConsumerGroup:output_type -> sluice.api.v1.ResetConsumerGroupResponse
-	9,  // 18: sluice.api.v1.ConsumerGroupService.DeleteConsumerGroup:output_type -> sluice.api.v1.DeleteConsumerGroupResponse
-	11, // 19: sluice.api.v1.ConsumerGroupService.CreatePipe:output_type -> sluice.api.v1.CreatePipeResponse
-	14, // 20: sluice.api.v1.ConsumerGroupService.ListPipes:output_type -> sluice.api.v1.ListPipesResponse
-	16, // 21: sluice.api.v1.ConsumerGroupService.DeletePipe:output_type -> sluice.api.v1.DeletePipeResponse
-	14, // [14:22] is the sub-list for method output_type
-	6,  // [6:14] is the sub-list for method input_type
-	6,  // [6:6] is the sub-list for extension type_name
-	6,  // [6:6] is the sub-list for extension extendee
-	0,  // [0:6] is the sub-list for field type_name
+	16, // 3: sluice.api.v1.CreatePipeRequest.pipe:type_name -> sluice.api.v1.StreamPipe
+	21, // 4: sluice.api.v1.CreatePipeRequest.starting_position:type_name -> sluice.api.v1.StartingPosition
+	16, // 5: sluice.api.v1.UpdatePipeRequest.pipe:type_name -> sluice.api.v1.StreamPipe
+	22, // 6: sluice.api.v1.StreamPipe.handler:type_name -> sluice.api.v1.PipeHandler
+	16, // 7: sluice.api.v1.ListPipesResponse.pipes:type_name -> sluice.api.v1.StreamPipe
+	23, // 8: sluice.api.v1.ConsumerGroupService.ConsumeStream:input_type -> sluice.api.v1.ConsumeStreamRequest
+	0,  // 9: sluice.api.v1.ConsumerGroupService.ListConsumerGroups:input_type -> sluice.api.v1.ListConsumerGroupsRequest
+	2,  // 10: sluice.api.v1.ConsumerGroupService.DescribeConsumerGroup:input_type -> sluice.api.v1.DescribeConsumerGroupRequest
+	5,  // 11: sluice.api.v1.ConsumerGroupService.ResetConsumerGroup:input_type -> sluice.api.v1.ResetConsumerGroupRequest
+	8,  // 12: sluice.api.v1.ConsumerGroupService.DeleteConsumerGroup:input_type -> sluice.api.v1.DeleteConsumerGroupRequest
+	10, // 13: sluice.api.v1.ConsumerGroupService.CreatePipe:input_type -> sluice.api.v1.CreatePipeRequest
+	12, // 14: sluice.api.v1.ConsumerGroupService.UpdatePipe:input_type -> sluice.api.v1.UpdatePipeRequest
+	14, // 15: sluice.api.v1.ConsumerGroupService.SetPipePaused:input_type -> sluice.api.v1.SetPipePausedRequest
+	17, // 16: sluice.api.v1.ConsumerGroupService.ListPipes:input_type -> sluice.api.v1.ListPipesRequest
+	19, // 17: sluice.api.v1.ConsumerGroupService.DeletePipe:input_type -> sluice.api.v1.DeletePipeRequest
+	24, // 18: sluice.api.v1.ConsumerGroupService.ConsumeStream:output_type -> sluice.api.v1.ConsumeStreamResponse
+	1,  // 19: sluice.api.v1.ConsumerGroupService.ListConsumerGroups:output_type -> sluice.api.v1.ListConsumerGroupsResponse
+	3,  // 20: sluice.api.v1.ConsumerGroupService.DescribeConsumerGroup:output_type -> sluice.api.v1.DescribeConsumerGroupResponse
+	6,  // 21: sluice.api.v1.ConsumerGroupService.ResetConsumerGroup:output_type -> sluice.api.v1.ResetConsumerGroupResponse
+	9,  // 22: sluice.api.v1.ConsumerGroupService.DeleteConsumerGroup:output_type -> sluice.api.v1.DeleteConsumerGroupResponse
+	11, // 23: sluice.api.v1.ConsumerGroupService.CreatePipe:output_type -> sluice.api.v1.CreatePipeResponse
+	13, // 24: sluice.api.v1.ConsumerGroupService.UpdatePipe:output_type -> sluice.api.v1.UpdatePipeResponse
+	15, // 25: sluice.api.v1.ConsumerGroupService.SetPipePaused:output_type -> sluice.api.v1.SetPipePausedResponse
+	18, // 26: sluice.api.v1.ConsumerGroupService.ListPipes:output_type -> sluice.api.v1.ListPipesResponse
+	20, // 27: sluice.api.v1.ConsumerGroupService.DeletePipe:output_type -> sluice.api.v1.DeletePipeResponse
+	18, // [18:28] is the sub-list for method output_type
+	8,  // [8:18] is the sub-list for method input_type
+	8,  // [8:8] is the sub-list for extension type_name
+	8,  // [8:8] is the sub-list for extension extendee
+	0,  // [0:8] is the sub-list for field type_name
 }
 
 func init() { file_sluice_api_v1_consumer_group_proto_init() }
@@ -1168,6 +1509,7 @@ func file_sluice_api_v1_consumer_group_proto_init() {
 		return
 	}
 	file_sluice_api_v1_consume_stream_proto_init()
+	file_sluice_api_v1_pipe_handler_proto_init()
 	file_sluice_api_v1_stream_consumers_proto_init()
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -1175,7 +1517,7 @@ func file_sluice_api_v1_consumer_group_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_sluice_api_v1_consumer_group_proto_rawDesc), len(file_sluice_api_v1_consumer_group_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   17,
+			NumMessages:   21,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

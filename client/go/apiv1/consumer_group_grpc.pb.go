@@ -24,6 +24,8 @@ const (
 	ConsumerGroupService_ResetConsumerGroup_FullMethodName    = "/sluice.api.v1.ConsumerGroupService/ResetConsumerGroup"
 	ConsumerGroupService_DeleteConsumerGroup_FullMethodName   = "/sluice.api.v1.ConsumerGroupService/DeleteConsumerGroup"
 	ConsumerGroupService_CreatePipe_FullMethodName            = "/sluice.api.v1.ConsumerGroupService/CreatePipe"
+	ConsumerGroupService_UpdatePipe_FullMethodName            = "/sluice.api.v1.ConsumerGroupService/UpdatePipe"
+	ConsumerGroupService_SetPipePaused_FullMethodName         = "/sluice.api.v1.ConsumerGroupService/SetPipePaused"
 	ConsumerGroupService_ListPipes_FullMethodName             = "/sluice.api.v1.ConsumerGroupService/ListPipes"
 	ConsumerGroupService_DeletePipe_FullMethodName            = "/sluice.api.v1.ConsumerGroupService/DeletePipe"
 )
@@ -32,7 +34,7 @@ const (
 //
 // For semantics around ctx use and closing/ending streaming RPCs, please refer to https://pkg.go.dev/google.golang.org/grpc/?tab=doc#ClientConn.NewStream.
 //
-// Consumer groups and pipes of streams. Errors are those of StreamService.
+// Consumer groups of streams, and pipes of streams and queues. Errors are those of StreamService.
 type ConsumerGroupServiceClient interface {
 	// Makes the caller a member of a group for as long as the call lasts. When it ends, the member has lost all its
 	// shards; after UNAVAILABLE, DEADLINE_EXCEEDED or RESOURCE_EXHAUSTED it calls again, on any node.
@@ -45,10 +47,16 @@ type ConsumerGroupServiceClient interface {
 	ResetConsumerGroup(ctx context.Context, in *ResetConsumerGroupRequest, opts ...grpc.CallOption) (*ResetConsumerGroupResponse, error)
 	// Deletes a group that has no members.
 	DeleteConsumerGroup(ctx context.Context, in *DeleteConsumerGroupRequest, opts ...grpc.CallOption) (*DeleteConsumerGroupResponse, error)
-	// Sends each record of a stream to a queue, once, and each key in order. The caller must be allowed
-	// kinesis:GetRecords and sqs:SendMessage.
+	// Sends each record of a stream to a queue, once, and each key in order; or posts a stream's records or a queue's
+	// messages to a handler. The caller must be allowed to read the source, and to send to the queue or
+	// sluice:CreateHandler.
 	CreatePipe(ctx context.Context, in *CreatePipeRequest, opts ...grpc.CallOption) (*CreatePipeResponse, error)
-	// Lists the pipes of a stream.
+	// Replaces the target and the filter of a pipe, which keeps its progress. Needs the permissions of CreatePipe. A
+	// queue cannot replace a handler, nor a handler a queue.
+	UpdatePipe(ctx context.Context, in *UpdatePipeRequest, opts ...grpc.CallOption) (*UpdatePipeResponse, error)
+	// Pauses or resumes a pipe within about a second. Calls that have begun end normally.
+	SetPipePaused(ctx context.Context, in *SetPipePausedRequest, opts ...grpc.CallOption) (*SetPipePausedResponse, error)
+	// Lists the pipes of a stream or a queue.
 	ListPipes(ctx context.Context, in *ListPipesRequest, opts ...grpc.CallOption) (*ListPipesResponse, error)
 	// Deletes a pipe.
 	DeletePipe(ctx context.Context, in *DeletePipeRequest, opts ...grpc.CallOption) (*DeletePipeResponse, error)
@@ -125,6 +133,26 @@ func (c *consumerGroupServiceClient) CreatePipe(ctx context.Context, in *CreateP
 	return out, nil
 }
 
+func (c *consumerGroupServiceClient) UpdatePipe(ctx context.Context, in *UpdatePipeRequest, opts ...grpc.CallOption) (*UpdatePipeResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(UpdatePipeResponse)
+	err := c.cc.Invoke(ctx, ConsumerGroupService_UpdatePipe_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *consumerGroupServiceClient) SetPipePaused(ctx context.Context, in *SetPipePausedRequest, opts ...grpc.CallOption) (*SetPipePausedResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(SetPipePausedResponse)
+	err := c.cc.Invoke(ctx, ConsumerGroupService_SetPipePaused_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *consumerGroupServiceClient) ListPipes(ctx context.Context, in *ListPipesRequest, opts ...grpc.CallOption) (*ListPipesResponse, error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(ListPipesResponse)
@@ -149,7 +177,7 @@ func (c *consumerGroupServiceClient) DeletePipe(ctx context.Context, in *DeleteP
 // All implementations must embed UnimplementedConsumerGroupServiceServer
 // for forward compatibility.
 //
-// Consumer groups and pipes of streams. Errors are those of StreamService.
+// Consumer groups of streams, and pipes of streams and queues. Errors are those of StreamService.
 type ConsumerGroupServiceServer interface {
 	// Makes the caller a member of a group for as long as the call lasts. When it ends, the member has lost all its
 	// shards; after UNAVAILABLE, DEADLINE_EXCEEDED or RESOURCE_EXHAUSTED it calls again, on any node.
@@ -162,10 +190,16 @@ type ConsumerGroupServiceServer interface {
 	ResetConsumerGroup(context.Context, *ResetConsumerGroupRequest) (*ResetConsumerGroupResponse, error)
 	// Deletes a group that has no members.
 	DeleteConsumerGroup(context.Context, *DeleteConsumerGroupRequest) (*DeleteConsumerGroupResponse, error)
-	// Sends each record of a stream to a queue, once, and each key in order. The caller must be allowed
-	// kinesis:GetRecords and sqs:SendMessage.
+	// Sends each record of a stream to a queue, once, and each key in order; or posts a stream's records or a queue's
+	// messages to a handler. The caller must be allowed to read the source, and to send to the queue or
+	// sluice:CreateHandler.
 	CreatePipe(context.Context, *CreatePipeRequest) (*CreatePipeResponse, error)
-	// Lists the pipes of a stream.
+	// Replaces the target and the filter of a pipe, which keeps its progress. Needs the permissions of CreatePipe. A
+	// queue cannot replace a handler, nor a handler a queue.
+	UpdatePipe(context.Context, *UpdatePipeRequest) (*UpdatePipeResponse, error)
+	// Pauses or resumes a pipe within about a second. Calls that have begun end normally.
+	SetPipePaused(context.Context, *SetPipePausedRequest) (*SetPipePausedResponse, error)
+	// Lists the pipes of a stream or a queue.
 	ListPipes(context.Context, *ListPipesRequest) (*ListPipesResponse, error)
 	// Deletes a pipe.
 	DeletePipe(context.Context, *DeletePipeRequest) (*DeletePipeResponse, error)
@@ -196,6 +230,12 @@ func (UnimplementedConsumerGroupServiceServer) DeleteConsumerGroup(context.Conte
 }
 func (UnimplementedConsumerGroupServiceServer) CreatePipe(context.Context, *CreatePipeRequest) (*CreatePipeResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method CreatePipe not implemented")
+}
+func (UnimplementedConsumerGroupServiceServer) UpdatePipe(context.Context, *UpdatePipeRequest) (*UpdatePipeResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method UpdatePipe not implemented")
+}
+func (UnimplementedConsumerGroupServiceServer) SetPipePaused(context.Context, *SetPipePausedRequest) (*SetPipePausedResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method SetPipePaused not implemented")
 }
 func (UnimplementedConsumerGroupServiceServer) ListPipes(context.Context, *ListPipesRequest) (*ListPipesResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ListPipes not implemented")
@@ -321,6 +361,42 @@ func _ConsumerGroupService_CreatePipe_Handler(srv interface{}, ctx context.Conte
 	return interceptor(ctx, in, info, handler)
 }
 
+func _ConsumerGroupService_UpdatePipe_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(UpdatePipeRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(ConsumerGroupServiceServer).UpdatePipe(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: ConsumerGroupService_UpdatePipe_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(ConsumerGroupServiceServer).UpdatePipe(ctx, req.(*UpdatePipeRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _ConsumerGroupService_SetPipePaused_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(SetPipePausedRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(ConsumerGroupServiceServer).SetPipePaused(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: ConsumerGroupService_SetPipePaused_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(ConsumerGroupServiceServer).SetPipePaused(ctx, req.(*SetPipePausedRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _ConsumerGroupService_ListPipes_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
 	in := new(ListPipesRequest)
 	if err := dec(in); err != nil {
@@ -383,6 +459,14 @@ var ConsumerGroupService_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "CreatePipe",
 			Handler:    _ConsumerGroupService_CreatePipe_Handler,
+		},
+		{
+			MethodName: "UpdatePipe",
+			Handler:    _ConsumerGroupService_UpdatePipe_Handler,
+		},
+		{
+			MethodName: "SetPipePaused",
+			Handler:    _ConsumerGroupService_SetPipePaused_Handler,
 		},
 		{
 			MethodName: "ListPipes",

@@ -31,10 +31,12 @@ type CheckDefinitionRequest struct {
 	Subscription *SubscribeRequest `protobuf:"bytes,3,opt,name=subscription,proto3" json:"subscription,omitempty"`
 	// A stream.
 	Stream *CreateStreamRequest `protobuf:"bytes,4,opt,name=stream,proto3" json:"stream,omitempty"`
-	// A pipe.
+	// A pipe of a stream.
 	Pipe *StreamPipe `protobuf:"bytes,5,opt,name=pipe,proto3" json:"pipe,omitempty"`
 	// An access key.
-	AccessKey     *CreateAccessKeyRequest `protobuf:"bytes,6,opt,name=access_key,json=accessKey,proto3" json:"access_key,omitempty"`
+	AccessKey *CreateAccessKeyRequest `protobuf:"bytes,6,opt,name=access_key,json=accessKey,proto3" json:"access_key,omitempty"`
+	// A pipe of a queue.
+	QueuePipe     *CreatePipeRequest `protobuf:"bytes,7,opt,name=queue_pipe,json=queuePipe,proto3" json:"queue_pipe,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -111,6 +113,13 @@ func (x *CheckDefinitionRequest) GetAccessKey() *CreateAccessKeyRequest {
 	return nil
 }
 
+func (x *CheckDefinitionRequest) GetQueuePipe() *CreatePipeRequest {
+	if x != nil {
+		return x.QueuePipe
+	}
+	return nil
+}
+
 // Response of CheckDefinition.
 type CheckDefinitionResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -170,7 +179,7 @@ var File_sluice_api_v1_definition_proto protoreflect.FileDescriptor
 
 const file_sluice_api_v1_definition_proto_rawDesc = "" +
 	"\n" +
-	"\x1esluice/api/v1/definition.proto\x12\rsluice.api.v1\x1a\x1asluice/api/v1/access.proto\x1a\"sluice/api/v1/consumer_group.proto\x1a#sluice/api/v1/queue_lifecycle.proto\x1a\x1asluice/api/v1/stream.proto\x1a\x19sluice/api/v1/topic.proto\"\x80\x03\n" +
+	"\x1esluice/api/v1/definition.proto\x12\rsluice.api.v1\x1a\x1asluice/api/v1/access.proto\x1a\"sluice/api/v1/consumer_group.proto\x1a#sluice/api/v1/queue_lifecycle.proto\x1a\x1asluice/api/v1/stream.proto\x1a\x19sluice/api/v1/topic.proto\"\xc1\x03\n" +
 	"\x16CheckDefinitionRequest\x127\n" +
 	"\x05queue\x18\x01 \x01(\v2!.sluice.api.v1.CreateQueueRequestR\x05queue\x127\n" +
 	"\x05topic\x18\x02 \x01(\v2!.sluice.api.v1.CreateTopicRequestR\x05topic\x12C\n" +
@@ -178,7 +187,9 @@ const file_sluice_api_v1_definition_proto_rawDesc = "" +
 	"\x06stream\x18\x04 \x01(\v2\".sluice.api.v1.CreateStreamRequestR\x06stream\x12-\n" +
 	"\x04pipe\x18\x05 \x01(\v2\x19.sluice.api.v1.StreamPipeR\x04pipe\x12D\n" +
 	"\n" +
-	"access_key\x18\x06 \x01(\v2%.sluice.api.v1.CreateAccessKeyRequestR\taccessKey\"\xd0\x01\n" +
+	"access_key\x18\x06 \x01(\v2%.sluice.api.v1.CreateAccessKeyRequestR\taccessKey\x12?\n" +
+	"\n" +
+	"queue_pipe\x18\a \x01(\v2 .sluice.api.v1.CreatePipeRequestR\tqueuePipe\"\xd0\x01\n" +
 	"\x17CheckDefinitionResponse\x12\x1e\n" +
 	"\n" +
 	"identifier\x18\x01 \x01(\tR\n" +
@@ -216,6 +227,7 @@ var file_sluice_api_v1_definition_proto_goTypes = []any{
 	(*CreateStreamRequest)(nil),     // 6: sluice.api.v1.CreateStreamRequest
 	(*StreamPipe)(nil),              // 7: sluice.api.v1.StreamPipe
 	(*CreateAccessKeyRequest)(nil),  // 8: sluice.api.v1.CreateAccessKeyRequest
+	(*CreatePipeRequest)(nil),       // 9: sluice.api.v1.CreatePipeRequest
 }
 var file_sluice_api_v1_definition_proto_depIdxs = []int32{
 	3, // 0: sluice.api.v1.CheckDefinitionRequest.queue:type_name -> sluice.api.v1.CreateQueueRequest
@@ -224,14 +236,15 @@ var file_sluice_api_v1_definition_proto_depIdxs = []int32{
 	6, // 3: sluice.api.v1.CheckDefinitionRequest.stream:type_name -> sluice.api.v1.CreateStreamRequest
 	7, // 4: sluice.api.v1.CheckDefinitionRequest.pipe:type_name -> sluice.api.v1.StreamPipe
 	8, // 5: sluice.api.v1.CheckDefinitionRequest.access_key:type_name -> sluice.api.v1.CreateAccessKeyRequest
-	2, // 6: sluice.api.v1.CheckDefinitionResponse.attributes:type_name -> sluice.api.v1.CheckDefinitionResponse.AttributesEntry
-	0, // 7: sluice.api.v1.DefinitionService.CheckDefinition:input_type -> sluice.api.v1.CheckDefinitionRequest
-	1, // 8: sluice.api.v1.DefinitionService.CheckDefinition:output_type -> sluice.api.v1.CheckDefinitionResponse
-	8, // [8:9] is the sub-list for method output_type
-	7, // [7:8] is the sub-list for method input_type
-	7, // [7:7] is the sub-list for extension type_name
-	7, // [7:7] is the sub-list for extension extendee
-	0, // [0:7] is the sub-list for field type_name
+	9, // 6: sluice.api.v1.CheckDefinitionRequest.queue_pipe:type_name -> sluice.api.v1.CreatePipeRequest
+	2, // 7: sluice.api.v1.CheckDefinitionResponse.attributes:type_name -> sluice.api.v1.CheckDefinitionResponse.AttributesEntry
+	0, // 8: sluice.api.v1.DefinitionService.CheckDefinition:input_type -> sluice.api.v1.CheckDefinitionRequest
+	1, // 9: sluice.api.v1.DefinitionService.CheckDefinition:output_type -> sluice.api.v1.CheckDefinitionResponse
+	9, // [9:10] is the sub-list for method output_type
+	8, // [8:9] is the sub-list for method input_type
+	8, // [8:8] is the sub-list for extension type_name
+	8, // [8:8] is the sub-list for extension extendee
+	0, // [0:8] is the sub-list for field type_name
 }
 
 func init() { file_sluice_api_v1_definition_proto_init() }
