@@ -26,6 +26,12 @@ public sealed interface ConsumerCommand extends Command {
 
         R createPipe(CreatePipe command, T context);
 
+        R updatePipe(UpdatePipe command, T context);
+
+        R pausePipe(PausePipe command, T context);
+
+        R reportPipe(ReportPipe command, T context);
+
         R delete(Delete command, T context);
 
         R join(Join command, T context);
@@ -78,8 +84,52 @@ public sealed interface ConsumerCommand extends Command {
         }
 
         @Override
+        public int formatMin() {
+            return pipe.handler().isPresent() || pipe.paused() ? Format.HANDLER_PIPES : Format.FOURTH;
+        }
+
+        @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.createPipe(this, context);
+        }
+    }
+
+    /** Changes the target and the filter of a pipe. A queue cannot replace a handler, nor a handler a queue. */
+    record UpdatePipe(Pipe pipe) implements ConsumerCommand {
+        @Override
+        public int formatMin() {
+            return Format.HANDLER_PIPES;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.updatePipe(this, context);
+        }
+    }
+
+    /** Pauses or resumes a pipe. */
+    record PausePipe(ResourceId source, String group, boolean paused) implements ConsumerCommand {
+        @Override
+        public int formatMin() {
+            return Format.HANDLER_PIPES;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.pausePipe(this, context);
+        }
+    }
+
+    /** Stores the last error of a pipe; empty after a success. */
+    record ReportPipe(ResourceId source, String group, String error) implements ConsumerCommand {
+        @Override
+        public int formatMin() {
+            return Format.HANDLER_PIPES;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.reportPipe(this, context);
         }
     }
 

@@ -11,6 +11,7 @@ import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpHeaderNames;
 import com.linecorp.armeria.common.HttpMethod;
 import com.linecorp.armeria.common.HttpObject;
+import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.RequestHeaders;
 import com.linecorp.armeria.common.RequestHeadersBuilder;
 import com.linecorp.armeria.common.ResponseHeaders;
@@ -29,6 +30,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.InflaterInputStream;
 import org.reactivestreams.Subscriber;
@@ -87,9 +89,18 @@ public final class HttpPoster implements AutoCloseable {
     /** Runs {@code written} when the body has left this process. */
     CompletableFuture<Answer> post(URI url, Map<String, String> headers, byte[] body, Runnable written) {
         Reader reader = new Reader();
+        execute(url, headers, body, context -> {
+                    var unused = context.log().whenRequestComplete().thenRun(written);
+                })
+                .subscribe(reader);
+        return reader.answer;
+    }
+
+    /** Begins a request. {@code customizer} gets its context first. */
+    HttpResponse execute(URI url, Map<String, String> headers, byte[] body, Consumer<ClientRequestContext> customizer) {
         String path = (url.getRawPath().isEmpty() ? "/" : url.getRawPath())
                 + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery());
-        try (SafeCloseable customizing = Clients.withContextCustomizer(context -> prepare(context, path, written))) {
+        try (SafeCloseable customizing = Clients.withContextCustomizer(context -> prepare(context, path, customizer))) {
             String scheme = url.getScheme().equals("http") ? "h1c" : url.getScheme();
             String target = scheme + "://"
                     + url.getRawAuthority().substring(url.getRawAuthority().indexOf('@') + 1) + "/";
@@ -99,17 +110,16 @@ public final class HttpPoster implements AutoCloseable {
                     .ifPresent(login -> request.set(
                             "authorization",
                             "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8))));
-            client.execute(request.build(), body).subscribe(reader);
+            return client.execute(request.build(), body);
         } catch (IllegalArgumentException e) {
-            reader.onError(e);
+            return HttpResponse.ofFailure(e);
         }
-        return reader.answer;
     }
 
     /** Armeria would normalize the path of the request itself, and receivers check signatures over it. */
-    private static void prepare(ClientRequestContext context, String path, Runnable written) {
+    private static void prepare(ClientRequestContext context, String path, Consumer<ClientRequestContext> customizer) {
         context.setAdditionalRequestHeader(HttpHeaderNames.PATH, path);
-        var unused = context.log().whenRequestComplete().thenRun(written);
+        customizer.accept(context);
     }
 
     @Override
@@ -178,12 +188,12 @@ public final class HttpPoster implements AutoCloseable {
                 return "(unreadable " + encoding + ")";
             }
         }
+    }
 
-        /** The header has seconds or a date. */
-        private static long retryAfterMillis(ResponseHeaders headers) {
-            Long date = headers.getTimeMillis("retry-after");
-            long millis = date == null ? 1000L * headers.getInt("retry-after", 0) : date - System.currentTimeMillis();
-            return Math.max(0, Math.min(1000L * RETRY_AFTER_SECONDS_MAX, millis));
-        }
+    /** The header has seconds or a date. */
+    static long retryAfterMillis(ResponseHeaders headers) {
+        Long date = headers.getTimeMillis("retry-after");
+        long millis = date == null ? 1000L * headers.getInt("retry-after", 0) : date - System.currentTimeMillis();
+        return Math.max(0, Math.min(1000L * RETRY_AFTER_SECONDS_MAX, millis));
     }
 }

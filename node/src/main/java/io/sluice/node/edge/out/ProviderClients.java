@@ -28,6 +28,9 @@ public final class ProviderClients implements Providers, AutoCloseable {
     /** Providers want their connections kept. */
     private static final Duration IDLE = Duration.ofMinutes(30);
 
+    /** A call on a connection that its server is just closing would fail. Gunicorn closes one after two seconds. */
+    private static final Duration HANDLER_IDLE = Duration.ofSeconds(1);
+
     private static final Duration PING = Duration.ofMinutes(1);
 
     private final ProviderConfig config;
@@ -35,6 +38,7 @@ public final class ProviderClients implements Providers, AutoCloseable {
     private final List<HttpPoster> opened = new CopyOnWriteArrayList<>();
     private final Supplier<HttpPoster> toEndpoints;
     private final Supplier<HttpPoster> toProviders;
+    private final Supplier<HandlerClient> toHandlers;
     private final Optional<Mailer> mailer;
     private final Optional<SmppClient> smpp;
     private final PushClient push;
@@ -47,6 +51,8 @@ public final class ProviderClients implements Providers, AutoCloseable {
         this.config = config;
         this.guard = guard;
         this.toEndpoints = Suppliers.memoize(() -> open(HttpPoster.guardedBy(guard)));
+        this.toHandlers = Suppliers.memoize(
+                () -> new HandlerClient(open(HttpPoster.guardedBy(guard).idleTimeout(HANDLER_IDLE))));
         this.toProviders = Suppliers.memoize(() -> open(keptOpen()));
         this.mailer = config.smtp().map(server -> new Mailer(server, config));
         this.smpp = config.sms()
@@ -57,6 +63,10 @@ public final class ProviderClients implements Providers, AutoCloseable {
 
     private static ClientFactoryBuilder keptOpen() {
         return ClientFactory.builder().idleTimeout(IDLE).pingInterval(PING);
+    }
+
+    public HandlerClient handlers() {
+        return toHandlers.get();
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.sluice.node.leader.topic;
 
 /**
- * Bounds the requests in flight from all tablets of a node to outside endpoints, because each may hold a file
+ * Bounds the requests in flight from all topics and pipes of a node to outside endpoints, because each may hold a file
  * descriptor. A quarter is reserved for endpoints that respond quickly. Thread-safe.
  */
 public final class OutboundConnections {
@@ -12,17 +12,17 @@ public final class OutboundConnections {
         this.max = max;
     }
 
-    synchronized int available(boolean slow) {
+    public synchronized int available(boolean slow) {
         return Math.max(0, (slow ? max - max / 4 : max) - used);
     }
 
-    synchronized boolean tryAcquire(boolean slow) {
+    public synchronized boolean tryAcquire(boolean slow) {
         boolean free = available(slow) > 0;
         used += free ? 1 : 0;
         return free;
     }
 
-    synchronized void release() {
+    public synchronized void release() {
         used--;
     }
 }

@@ -70,7 +70,7 @@ public final class Machines {
                         new StreamMachine(),
                         new GroupMachine(),
                         new ItemMachine(),
-                        new CatalogMachine()),
+                        new CatalogMachine(new GroupMachine())),
                 List.of(new QueueInbox(), new CatalogInbox()),
                 firstFormat);
     }

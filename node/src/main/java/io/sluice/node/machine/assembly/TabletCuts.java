@@ -141,6 +141,7 @@ public final class TabletCuts {
         }
         resources(catalog(), CatalogTables.RESOURCES).forEach(this::checkRows);
         tablets.forEach(TabletCuts::skipRevisions);
+        pauseHandlers();
         ClusterRow old = cluster();
         catalog().write(tx -> {
             tx.put(
@@ -170,6 +171,20 @@ public final class TabletCuts {
         ClusterRow cluster = cluster();
         catalog().write(tx -> IdMaskRules.maskNewResources(tx, cluster));
         tablets.forEach(tablet -> maskNewMessages(tablet, cluster));
+    }
+
+    /** The old cluster may still run, and call the same handlers with the same messages. */
+    private void pauseHandlers() {
+        for (Keys.TextIn key : keys(
+                catalog(),
+                StreamTables.PIPES,
+                new Keys.TextIn(Keys.OfResource.FIRST.resource(), ""),
+                new Keys.TextIn(Keys.OfResource.END.resource(), ""))) {
+            get(catalog(), StreamTables.PIPES, key)
+                    .filter(pipe -> pipe.handler().isPresent())
+                    .ifPresent(pipe -> catalog()
+                            .write(tx -> tx.put(StreamTables.PIPES, key, pipe.withState(true, "paused by a restore"))));
+        }
     }
 
     /** The old cluster has given out the next sequences too. */

@@ -15,6 +15,7 @@ import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.DedicatedTablet;
 import io.sluice.node.model.catalog.EncryptionKeys;
@@ -43,6 +44,12 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
     private static final long ABANDONED_MILLIS = 600_000;
 
     private final CatalogQueries queries = new CatalogQueries();
+    private final KindRules groups;
+
+    /** @param groups keeps the pipes of queues, which are in the catalog though a queue's other rows are not */
+    public CatalogMachine(KindRules groups) {
+        this.groups = groups;
+    }
 
     @Override
     public Optional<Reply> apply(Command command, ApplyContext context) {
@@ -170,6 +177,9 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
         context.tx().put(CatalogTables.RETIRED, new Keys.OfResource(command.resource()), EmptyRow.MARK);
         CatalogInbox.unlink(context.tx(), command.resource());
         ActiveMoves.forget(row.get().name(), context);
+        if (row.get().name().kind() == ResourceKind.QUEUE) {
+            groups.drop(command.resource(), context);
+        }
         return change(command.resource(), row.get().state(), State.RETIRED, context);
     }
 

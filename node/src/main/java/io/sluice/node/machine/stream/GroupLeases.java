@@ -9,6 +9,7 @@ import io.sluice.node.model.stream.ArchivedShard;
 import io.sluice.node.model.stream.ConsumerGroup;
 import io.sluice.node.model.stream.GroupMember;
 import io.sluice.node.model.stream.LeaseState;
+import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.ShardLease;
 import io.sluice.node.model.stream.ShardPlacement;
 import io.sluice.node.model.stream.ShardPosition;
@@ -21,6 +22,7 @@ import io.sluice.node.state.stream.StreamTables;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -39,6 +41,7 @@ final class GroupLeases {
     private final ResourceId stream;
     private final ConsumerGroup group;
     private final View view;
+    private final boolean ofQueue;
     private final boolean hasArchive;
     private final SortedMap<Integer, ShardPlacement> mapped = new TreeMap<>();
     private final SortedMap<Integer, ShardLease> stored = new TreeMap<>();
@@ -48,12 +51,14 @@ final class GroupLeases {
         this.stream = stream;
         this.group = group;
         this.view = view;
-        StreamDefinition definition =
-                view.get(StreamTables.DEFINITIONS, new Keys.OfResource(stream)).orElseThrow();
-        this.hasArchive = definition.has(StreamSetting.ARCHIVED_UNTIL);
-        ShardPlan.stored(view, stream).stream()
-                .filter(shard -> shard.fromLayout() <= definition.revision().layout())
-                .forEach(shard -> mapped.put(shard.index(), shard));
+        Optional<StreamDefinition> definition = view.get(StreamTables.DEFINITIONS, new Keys.OfResource(stream));
+        this.ofQueue = definition.isEmpty();
+        this.hasArchive = definition
+                .filter(found -> found.has(StreamSetting.ARCHIVED_UNTIL))
+                .isPresent();
+        definition.ifPresent(found -> ShardPlan.stored(view, stream).stream()
+                .filter(shard -> shard.fromLayout() <= found.revision().layout())
+                .forEach(shard -> mapped.put(shard.index(), shard)));
         stored(view, stream, group).forEach(lease -> stored.put(lease.shard(), lease));
         leases.putAll(stored);
         if (!hasArchive) {
@@ -111,6 +116,9 @@ final class GroupLeases {
 
     /** All leases, with those waiting that have an unfinished ancestor. Parents have lower indexes than children. */
     List<ShardLease> ordered() {
+        if (ofQueue) {
+            return List.of(leases.getOrDefault(0, ShardLease.unread(0)));
+        }
         Set<Integer> unfinished = new TreeSet<>();
         List<ShardLease> all = new ArrayList<>();
         for (ShardPlacement shard : hasArchive ? reachedShards() : mapped.values()) {
@@ -151,7 +159,7 @@ final class GroupLeases {
         ConsumerGroup changed = new ConsumerGroup(
                 group.name(), group.id(), Math.max(group.version() + 1, context.nowMillis()), members);
         Tx tx = context.tx();
-        for (ShardLease lease : ShardAssignor.assign(changed, ordered())) {
+        for (ShardLease lease : ShardAssignor.assign(changed, ordered(), callsHandler())) {
             if (!lease.equals(stored.remove(lease.shard()))) {
                 tx.put(StreamTables.LEASES, new Keys.InLine(stream, group.id(), lease.shard()), lease);
             }
@@ -161,5 +169,12 @@ final class GroupLeases {
         tx.put(StreamTables.GROUPS, new Keys.TextIn(stream, group.name()), changed);
         context.groupChanged(stream, changed);
         return Reply.Done.DONE;
+    }
+
+    private boolean callsHandler() {
+        return group.name().startsWith(Pipe.GROUP_PREFIX)
+                && view.get(StreamTables.PIPES, new Keys.TextIn(stream, group.name()))
+                        .flatMap(Pipe::handler)
+                        .isPresent();
     }
 }

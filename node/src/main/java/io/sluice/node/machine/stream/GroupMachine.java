@@ -21,11 +21,14 @@ import io.sluice.node.model.stream.ShardLease;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
+import io.sluice.node.state.catalog.CatalogTables;
+import io.sluice.node.state.catalog.ResourceRow;
 import io.sluice.node.state.stream.StreamTables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** The commands of consumer groups and pipes. */
 public final class GroupMachine implements KindRules, ConsumerCommand.Rules<ApplyContext, Reply> {
@@ -67,11 +70,70 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
             return limit("cluster", Limits.PIPES_MAX, "pipes");
         }
         Pipe pipe = command.pipe();
-        Reply created = create(new ConsumerCommand.Create(pipe.stream(), pipe.group(), command.positions()), context);
+        Reply created = pipe.fromQueue()
+                ? createOfQueue(pipe, context)
+                : create(new ConsumerCommand.Create(pipe.source(), pipe.group(), command.positions()), context);
         if (created instanceof Reply.Done) {
-            context.tx().put(StreamTables.PIPES, new Keys.TextIn(pipe.stream(), pipe.group()), pipe);
+            context.tx().put(StreamTables.PIPES, new Keys.TextIn(pipe.source(), pipe.group()), pipe);
         }
         return created;
+    }
+
+    private static Reply createOfQueue(Pipe pipe, ApplyContext context) {
+        Tx tx = context.tx();
+        if (tx.get(CatalogTables.RESOURCES, new Keys.OfResource(pipe.source()))
+                .filter(row -> row.state() == ResourceRow.State.ACTIVE)
+                .isEmpty()) {
+            return new Reply.Rejected(RejectionCode.RESOURCE_MISSING, "");
+        }
+        if (tx.get(StreamTables.GROUPS, new Keys.TextIn(pipe.source(), pipe.group()))
+                .isPresent()) {
+            return new Reply.Rejected(RejectionCode.CONSUMER_GROUP_EXISTS, pipe.group());
+        }
+        long lastId = GroupQueries.groups(tx, pipe.source()).stream()
+                .mapToLong(ConsumerGroup::id)
+                .max()
+                .orElse(0);
+        return new GroupLeases(tx, pipe.source(), new ConsumerGroup(pipe.group(), lastId + 1, 0, List.of()))
+                .store(List.of(), context);
+    }
+
+    @Override
+    public Reply updatePipe(ConsumerCommand.UpdatePipe command, ApplyContext context) {
+        Pipe wanted = command.pipe();
+        Keys.TextIn key = new Keys.TextIn(wanted.source(), wanted.group());
+        if (context.tx()
+                .get(StreamTables.PIPES, key)
+                .filter(pipe -> pipe.handler().isPresent() != wanted.handler().isPresent())
+                .isPresent()) {
+            return new Reply.Rejected(RejectionCode.ATTRIBUTE_INVALID, wanted.group());
+        }
+        return changePipe(key, pipe -> pipe.withSettingsOf(wanted), context);
+    }
+
+    @Override
+    public Reply pausePipe(ConsumerCommand.PausePipe command, ApplyContext context) {
+        return changePipe(
+                new Keys.TextIn(command.source(), command.group()),
+                pipe -> pipe.withState(command.paused(), pipe.lastError()),
+                context);
+    }
+
+    @Override
+    public Reply reportPipe(ConsumerCommand.ReportPipe command, ApplyContext context) {
+        return changePipe(
+                new Keys.TextIn(command.source(), command.group()),
+                pipe -> pipe.withState(pipe.paused(), command.error()),
+                context);
+    }
+
+    private static Reply changePipe(Keys.TextIn key, UnaryOperator<Pipe> change, ApplyContext context) {
+        Optional<Pipe> pipe = context.tx().get(StreamTables.PIPES, key);
+        if (pipe.isEmpty()) {
+            return new Reply.Rejected(RejectionCode.CONSUMER_GROUP_MISSING, key.value());
+        }
+        context.tx().put(StreamTables.PIPES, key, change.apply(pipe.get()));
+        return Reply.Done.DONE;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.sluice.node.machine.stream;
 
 import io.sluice.node.model.stream.ConsumerGroup;
+import io.sluice.node.model.stream.GroupMember;
 import io.sluice.node.model.stream.LeaseState;
 import io.sluice.node.model.stream.ShardLease;
 import java.util.ArrayList;
@@ -24,19 +25,34 @@ final class ShardAssignor {
 
     private ShardAssignor() {}
 
-    /** New assignments get the group's version as their fencing number. */
-    static List<ShardLease> assign(ConsumerGroup group, List<ShardLease> leases) {
+    /**
+     * New assignments get the group's version as their fencing number.
+     *
+     * @param oneOwner gives all shards to one member, which keeps them until it leaves
+     */
+    static List<ShardLease> assign(ConsumerGroup group, List<ShardLease> leases, boolean oneOwner) {
         if (group.members().isEmpty()) {
             return leases.stream()
                     .map(lease -> lease.isReadable() ? lease.unowned(LeaseState.FREE) : lease)
                     .toList();
         }
         ShardAssignor assignor = new ShardAssignor();
-        group.members().forEach(member -> assignor.loads.put(member.id(), 0L));
+        List<Long> members = group.members().stream().map(GroupMember::id).toList();
+        (oneOwner ? List.of(onlyOwner(members, leases, group.version())) : members)
+                .forEach(member -> assignor.loads.put(member, 0L));
         assignor.plan(leases.stream().filter(ShardLease::isReadable).toList());
         return leases.stream()
                 .map(lease -> assignor.result(lease, group.version()))
                 .toList();
+    }
+
+    /** The version is a time, so the groups of a member that leaves are spread over the others. */
+    private static long onlyOwner(List<Long> members, List<ShardLease> leases, long version) {
+        return leases.stream()
+                .map(ShardLease::wantedOwner)
+                .filter(members::contains)
+                .findFirst()
+                .orElseGet(() -> members.get(Math.floorMod(version, members.size())));
     }
 
     private void plan(List<ShardLease> readable) {

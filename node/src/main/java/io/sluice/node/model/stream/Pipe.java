@@ -1,18 +1,81 @@
 package io.sluice.node.model.stream;
 
+import io.sluice.codegen.Proto;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
+import java.util.Optional;
 
 /**
- * Copies records of a stream to a queue of the same account. Its progress is a consumer group whose members are the
- * nodes.
+ * Brings the records of a stream or the messages of a queue to a queue of the same account or to a handler. Its
+ * progress is a consumer group whose members are the nodes. For that group a queue is a stream of one shard.
  *
+ * @param queueName the target; empty if there is a handler
  * @param filterPolicy empty for all records
+ * @param secret signs the calls of a handler; in base64
+ * @param lastError why the last delivery has failed; empty if it has not
  */
 public record Pipe(
-        ResourceId stream, String account, String streamName, String name, String queueName, String filterPolicy) {
+        @Proto("stream") ResourceId source,
+        String account,
+        @Proto("stream_name") String sourceName,
+        String name,
+        String queueName,
+        String filterPolicy,
+        boolean fromQueue,
+        Optional<PipeHandler> handler,
+        String secret,
+        boolean paused,
+        String lastError) {
 
     /** No group of users has such a name. */
     public static final String GROUP_PREFIX = "pipe:";
+
+    /** A pipe from a stream to a queue. */
+    public Pipe(
+            ResourceId stream, String account, String streamName, String name, String queueName, String filterPolicy) {
+        this(stream, account, streamName, name, queueName, filterPolicy, false, Optional.empty(), "", false, "");
+    }
+
+    public ResourceName sourceResource() {
+        return new ResourceName(fromQueue ? ResourceKind.QUEUE : ResourceKind.STREAM, account, sourceName);
+    }
+
+    public Pipe withState(boolean isPaused, String error) {
+        return new Pipe(
+                source,
+                account,
+                sourceName,
+                name,
+                queueName,
+                filterPolicy,
+                fromQueue,
+                handler,
+                secret,
+                isPaused,
+                error);
+    }
+
+    /** This pipe with the target and the filter of another. */
+    public Pipe withSettingsOf(Pipe other) {
+        return new Pipe(
+                source,
+                account,
+                sourceName,
+                name,
+                other.queueName,
+                other.filterPolicy,
+                fromQueue,
+                other.handler,
+                secret,
+                paused,
+                lastError);
+    }
+
+    /** Whether the two differ at most in their pause and their last error. */
+    public boolean hasSettingsOf(Pipe other) {
+        return withState(other.paused, other.lastError).equals(other);
+    }
 
     public String group() {
         return GROUP_PREFIX + name;

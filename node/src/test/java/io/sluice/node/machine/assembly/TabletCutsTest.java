@@ -7,6 +7,8 @@ import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.ConsumerCommand;
+import io.sluice.node.command.ConsumerQuery;
+import io.sluice.node.command.ConsumerReply;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.command.QueueCommand;
@@ -35,6 +37,7 @@ import io.sluice.node.model.queue.MessageOrigin;
 import io.sluice.node.model.queue.MessageSnapshot;
 import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.model.stream.PipeHandler;
 import io.sluice.node.model.stream.ShardPosition;
 import io.sluice.node.model.topic.TopicSettings;
 import io.sluice.node.state.Keys;
@@ -145,6 +148,41 @@ final class TabletCutsTest {
                         .orElseThrow()
                         .next())
                 .isZero();
+    }
+
+    @Test
+    void handlersArePausedAndPipesToQueuesAreNot() {
+        ResourceId stream = createStream();
+        catalog.apply(new ConsumerCommand.CreatePipe(new Pipe(stream, "0", "s", "p", "q", ""), List.of()));
+        catalog.apply(new ConsumerCommand.CreatePipe(handlerOfTheQueue(), List.of()));
+
+        refound();
+
+        assertThat(pipes())
+                .extracting(pipe -> pipe.name() + " " + pipe.paused())
+                .containsExactly("h true", "p false");
+    }
+
+    @Test
+    void theHandlerOfAQueueWhoseRowsAreGoneIsDeletedWithIt() {
+        catalog.apply(new ConsumerCommand.CreatePipe(handlerOfTheQueue(), List.of()));
+        receiver.apply(new TabletCommand.DropResource(QUEUE));
+        assertThat(pipes()).hasSize(1);
+
+        refound();
+
+        assertThat(pipes()).isEmpty();
+    }
+
+    private static Pipe handlerOfTheQueue() {
+        var handler = new PipeHandler(List.of("http://handler"), "", "", 0, 0, 0, 0, 0, "");
+        return new Pipe(QUEUE, "0", "q", "h", "", "", true, Optional.of(handler), "", false, "");
+    }
+
+    private List<Pipe> pipes() {
+        return ((ConsumerReply.Pipes)
+                        catalog.read(view -> catalog.machine.query(view, new ConsumerQuery.ListPipes(), 1)))
+                .pipes();
     }
 
     @Test

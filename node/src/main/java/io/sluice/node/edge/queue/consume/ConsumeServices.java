@@ -21,6 +21,7 @@ import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
+import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.ResourceKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** What all Consume streams of this node share: routing, commands and the timer. */
+/** What all Consume streams and pipes of queues share on this node: routing, commands and the timer. */
 public final class ConsumeServices {
     /** The reason that message traces show for messages returned by an ended stream. */
     private static final String ENDED = "the consumer's stream ended";
@@ -110,6 +111,17 @@ public final class ConsumeServices {
     CompletableFuture<MessageView> view(ConsumeStart start) {
         return views.view(start.getMessageSystemAttributeNamesList(), List.of(), start.getMessageAttributeNamesList())
                 .compose(CompletableFuture::completedFuture);
+    }
+
+    MessageView viewOfAll() {
+        return views.view(List.of("All"), List.of(), List.of("All")).orThrow();
+    }
+
+    CompletableFuture<Long> visibilityMillis(LocatedResource queue) {
+        return router.query(queue.tablet(), new QueueQuery.DescribeQueue(queue.id()), System.nanoTime() + QUERY_NANOS)
+                .thenApply(reply -> QueueRouting.expect(QueueReply.QueueDescribed.class, reply, queue.name()))
+                .thenApply(found ->
+                        TimeUnit.SECONDS.toMillis(QueueAttribute.VISIBILITY_TIMEOUT.numberIn(found.attributes())));
     }
 
     /** Sends a command and retries it while the cluster cannot answer. */

@@ -1,15 +1,12 @@
 package io.sluice.node.edge.topic.delivery;
 
-import com.google.common.hash.HashFunction;
-import com.google.common.hash.Hashing;
 import io.sluice.node.edge.out.Answer;
+import io.sluice.node.edge.out.WebhookSignature;
 import io.sluice.node.edge.topic.settings.SubscriptionSecrets;
 import io.sluice.node.edge.topic.settings.TopicArns;
 import io.sluice.node.model.topic.SubscriptionVersion;
 import io.sluice.record.v1.NotificationRecord;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -20,25 +17,19 @@ final class Webhook {
     private final URI url;
     private final String arn;
     private final String contentType;
-    private final HashFunction mac;
+    private final WebhookSignature signature;
 
     Webhook(SendingTopic topic, SubscriptionVersion subscription, String contentType) {
         this.topic = topic;
         this.contentType = contentType;
         this.url = URI.create(subscription.subscriber().endpoint());
         this.arn = TopicArns.ofSubscription(topic.arn(), subscription);
-        this.mac = Hashing.hmacSha256(new SubscriptionSecrets(subscription).webhookKey());
+        this.signature = new WebhookSignature(new SubscriptionSecrets(subscription).webhookKey());
     }
 
     CompletableFuture<Answer> send(OutboundMessage message, Runnable written) {
         byte[] body = message.body().get().toByteArray();
         NotificationRecord fields = message.payload().getNotification();
-        String seconds = Long.toString(topic.parts().clockMillis().getAsLong() / 1000);
-        byte[] signature = mac.newHasher()
-                .putString(message.id() + "." + seconds + ".", StandardCharsets.UTF_8)
-                .putBytes(body)
-                .hash()
-                .asBytes();
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("content-type", contentType);
         headers.put("accept-encoding", "gzip,deflate");
@@ -56,9 +47,8 @@ final class Webhook {
         if (fields.getReplayed()) {
             headers.put("x-sluice-replayed", "true");
         }
-        headers.put("webhook-id", message.id());
-        headers.put("webhook-timestamp", seconds);
-        headers.put("webhook-signature", "v1," + Base64.getEncoder().encodeToString(signature));
+        headers.putAll(
+                signature.headers(message.id(), topic.parts().clockMillis().getAsLong(), body));
         return topic.parts().providers().post(url, headers, body, written);
     }
 }

@@ -1,0 +1,16 @@
+package io.sluice.node.edge.pipe;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Where a pipe brings its batches. All methods run on the pipe's executor. */
+public interface Sink<T> {
+    /** How many further batches it takes now. */
+    int room();
+
+    /** A failed future means that the sink is unavailable, and is no failure of the items. */
+    CompletableFuture<Outcome> deliver(List<T> items);
+
+    /** Ends the running deliveries early, if it can. */
+    default void abort() {}
+}

@@ -1,0 +1,41 @@
+package io.sluice.node.edge.pipe;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Where a pipe takes its batches from. A source is the pipe's only buffer: it reads no more than is wanted, and drops
+ * what has failed in order to read it again. All methods run on the pipe's executor.
+ */
+public interface Source<T> {
+    /** What a source tells its loop. */
+    interface Listener {
+        /** A batch may be ready. */
+        void changed();
+
+        void failed(String error);
+    }
+
+    /** Items that a sink takes together. */
+    interface Batch<T> {
+        /** At least one. */
+        List<T> items();
+
+        /** Frees the batch's memory. Completes, and never fails, when the outcome is stored or given up. */
+        CompletableFuture<?> settle(Outcome outcome);
+    }
+
+    void start(Listener listener);
+
+    /** Prepares so many batches, and gives back those that are ready beyond them. */
+    void want(int batches);
+
+    Optional<Batch<T>> next();
+
+    /** Called four times a second. */
+    void tick();
+
+    /** Gives back what it still holds. Never fails. */
+    CompletableFuture<?> close();
+}

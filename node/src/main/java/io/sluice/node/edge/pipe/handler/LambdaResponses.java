@@ -1,0 +1,63 @@
+package io.sluice.node.edge.pipe.handler;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.node.edge.out.HandlerClient;
+import io.sluice.node.edge.pipe.Outcome;
+import io.sluice.node.edge.resource.JsonObjects;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds the failures in a response with a status of 2xx. Lambda and its emulator both answer 200 to an exception. */
+final class LambdaResponses {
+    private LambdaResponses() {}
+
+    /** {@code batchItemFailures} always count: on AWS, forgetting to switch them on deletes the failed messages. */
+    static <T> Outcome read(HandlerClient.Response response, List<T> items, RequestFormat<T> format) {
+        String body = response.body();
+        JsonNode json = JsonObjects.parseValue(body);
+        if (response.functionError() || json.has("errorType") || json.has("errorMessage")) {
+            String thrown = json.has("errorMessage")
+                    ? (json.path("errorType").asText() + " "
+                            + json.path("errorMessage").asText())
+                    : body;
+            return Outcome.failed(items.size(), "the handler threw", thrown);
+        }
+        if (json.isMissingNode() && !body.isBlank()) {
+            return Outcome.failed(items.size(), "the response is no JSON", body);
+        }
+        JsonNode failures = json.path("batchItemFailures");
+        if (failures.isMissingNode() || failures.isNull() || (failures.isArray() && failures.isEmpty())) {
+            return Outcome.delivered(items.size());
+        }
+        Set<String> failed = new HashSet<>();
+        failures.forEach(one -> failed.add(one.path("itemIdentifier").asText("")));
+        if (!failures.isArray()
+                || !items.stream().map(format::id).collect(Collectors.toSet()).containsAll(failed)) {
+            return Outcome.failed(items.size(), "batchItemFailures names no item of the batch", body);
+        }
+        return new Outcome(results(items, failed, format), "the handler listed it in batchItemFailures", "", 0);
+    }
+
+    private static <T> List<Outcome.Result> results(List<T> items, Set<String> failed, RequestFormat<T> format) {
+        List<Outcome.Result> results = new ArrayList<>(items.size());
+        Set<String> stopped = new HashSet<>();
+        for (T item : items) {
+            String key = format.orderKey(item);
+            if (stopped.contains(key)) {
+                // Libraries list all that follow a failure, without having tried them.
+                results.add(Outcome.Result.RETURNED);
+            } else if (failed.contains(format.id(item))) {
+                results.add(Outcome.Result.FAILED);
+                if (!key.isEmpty()) {
+                    stopped.add(key);
+                }
+            } else {
+                results.add(Outcome.Result.DELIVERED);
+            }
+        }
+        return results;
+    }
+}
