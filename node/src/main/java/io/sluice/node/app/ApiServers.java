@@ -39,6 +39,7 @@ import io.sluice.node.edge.keys.RoleOperations;
 import io.sluice.node.edge.out.ProviderClients;
 import io.sluice.node.edge.out.Providers;
 import io.sluice.node.edge.overview.OverviewEndpoint;
+import io.sluice.node.edge.pipe.handler.HandlerCalls;
 import io.sluice.node.edge.queue.Pauses;
 import io.sluice.node.edge.queue.QueueEndpoint;
 import io.sluice.node.edge.queue.message.Receipts;
@@ -49,6 +50,7 @@ import io.sluice.node.edge.resource.ServiceParts;
 import io.sluice.node.edge.stream.ShardScaler;
 import io.sluice.node.edge.stream.StreamEndpoint;
 import io.sluice.node.edge.stream.group.GroupEndpoint;
+import io.sluice.node.edge.stream.group.PipeServices;
 import io.sluice.node.edge.stream.shard.BacklogPacer;
 import io.sluice.node.edge.stream.shard.LocalShards;
 import io.sluice.node.edge.topic.TopicEndpoint;
@@ -128,7 +130,8 @@ final class ApiServers {
                 new TopicEndpoint(parts, deliveries, config.edge().showAddedAttributes());
         TierSetup tier = TierSetup.start(config.tier(), dataDir, running, meters, shutdown);
         StreamEndpoint streams = streams(parts, running, tier.reader(), meters, tasks, shutdown);
-        GroupEndpoint groups = streams.groups(running.members().self(), QueueRouting.POLICIES, meters);
+        GroupEndpoint groups = streams.groups(
+                running.members().self(), QueueRouting.POLICIES, pipes(queues, providers, edge, running, meters));
         ItemEndpoint items = new ItemEndpoint(parts);
         IdentityEndpoint identity = new IdentityEndpoint(parts, access.login());
         ApiMetrics metrics = new ApiMetrics(meters);
@@ -139,7 +142,7 @@ final class ApiServers {
                 groups,
                 items,
                 identity,
-                new DefinitionEndpoint(parts, queues, providers),
+                new DefinitionEndpoint(parts, queues, groups, providers),
                 overview(parts, running, tasks, shutdown));
         List<BindableService> administration = administration(config, parts, running, access, tier, shutdown);
         EdgeServer server = new EdgeServer(edge, tls, services, administration, metrics, running.memory());
@@ -178,6 +181,16 @@ final class ApiServers {
                 running.clock()::millis,
                 running.memory(),
                 running.cipher());
+    }
+
+    private static PipeServices pipes(
+            QueueEndpoint queues,
+            ProviderClients providers,
+            EdgeConfig edge,
+            ReplicationServices.Running running,
+            MeterRegistry meters) {
+        HandlerCalls calls = new HandlerCalls(providers::handlers, running.outbound(), running.memory());
+        return new PipeServices(queues.consumeServices(), calls, providers::mayPost, edge.account(), meters);
     }
 
     private static OverviewEndpoint overview(

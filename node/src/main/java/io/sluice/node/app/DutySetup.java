@@ -11,6 +11,7 @@ import io.sluice.node.leader.stream.ShardWatch;
 import io.sluice.node.leader.stream.StreamDuties;
 import io.sluice.node.leader.topic.DeliveryMeters;
 import io.sluice.node.leader.topic.Fanout;
+import io.sluice.node.leader.topic.OutboundConnections;
 import io.sluice.node.leader.topic.TopicDuties;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +26,7 @@ final class DutySetup {
             CompletableFuture<Fanout.Factory> fanouts,
             ShardWatch shardWatch,
             MemoryBudget memory,
+            OutboundConnections outbound,
             MeterRegistry meters,
             ShutdownSequence shutdown) {
         ExecutorService delivering = Executors.newFixedThreadPool(
@@ -36,12 +38,7 @@ final class DutySetup {
                 .register(meters);
         return List.of(
                 queues,
-                new TopicDuties(
-                        fanouts,
-                        delivering,
-                        DeliveryMeters.of(meters),
-                        memory,
-                        ConnectionBudget.ofProcess().outbound()),
+                new TopicDuties(fanouts, delivering, DeliveryMeters.of(meters), memory, outbound),
                 new StreamDuties(shardWatch),
                 ExpiryDuty.ofItemTablet());
     }

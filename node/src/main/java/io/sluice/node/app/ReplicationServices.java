@@ -59,6 +59,7 @@ import io.sluice.node.leader.stream.ShardWatch;
 import io.sluice.node.leader.stream.tier.TierReader;
 import io.sluice.node.leader.stream.tier.TierReport;
 import io.sluice.node.leader.topic.Fanout;
+import io.sluice.node.leader.topic.OutboundConnections;
 import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
@@ -135,6 +136,7 @@ final class ReplicationServices {
     private final ShutdownSequence shutdown;
     private final ShardWatch shardWatch = new ShardWatch();
     private final MemoryBudget memory;
+    private final OutboundConnections outbound = ConnectionBudget.ofProcess().outbound();
     private final TierReport tierReport = new TierReport();
     private final long beganNanos = System.nanoTime();
     private volatile boolean hurried;
@@ -194,6 +196,7 @@ final class ReplicationServices {
             ClusterClock clock,
             ShardWatch shardWatch,
             MemoryBudget memory,
+            OutboundConnections outbound,
             CompletableFuture<Fanout.Factory> fanouts,
             PayloadCipher cipher,
             TierReport tierReport,
@@ -378,6 +381,7 @@ final class ReplicationServices {
                 clock,
                 shardWatch,
                 memory,
+                outbound,
                 fanoutsLater,
                 cipher,
                 tierReport,
@@ -399,7 +403,7 @@ final class ReplicationServices {
     private Leadership leadership(Timer timer) {
         ExecutorService leading = Executors.newSingleThreadExecutor(new DefaultThreadFactory("leader", true));
         shutdown.add("leader-work", leading::shutdownNow);
-        List<KindDuties> kinds = DutySetup.ofEachKind(fanoutsLater, shardWatch, memory, meters, shutdown);
+        List<KindDuties> kinds = DutySetup.ofEachKind(fanoutsLater, shardWatch, memory, outbound, meters, shutdown);
         return new Leadership(tabletsLater::join, catalogLater::join, routerLater::join, timer, leading, kinds);
     }
 

@@ -24,6 +24,7 @@ public final class ImpliedActions {
             Map.entry("sns:ListDeliveryAttempts", "sns:Receive"),
             Map.entry("sns:Redeliver", "sns:Receive"),
             Map.entry("kinesis:ConsumeStream", "kinesis:GetRecords"),
+            Map.entry("kinesis:UpdatePipe", "kinesis:GetRecords"),
             Map.entry("kinesis:CreatePipe", "kinesis:GetRecords"),
             Map.entry("kinesis:DiagnoseStream", "kinesis:GetRecords"));
 

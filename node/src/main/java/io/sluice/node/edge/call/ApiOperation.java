@@ -70,7 +70,9 @@ public enum ApiOperation {
     DELETE_TABLE(65),
     WRITE_ITEMS(66),
     CREATE_ROLE(67),
-    DELETE_ROLE(68);
+    DELETE_ROLE(68),
+    UPDATE_PIPE(69),
+    SET_PIPE_PAUSED(70);
 
     /** The operation takes seven bits of a request id. */
     static final int NUMBER_MAX = 127;

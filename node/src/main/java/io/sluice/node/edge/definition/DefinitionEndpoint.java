@@ -4,6 +4,7 @@ import io.grpc.ServerServiceDefinition;
 import io.sluice.api.v1.CheckDefinitionRequest;
 import io.sluice.api.v1.CheckDefinitionResponse;
 import io.sluice.api.v1.CreateAccessKeyRequest;
+import io.sluice.api.v1.CreatePipeRequest;
 import io.sluice.api.v1.DefinitionServiceGrpc;
 import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.call.ApiCall;
@@ -24,7 +25,7 @@ import io.sluice.node.model.ResourceName;
 import java.util.Map;
 
 /** Serves {@code DefinitionService} with the checks of the operations that create each kind. */
-public record DefinitionEndpoint(ServiceParts parts, QueueEndpoint queues, Providers providers)
+public record DefinitionEndpoint(ServiceParts parts, QueueEndpoint queues, GroupEndpoint groups, Providers providers)
         implements ServiceEndpoint {
     @Override
     public ServerServiceDefinition bindService() {
@@ -58,7 +59,11 @@ public record DefinitionEndpoint(ServiceParts parts, QueueEndpoint queues, Provi
         } else if (request.hasSubscription()) {
             return topics.check(call, request.getSubscription());
         } else if (request.hasPipe()) {
-            GroupEndpoint.check(request.getPipe());
+            groups.check(new ResourceName(ResourceKind.STREAM, call.account(), ""), request.getPipe());
+        } else if (request.hasQueuePipe()) {
+            CreatePipeRequest pipe = request.getQueuePipe();
+            groups.check(
+                    new ResourceName(ResourceKind.QUEUE, call.account(), pipe.getSourceQueueName()), pipe.getPipe());
         } else {
             CreateAccessKeyRequest key = request.getAccessKey();
             AccessKeyOperations.checked(key.getAccount().isEmpty() ? call.account() : key.getAccount(), key)

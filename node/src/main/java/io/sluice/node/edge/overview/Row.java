@@ -39,6 +39,12 @@ record Row(LocatedResource resource, String policy, ResourceSummary summary) {
                         .allMatch(may)) {
             shown.clearLinks().clearFailingSubscriptions();
         }
+        if (kind == ResourceKind.QUEUE && !may.test("ListPipes")) {
+            shown.clearLinks()
+                    .addAllLinks(summary.getLinksList().stream()
+                            .filter(link -> !link.getType().equals(RowReader.PIPE))
+                            .toList());
+        }
         if (kind == ResourceKind.STREAM
                 && !Stream.of("ListPipes", "ListConsumerGroups", "DescribeConsumerGroup")
                         .allMatch(may)) {

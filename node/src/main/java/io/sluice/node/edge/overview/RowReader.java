@@ -11,6 +11,7 @@ import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.command.TopicQuery;
 import io.sluice.node.command.TopicReply;
+import io.sluice.node.edge.pipe.handler.HandlerSettings;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.JsonObjects;
@@ -27,6 +28,7 @@ import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.LeaseState;
 import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.model.stream.PipeHandler;
 import io.sluice.node.model.stream.ShardLease;
 import io.sluice.node.model.stream.ShardPlacement;
 import io.sluice.node.model.topic.DeliveryAttempt;
@@ -43,6 +45,7 @@ import java.util.stream.Collectors;
 /** Reads the figures of resources for one call. Blocks. */
 final class RowReader {
     static final String DEAD_LETTERS = "dead letters";
+    static final String PIPE = "pipe";
 
     private static final int LINKS_MAX = 50;
     private static final int SUBSCRIPTIONS_MAX = 1_000;
@@ -64,8 +67,8 @@ final class RowReader {
         this.region = region;
         this.pipes = Suppliers.memoize(
                 () -> replicas.read(TabletId.CATALOG, new ConsumerQuery.ListPipes(), ConsumerReply.Pipes.class)
-                        .orElseThrow()
-                        .pipes());
+                        .map(ConsumerReply.Pipes::pipes)
+                        .orElse(List.of()));
     }
 
     boolean isIncomplete() {
@@ -111,6 +114,7 @@ final class RowReader {
                         .path("deadLetterTargetArn")
                         .asText()))
                 .ifPresent(target -> link(summary, toQueue(DEAD_LETTERS, target.resource())));
+        addPipes(queue, summary);
         return new Row(queue, QueueRouting.POLICIES.text().apply(found), summary.build());
     }
 
@@ -181,9 +185,7 @@ final class RowReader {
                     .mapToLong(StreamReply.Lag::records)
                     .sum());
         }
-        pipes.get().stream()
-                .filter(pipe -> pipe.stream().equals(stream.id()))
-                .forEach(pipe -> link(summary, toQueue("pipe", pipe.queueName())));
+        addPipes(stream, summary);
         Map<Integer, TabletId> tablets =
                 found.shards().stream().collect(Collectors.toMap(ShardPlacement::index, ShardPlacement::tablet));
         for (String group : replicas.read(
@@ -218,6 +220,21 @@ final class RowReader {
             }
         }
         return lags;
+    }
+
+    private void addPipes(LocatedResource source, ResourceSummary.Builder summary) {
+        pipes.get().stream().filter(pipe -> pipe.source().equals(source.id())).forEach(pipe -> {
+            ResourceLink.Builder link =
+                    toQueue(PIPE, pipe.queueName()).setFailing(!pipe.lastError().isEmpty());
+            pipe.handler()
+                    .ifPresent(handler -> link.setKind("handler")
+                            .setName(HandlerSettings.origin(handler.urls().get(0))));
+            link(summary, link);
+            pipe.handler()
+                    .map(PipeHandler::deadLetterQueue)
+                    .filter(queue -> !queue.isEmpty())
+                    .ifPresent(queue -> link(summary, toQueue(DEAD_LETTERS, queue)));
+        });
     }
 
     private static ResourceLink.Builder toQueue(String type, String name) {

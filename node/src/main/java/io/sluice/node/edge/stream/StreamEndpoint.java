@@ -13,6 +13,7 @@ import io.sluice.node.edge.resource.ServiceParts;
 import io.sluice.node.edge.stream.group.GroupEndpoint;
 import io.sluice.node.edge.stream.group.GroupMeters;
 import io.sluice.node.edge.stream.group.GroupServices;
+import io.sluice.node.edge.stream.group.PipeServices;
 import io.sluice.node.edge.stream.put.PutOperations;
 import io.sluice.node.edge.stream.read.IteratorOperations;
 import io.sluice.node.edge.stream.read.ReadOperations;
@@ -66,10 +67,12 @@ public final class StreamEndpoint implements ServiceEndpoint {
     }
 
     /** The service of consumer groups, which reads through this one. */
-    public GroupEndpoint groups(NodeId node, PolicyCache.Source queuePolicies, MeterRegistry registry) {
+    public GroupEndpoint groups(NodeId node, PolicyCache.Source queuePolicies, PipeServices pipes) {
         ResourceRouting queues = new ResourceRouting(parts.router(), parts.authorizer(queuePolicies));
         return new GroupEndpoint(
-                new GroupServices(parts, routing, local, iterators, reads, queues, GroupMeters.of(registry)), node);
+                new GroupServices(parts, routing, local, iterators, reads, queues, GroupMeters.of(pipes.meters())),
+                pipes,
+                node);
     }
 
     private void bindStreams(ServiceBinder service) {

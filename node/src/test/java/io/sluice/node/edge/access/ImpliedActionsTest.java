@@ -39,6 +39,7 @@ final class ImpliedActionsTest {
             "DeleteConsumerGroup",
             "ListPipes",
             "DeletePipe",
+            "SetPipePaused",
             "ListResources",
             "GetHistory");
 

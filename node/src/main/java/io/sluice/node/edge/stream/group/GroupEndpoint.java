@@ -8,17 +8,12 @@ import io.sluice.api.v1.ConsumeStreamRequest;
 import io.sluice.api.v1.ConsumeStreamResponse;
 import io.sluice.api.v1.ConsumerGroupServiceGrpc;
 import io.sluice.api.v1.StreamPipe;
-import io.sluice.node.command.ConsumerQuery;
-import io.sluice.node.command.ConsumerReply;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.resource.ServiceBinder;
 import io.sluice.node.edge.resource.ServiceEndpoint;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceKind;
-import io.sluice.node.model.TabletId;
-import io.sluice.node.model.stream.Pipe;
-import java.util.List;
-import java.util.Map;
+import io.sluice.node.model.ResourceName;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,25 +22,26 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves {@code ConsumerGroupService}, and makes this node a member of every pipe. Never blocks. */
+/** Serves {@code ConsumerGroupService}, and makes this node a member of every pipe. Only a stop blocks. */
 public final class GroupEndpoint implements ServiceEndpoint {
     private static final Logger LOG = LoggerFactory.getLogger(GroupEndpoint.class);
     private static final int CALLS_MAX = 5_000;
     private static final int TICKS_PER_PIPE_CHECK = 4;
 
     private final GroupServices services;
-    private final NodeId node;
+    private final PipeOperations pipes;
     private final GroupSessions sessions;
     private final Set<ConsumeCall> calls = ConcurrentHashMap.newKeySet();
-    private final Map<Pipe, PipeWorker> workers = new ConcurrentHashMap<>();
+    private final PipeWorkers workers;
     private CompletableFuture<Void> pipeCheck = CompletableFuture.allOf();
     private long ticks;
     private volatile boolean stopping;
 
-    public GroupEndpoint(GroupServices services, NodeId node) {
+    public GroupEndpoint(GroupServices services, PipeServices shared, NodeId node) {
         this.services = services;
-        this.node = node;
+        this.pipes = new PipeOperations(services, shared);
         this.sessions = new GroupSessions(services);
+        this.workers = new PipeWorkers(services, shared, sessions, node);
     }
 
     public void start() {
@@ -57,7 +53,6 @@ public final class GroupEndpoint implements ServiceEndpoint {
     @Override
     public ServerServiceDefinition bindService() {
         GroupOperations groups = new GroupOperations(services);
-        PipeOperations pipes = new PipeOperations(services);
         ServiceBinder service =
                 services.parts().binder(ConsumerGroupServiceGrpc.getServiceDescriptor(), ResourceKind.STREAM);
         service.unary(ConsumerGroupServiceGrpc.getListConsumerGroupsMethod(), groups::list);
@@ -65,6 +60,8 @@ public final class GroupEndpoint implements ServiceEndpoint {
         service.unary(ConsumerGroupServiceGrpc.getResetConsumerGroupMethod(), groups::reset);
         service.unary(ConsumerGroupServiceGrpc.getDeleteConsumerGroupMethod(), groups::delete);
         service.unary(ConsumerGroupServiceGrpc.getCreatePipeMethod(), pipes::create);
+        service.unary(ConsumerGroupServiceGrpc.getUpdatePipeMethod(), pipes::update);
+        service.unary(ConsumerGroupServiceGrpc.getSetPipePausedMethod(), pipes::setPaused);
         service.unary(ConsumerGroupServiceGrpc.getListPipesMethod(), pipes::list);
         service.unary(ConsumerGroupServiceGrpc.getDeletePipeMethod(), pipes::delete);
         return service.streaming(
@@ -84,7 +81,7 @@ public final class GroupEndpoint implements ServiceEndpoint {
     public void stopWaiting() {
         stopping = true;
         calls.forEach(call -> call.stop("The node is stopping."));
-        workers.values().forEach(PipeWorker::stop);
+        workers.stop();
     }
 
     private ConsumeCall open(
@@ -100,39 +97,22 @@ public final class GroupEndpoint implements ServiceEndpoint {
     }
 
     private void tick() {
-        if (stopping) {
-            return;
-        }
         try {
             calls.removeIf(ConsumeCall::isClosed);
             calls.forEach(ConsumeCall::tick);
             sessions.tick();
+            workers.tick();
             if (++ticks % TICKS_PER_PIPE_CHECK == 0 && pipeCheck.isDone()) {
                 pipeCheck = CompletableFuture.runAsync(
-                        this::joinPipes, services.local().readers());
+                        workers::follow, services.local().readers());
             }
         } catch (RuntimeException e) {
             LOG.warn("cannot serve consumer groups now, will retry", e);
         }
     }
 
-    private void joinPipes() {
-        workers.values().removeIf(PipeWorker::hasEnded);
-        for (Pipe pipe : services.local()
-                .read(TabletId.CATALOG, new ConsumerQuery.ListPipes(), ConsumerReply.Pipes.class)
-                .map(ConsumerReply.Pipes::pipes)
-                .orElse(List.of())) {
-            if (!workers.containsKey(pipe)) {
-                PipeWorker worker = new PipeWorker(services, pipe);
-                workers.put(pipe, worker);
-                worker.start(sessions, node);
-            }
-        }
-    }
-
     /** Validates a pipe without creating it. */
-    public static void check(StreamPipe pipe) {
-        GroupServices.checked("pipeName", pipe.getPipeName());
-        PipeOperations.checkFilter(pipe);
+    public void check(ResourceName source, StreamPipe pipe) {
+        pipes.check(source, pipe);
     }
 }

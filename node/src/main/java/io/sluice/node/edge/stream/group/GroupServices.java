@@ -92,9 +92,19 @@ public record GroupServices(
 
     /** A queue that the caller may send to. */
     CompletableFuture<LocatedResource> queue(ApiCall call, String name) {
+        return queue(call, SEND, name);
+    }
+
+    CompletableFuture<LocatedResource> queue(ApiCall call, Action action, String name) {
         StreamErrors.require(
                 QUEUE_NAME.matcher(name).matches(), "A queue is given by its name, of 1 to 80 characters.");
-        return queues.find(call, SEND, new ResourceName(ResourceKind.QUEUE, call.account(), name))
+        return queues.find(call, action, new ResourceName(ResourceKind.QUEUE, call.account(), name))
+                .thenApply(found -> found.orElseThrow(() -> missingQueue(name)));
+    }
+
+    /** A queue of a pipe, whose permission was checked when the pipe was created. */
+    CompletableFuture<LocatedResource> listedQueue(String account, String name) {
+        return queues.findListed(step(), new ResourceName(ResourceKind.QUEUE, account, name))
                 .thenApply(found -> found.orElseThrow(() -> missingQueue(name)));
     }
 

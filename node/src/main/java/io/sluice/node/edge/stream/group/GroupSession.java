@@ -100,6 +100,16 @@ final class GroupSession {
         held(lease).filter(OwnedShard::poll).ifPresent(polls::add);
     }
 
+    /** Lets the next poll begin at a record that was sent before. */
+    void rewind(Lease lease, long number) {
+        held(lease).ifPresent(shard -> shard.rewind(number));
+    }
+
+    /** Number of the record with which the next poll begins; 0 for the oldest, or if the shard is lost. */
+    long next(Lease lease) {
+        return held(lease).map(shard -> shard.position().next()).orElse(0L);
+    }
+
     void resume() {
         polls.resume();
     }

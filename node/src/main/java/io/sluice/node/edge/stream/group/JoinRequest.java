@@ -5,24 +5,15 @@ import io.sluice.api.v1.ShardCheckpoint;
 import io.sluice.api.v1.ShardRecord;
 import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.ConsumerCommand;
-import io.sluice.node.command.QueueCommand;
-import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.call.ApiFailure;
-import io.sluice.node.edge.call.ApiOperation;
-import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.read.ReadOperations;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.edge.stream.shard.StreamErrors;
-import io.sluice.node.model.DeliveryItem;
-import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.model.stream.ShardPosition;
-import java.util.List;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -101,31 +92,9 @@ record JoinRequest(GroupServices services, Supplier<CompletableFuture<Caller>> c
     }
 
     private CompletableFuture<Void> send(LocatedResource stream, ShardRecord record, ShardCheckpoint checkpoint) {
-        DeliveryItem item = new RecordMessages(
-                        stream.name(),
-                        given.getDeadLetterQueue(),
-                        services.parts().cipher())
-                .item(record, checkpoint.getFailure());
-        // Each failure is a message: the same record may fail in another group, or again after a reset.
-        CallId id = services.parts().ids().fresh(ApiOperation.CONSUME_STREAM);
-        Outgoing message = new Outgoing(
-                item.payload(),
-                0,
-                OptionalLong.empty(),
-                item.groupId(),
-                item.groupId().isEmpty() ? "" : Long.toHexString(id.number(0)),
-                false);
         return deadLetterQueue()
-                .thenCompose(queue -> services.queues()
-                        .execute(
-                                services.step(), queue, id.only(), new QueueCommand.Send(queue.id(), List.of(message))))
-                .thenAccept(reply -> {
-                    if (!(reply instanceof QueueReply.Sent sent)
-                            || sent.messages().get(0) instanceof Reply.Rejected) {
-                        throw new ApiFailure(GroupSession.unavailable("The dead-letter queue refused a record."));
-                    }
-                    services.meters().deadLetters().increment();
-                });
+                .thenCompose(queue ->
+                        new DeadLetterSender(services, stream.name(), queue).send(record, checkpoint.getFailure()));
     }
 
     private CompletableFuture<LocatedResource> deadLetterQueue() {

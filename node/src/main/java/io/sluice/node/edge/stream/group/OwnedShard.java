@@ -71,6 +71,12 @@ final class OwnedShard {
         }
     }
 
+    /** Sends again from this record on. */
+    void rewind(long number) {
+        next = number;
+        endSent = false;
+    }
+
     /** Notes that the next record cannot be read. Returns whether it is time to tell the member. */
     boolean stall(long nowNanos, long intervalNanos) {
         boolean due = stallToldNanos.isEmpty() || nowNanos - stallToldNanos.getAsLong() > intervalNanos;

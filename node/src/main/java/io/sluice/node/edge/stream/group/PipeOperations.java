@@ -6,77 +6,121 @@ import io.sluice.api.v1.DeletePipeRequest;
 import io.sluice.api.v1.DeletePipeResponse;
 import io.sluice.api.v1.ListPipesRequest;
 import io.sluice.api.v1.ListPipesResponse;
+import io.sluice.api.v1.SetPipePausedRequest;
+import io.sluice.api.v1.SetPipePausedResponse;
 import io.sluice.api.v1.StreamPipe;
+import io.sluice.api.v1.UpdatePipeRequest;
+import io.sluice.api.v1.UpdatePipeResponse;
+import io.sluice.node.command.Command;
 import io.sluice.node.command.ConsumerCommand;
 import io.sluice.node.command.ConsumerQuery;
 import io.sluice.node.command.ConsumerReply;
+import io.sluice.node.command.RejectionCode;
+import io.sluice.node.command.Reply;
 import io.sluice.node.edge.access.Action;
+import io.sluice.node.edge.call.Access;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.filter.FilterPolicy;
 import io.sluice.node.edge.filter.InvalidFilterException;
+import io.sluice.node.edge.pipe.handler.HandlerSettings;
+import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.model.stream.PipeHandler;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Creates, lists and deletes pipes. */
-record PipeOperations(GroupServices services) {
+/** Creates, changes, lists and deletes pipes. */
+record PipeOperations(GroupServices services, PipeServices shared) {
     private static final int FILTER_BYTES_MAX = 4_096;
+    private static final int SECRET_BYTES = 32;
+    private static final SecureRandom RANDOM = new SecureRandom();
     private static final Action READ = Action.of(ResourceKind.STREAM, "GetRecords");
+    private static final Action RECEIVE = Action.of(ResourceKind.QUEUE, "ReceiveMessage");
+    private static final Action DELETE = Action.of(ResourceKind.QUEUE, "DeleteMessage");
+
+    /** Unlike a web hook, a handler never confirms that it wants to be called. */
+    private static final Action CREATE_HANDLER = Action.ofAdministration("CreateHandler");
 
     CompletableFuture<CreatePipeResponse> create(ApiCall call, CreatePipeRequest request) {
-        StreamPipe given = request.getPipe();
-        String name = GroupServices.checked("pipeName", given.getPipeName());
-        checkFilter(given);
-        return services.stream(call, request.getStreamName()).thenCompose(stream -> {
-            Pipe pipe = new Pipe(
-                    stream.id(),
-                    call.account(),
-                    request.getStreamName(),
-                    name,
-                    given.getQueueName(),
-                    given.getFilterPolicy());
-            return services.stream(call.as(READ), request.getStreamName())
-                    .thenCompose(allowed -> services.queue(call, given.getQueueName()))
-                    .thenCompose(allowed -> services.beginning(call, stream, request.getStartingPosition()))
-                    .thenCompose(positions -> services.routing()
-                            .change(
-                                    call,
-                                    stream,
-                                    request.getRequestId(),
-                                    ApiOperation.CREATE_PIPE,
-                                    new ConsumerCommand.CreatePipe(pipe, positions)))
-                    .thenApply(done -> CreatePipeResponse.getDefaultInstance());
-        });
+        StreamErrors.require(
+                request.getSourceQueueName().isEmpty() || !request.hasStartingPosition(),
+                "A queue has no starting position.");
+        return permitted(call, request.getStreamName(), request.getSourceQueueName(), request.getPipe())
+                .thenCompose(source -> services.beginning(call, source, request.getStartingPosition())
+                        .thenCompose(positions -> change(
+                                call,
+                                source,
+                                request.getRequestId(),
+                                ApiOperation.CREATE_PIPE,
+                                new ConsumerCommand.CreatePipe(stored(source, request.getPipe()), positions))))
+                .thenApply(done -> CreatePipeResponse.getDefaultInstance());
+    }
+
+    CompletableFuture<UpdatePipeResponse> update(ApiCall call, UpdatePipeRequest request) {
+        return permitted(call, request.getStreamName(), request.getSourceQueueName(), request.getPipe())
+                .thenCompose(source -> change(
+                        call,
+                        source,
+                        request.getRequestId(),
+                        ApiOperation.UPDATE_PIPE,
+                        new ConsumerCommand.UpdatePipe(stored(source, request.getPipe()))))
+                .thenApply(done -> UpdatePipeResponse.getDefaultInstance());
+    }
+
+    CompletableFuture<SetPipePausedResponse> setPaused(ApiCall call, SetPipePausedRequest request) {
+        String group = Pipe.GROUP_PREFIX + GroupServices.checked("pipeName", request.getPipeName());
+        return source(call, request.getStreamName(), request.getSourceQueueName())
+                .thenCompose(source -> change(
+                        call,
+                        source,
+                        request.getRequestId(),
+                        ApiOperation.SET_PIPE_PAUSED,
+                        new ConsumerCommand.PausePipe(source.id(), group, request.getPaused())))
+                .thenApply(done -> SetPipePausedResponse.getDefaultInstance());
     }
 
     CompletableFuture<ListPipesResponse> list(ApiCall call, ListPipesRequest request) {
-        return services.stream(call, request.getStreamName())
-                .thenCompose(stream -> services.query(
-                                call, stream, new ConsumerQuery.ListPipes(), ConsumerReply.Pipes.class)
+        if (request.getWithSecrets()) {
+            requireHandlerPermission(call);
+        }
+        return source(call, request.getStreamName(), request.getSourceQueueName())
+                .thenCompose(source -> services.query(
+                                call, source, new ConsumerQuery.ListPipes(), ConsumerReply.Pipes.class)
                         .thenApply(all -> ListPipesResponse.newBuilder()
                                 .addAllPipes(all.pipes().stream()
-                                        .filter(pipe -> pipe.stream().equals(stream.id()))
-                                        .map(PipeOperations::shown)
+                                        .filter(pipe -> pipe.source().equals(source.id()))
+                                        .map(pipe -> shown(pipe, request.getWithSecrets()))
                                         .toList())
                                 .build()));
     }
 
     CompletableFuture<DeletePipeResponse> delete(ApiCall call, DeletePipeRequest request) {
         String group = Pipe.GROUP_PREFIX + GroupServices.checked("pipeName", request.getPipeName());
-        return services.stream(call, request.getStreamName())
-                .thenCompose(stream -> services.routing()
-                        .change(
-                                call,
-                                stream,
-                                request.getRequestId(),
-                                ApiOperation.DELETE_CONSUMER_GROUP,
-                                new ConsumerCommand.Delete(stream.id(), group)))
+        return source(call, request.getStreamName(), request.getSourceQueueName())
+                .thenCompose(source -> change(
+                        call,
+                        source,
+                        request.getRequestId(),
+                        ApiOperation.DELETE_CONSUMER_GROUP,
+                        new ConsumerCommand.Delete(source.id(), group)))
                 .thenApply(done -> DeletePipeResponse.getDefaultInstance());
     }
 
-    static void checkFilter(StreamPipe pipe) {
+    /** Throws unless the pipe is valid for a source of this name. */
+    void check(ResourceName source, StreamPipe pipe) {
+        GroupServices.checked("pipeName", pipe.getPipeName());
+        boolean ofQueue = source.kind() == ResourceKind.QUEUE;
+        StreamErrors.require(pipe.hasHandler() || !ofQueue, "The pipe of a queue needs a handler.");
+        StreamErrors.require(
+                !pipe.hasHandler() || pipe.getQueueName().isEmpty(), "A pipe has a queue or a handler, not both.");
+        StreamErrors.require(!ofQueue || pipe.getFilterPolicy().isEmpty(), "Only the pipe of a stream has a filter.");
         StreamErrors.require(
                 pipe.getFilterPolicyBytes().size() <= FILTER_BYTES_MAX,
                 "The filter of a pipe has at most " + FILTER_BYTES_MAX + " bytes.");
@@ -87,13 +131,114 @@ record PipeOperations(GroupServices services) {
         } catch (InvalidFilterException invalid) {
             throw StreamErrors.invalid(String.valueOf(invalid.getMessage()));
         }
+        handler(pipe).ifPresent(handler -> new HandlerSettings(handler, source).check(shared.allowedUrl()));
     }
 
-    private static StreamPipe shown(Pipe pipe) {
-        return StreamPipe.newBuilder()
+    /** The call's action is asked for in the service of the source: {@code kinesis:} or {@code sqs:}. */
+    private CompletableFuture<LocatedResource> source(ApiCall call, String stream, String queue) {
+        if (queue.isEmpty()) {
+            return services.stream(call, stream);
+        }
+        StreamErrors.require(stream.isEmpty(), "A pipe reads a stream or a queue, not both.");
+        String operation = call.action().name().substring(call.action().name().indexOf(':') + 1);
+        return services.queue(call, Action.of(ResourceKind.QUEUE, operation), queue);
+    }
+
+    /** Finds the source, if the pipe is valid and the caller may do all that the pipe will. */
+    private CompletableFuture<LocatedResource> permitted(ApiCall call, String stream, String queue, StreamPipe pipe) {
+        if (pipe.hasHandler()) {
+            requireHandlerPermission(call);
+        }
+        check(
+                queue.isEmpty()
+                        ? new ResourceName(ResourceKind.STREAM, call.account(), stream)
+                        : new ResourceName(ResourceKind.QUEUE, call.account(), queue),
+                pipe);
+        String target = pipe.hasHandler() ? pipe.getHandler().getDeadLetterQueue() : pipe.getQueueName();
+        return source(call, stream, queue)
+                .thenCompose(found -> queue.isEmpty()
+                        ? services.stream(call.as(READ), stream)
+                        : services.queue(call, RECEIVE, queue).thenCompose(may -> services.queue(call, DELETE, queue)))
+                .thenCompose(source -> pipe.hasHandler() && target.isEmpty()
+                        ? CompletableFuture.completedFuture(source)
+                        : services.queue(call, target).thenApply(may -> source));
+    }
+
+    private void requireHandlerPermission(ApiCall call) {
+        var unused = Access.ofCluster(call.caller(), CREATE_HANDLER, shared.clusterAccount())
+                .orThrow();
+    }
+
+    private CompletableFuture<Reply> change(
+            ApiCall call, LocatedResource source, String requestId, ApiOperation operation, Command command) {
+        return services.parts()
+                .ids()
+                .of(call, requestId, operation, source.name())
+                .compose(id -> services.routing().execute(call, TabletId.CATALOG, id.only(), command))
+                .thenApply(reply -> expectDone(reply, source.name()));
+    }
+
+    private static Reply expectDone(Reply reply, ResourceName source) {
+        StreamErrors.require(
+                !StreamErrors.isRejected(reply, RejectionCode.ATTRIBUTE_INVALID),
+                "A queue cannot replace a pipe's handler, nor a handler its queue. Delete the pipe first.");
+        if (source.kind() == ResourceKind.QUEUE && StreamErrors.isRejected(reply, RejectionCode.RESOURCE_MISSING)) {
+            throw GroupServices.missingQueue(source.name());
+        }
+        return StreamErrors.expect(Reply.class, reply, source);
+    }
+
+    private static Pipe stored(LocatedResource source, StreamPipe given) {
+        byte[] secret = new byte[given.hasHandler() ? SECRET_BYTES : 0];
+        RANDOM.nextBytes(secret);
+        return new Pipe(
+                source.id(),
+                source.name().account(),
+                source.name().name(),
+                given.getPipeName(),
+                given.getQueueName(),
+                given.getFilterPolicy(),
+                source.name().kind() == ResourceKind.QUEUE,
+                handler(given),
+                Base64.getEncoder().encodeToString(secret),
+                given.getPaused(),
+                "");
+    }
+
+    private static Optional<PipeHandler> handler(StreamPipe pipe) {
+        return Optional.of(pipe.getHandler())
+                .filter(given -> pipe.hasHandler())
+                .map(given -> new PipeHandler(
+                        given.getUrlsList(),
+                        given.getFormat(),
+                        given.getContentType(),
+                        given.getBatchSize(),
+                        given.getWindowSeconds(),
+                        given.getConcurrency(),
+                        given.getTimeoutSeconds(),
+                        given.getMaxAttempts(),
+                        given.getDeadLetterQueue()));
+    }
+
+    private static StreamPipe shown(Pipe pipe, boolean withSecret) {
+        StreamPipe.Builder shown = StreamPipe.newBuilder()
                 .setPipeName(pipe.name())
                 .setQueueName(pipe.queueName())
                 .setFilterPolicy(pipe.filterPolicy())
-                .build();
+                .setPaused(pipe.paused())
+                .setLastError(pipe.lastError());
+        pipe.handler()
+                .ifPresent(handler -> shown.setSigningSecret(withSecret ? "whsec_" + pipe.secret() : "")
+                        .getHandlerBuilder()
+                        .addAllUrls(handler.urls())
+                        .setFormat(handler.format())
+                        .setContentType(handler.contentType())
+                        .setBatchSize(handler.batchSize())
+                        .setWindowSeconds(handler.windowSeconds())
+                        .setConcurrency(handler.concurrency())
+                        .setTimeoutSeconds(handler.timeoutSeconds())
+                        .setMaxAttempts(handler.attemptsMax())
+                        .setDeadLetterQueue(handler.deadLetterQueue()));
+        return shown.build();
     }
 }

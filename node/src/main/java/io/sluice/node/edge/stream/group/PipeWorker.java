@@ -2,214 +2,226 @@ package io.sluice.node.edge.stream.group;
 
 import com.google.common.util.concurrent.MoreExecutors;
 import io.sluice.api.v1.ConsumeStreamResponse;
-import io.sluice.api.v1.ShardCheckpoint;
 import io.sluice.api.v1.ShardRecord;
-import io.sluice.api.v1.ShardRecords;
-import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.ConsumerCommand;
 import io.sluice.node.command.ConsumerQuery;
 import io.sluice.node.command.ConsumerReply;
-import io.sluice.node.command.TabletCommand;
-import io.sluice.node.command.TabletReply;
 import io.sluice.node.edge.call.ApiError;
-import io.sluice.node.edge.call.Failures;
-import io.sluice.node.edge.filter.Field;
-import io.sluice.node.edge.filter.FilterPolicy;
+import io.sluice.node.edge.out.WebhookSignature;
+import io.sluice.node.edge.pipe.PipeHealth;
+import io.sluice.node.edge.pipe.PipeLoop;
+import io.sluice.node.edge.pipe.Sink;
+import io.sluice.node.edge.pipe.handler.HandlerSettings;
+import io.sluice.node.edge.pipe.handler.HandlerSink;
+import io.sluice.node.edge.pipe.handler.KinesisFormat;
+import io.sluice.node.edge.pipe.handler.MessageFormat;
+import io.sluice.node.edge.pipe.handler.RequestFormat;
+import io.sluice.node.edge.queue.consume.QueueSource;
 import io.sluice.node.edge.resource.LocatedResource;
-import io.sluice.node.edge.stream.shard.ShardIds;
-import io.sluice.node.model.DeliveryBatch;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
-import io.sluice.node.model.RequestId;
-import io.sluice.node.model.ResourceKind;
-import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.model.stream.PipeHandler;
+import java.time.Duration;
+import java.util.Base64;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Function;
 
 /**
- * This node as a member of a pipe's group. The queue keeps a cursor for each shard and skips what it has, so a batch
- * may be delivered again, also by a former owner.
+ * This node as a member of a pipe's group, for one version of the pipe's settings. It runs the pipe's loop on the shards
+ * that it is given.
  */
 final class PipeWorker implements SessionPeer {
-    private static final Logger LOG = LoggerFactory.getLogger(PipeWorker.class);
-    private static final int RECORDS_MAX = 1_000;
-    private static final long RETRY_MILLIS = 1_000;
-
     private final GroupServices services;
+    private final PipeServices shared;
     private final Pipe pipe;
-    private final LocatedResource stream;
-
-    private final Optional<FilterPolicy> filter;
+    private final PipeHealth health;
     private final Executor serial;
-    private final CompletableFuture<GroupSession> session = new CompletableFuture<>();
-    private int delivering;
-    private boolean failing;
-    private volatile boolean ended;
+    private final CompletableFuture<Void> drained = new CompletableFuture<>();
 
-    PipeWorker(GroupServices services, Pipe pipe) {
+    // Confined to serial, and present once it has joined.
+    private Optional<GroupSession> session = Optional.empty();
+    private Optional<PipeLoop<?>> loop = Optional.empty();
+    private Optional<StreamSource> stream = Optional.empty();
+    private boolean ownsQueue;
+    private boolean paused;
+    private boolean draining;
+
+    PipeWorker(GroupServices services, PipeServices shared, Pipe pipe, PipeHealth health) {
         this.services = services;
+        this.shared = shared;
         this.pipe = pipe;
-        this.stream = new LocatedResource(
-                new ResourceName(ResourceKind.STREAM, pipe.account(), pipe.streamName()),
-                pipe.stream(),
-                TabletId.CATALOG);
-        this.filter =
-                Optional.of(pipe.filterPolicy()).filter(text -> !text.isEmpty()).map(FilterPolicy::parse);
+        this.health = health;
+        this.paused = pipe.paused();
         this.serial = MoreExecutors.newSequentialExecutor(services.local().readers());
     }
 
     /** This node's catalog may be behind, so the leader is asked whether the joined pipe is still this one. */
     void start(GroupSessions sessions, NodeId node) {
+        LocatedResource inCatalog = new LocatedResource(pipe.sourceResource(), pipe.source(), TabletId.CATALOG);
         ConsumerCommand.Join join =
-                sessions.joining(stream, pipe.group(), node.value(), GroupSession.TIMEOUT_MILLIS_MIN);
-        var unused = services.execute(join)
+                sessions.joining(inCatalog, pipe.group(), node.value(), GroupSession.TIMEOUT_MILLIS_MIN);
+        CompletableFuture<LocatedResource> located = pipe.fromQueue()
+                ? services.listedQueue(pipe.account(), pipe.sourceName())
+                : CompletableFuture.completedFuture(inCatalog);
+        var unused = located.thenCompose(found -> services.execute(join))
                 .thenCompose(joined -> services.query(
-                        services.step(), stream, new ConsumerQuery.ListPipes(), ConsumerReply.Pipes.class))
+                        services.step(), inCatalog, new ConsumerQuery.ListPipes(), ConsumerReply.Pipes.class))
+                .thenAcceptAsync(
+                        current -> {
+                            if (!draining && current.pipes().stream().anyMatch(this::isThis)) {
+                                session = Optional.of(sessions.open(inCatalog, join, this, serial));
+                                run(located.join());
+                            }
+                        },
+                        serial)
                 .whenCompleteAsync(
-                        (current, thrown) -> {
-                            if (thrown == null && current.pipes().contains(pipe)) {
-                                session.complete(sessions.open(stream, join, this, serial));
-                            } else {
-                                ended = true;
+                        (joined, thrown) -> {
+                            if (loop.isEmpty()) {
+                                drained.complete(null);
                             }
                         },
                         serial);
     }
 
-    void stop() {
-        var unused = session.thenAcceptAsync(
-                joined -> joined.end(GroupSession.unavailable("The node is stopping.")), serial);
+    private boolean isThis(Pipe current) {
+        return current.hasSettingsOf(pipe) && current.paused() == pipe.paused();
     }
 
-    boolean hasEnded() {
-        return ended;
+    Pipe pipe() {
+        return pipe;
+    }
+
+    /** Whether it has no batch and will take none, so that another worker may take its place. */
+    boolean isDrained() {
+        return drained.isDone();
+    }
+
+    void setPaused(boolean changed) {
+        serial.execute(() -> {
+            paused = changed;
+            activate();
+        });
+    }
+
+    void tick() {
+        serial.execute(() -> loop.ifPresent(PipeLoop::tick));
+    }
+
+    /**
+     * Lets the running deliveries end. It stays a member until its successor joins under the same name, so that no
+     * other node begins beside it.
+     */
+    CompletableFuture<Void> drain() {
+        serial.execute(() -> finish(PipeLoop::drain));
+        return drained;
+    }
+
+    /** Aborts the running deliveries, and leaves the group. */
+    CompletableFuture<?> stop() {
+        return CompletableFuture.supplyAsync(
+                        () -> {
+                            CompletableFuture<?> left = session.<CompletableFuture<?>>map(GroupSession::leave)
+                                    .orElseGet(CompletableFuture::allOf);
+                            ended(GroupSession.unavailable("The node is stopping."));
+                            return CompletableFuture.allOf(left, drained);
+                        },
+                        serial)
+                .thenCompose(done -> done);
     }
 
     @Override
     public int recordsMax() {
-        return RECORDS_MAX;
+        return stream.map(StreamSource::batchSize).orElse(1);
+    }
+
+    /** Its batches have reservations of their own. */
+    @Override
+    public boolean isReady() {
+        return true;
     }
 
     @Override
-    public boolean isReady() {
-        return delivering == 0;
+    public int readsMax() {
+        return stream.map(StreamSource::readsMax).orElse(0);
     }
 
     @Override
     public void send(ConsumeStreamResponse response) {
-        switch (response.getStepCase()) {
-            case ASSIGNED -> session.join().poll(response.getAssigned());
-            case RECORDS -> {
-                delivering++;
-                deliver(response.getRecords());
-            }
-            case REVOKING ->
-                checkpoint(ShardCheckpoint.newBuilder()
-                        .setLease(response.getRevoking())
-                        .setRelease(true));
-            case CHECKPOINTED ->
-                session.join().poll(response.getCheckpointed().getCheckpoint().getLease());
-            case STALLED -> {
-                services.meters().pipeFailures().increment();
-                LOG.warn(
-                        "a pipe cannot read, will retry stream={} pipe={} reason={}",
-                        stream.name(),
-                        pipe.name(),
-                        response.getStalled().getReason());
-            }
-            case LOST, HEARTBEAT, STEP_NOT_SET -> {}
+        if (stream.isPresent()) {
+            stream.get().accept(response);
+        } else if (response.hasAssigned() || response.hasLost()) {
+            ownsQueue = response.hasAssigned();
+            activate();
         }
     }
 
     @Override
     public void ended(ApiError reason) {
-        ended = true;
+        stream.ifPresent(StreamSource::ended);
+        finish(PipeLoop::abort);
     }
 
-    private void deliver(ShardRecords batch) {
-        Pipe.Cursor cursor = new Pipe.Cursor(
-                session.join().groupId(),
-                ShardIds.parse(batch.getLease().getShardId()).orElseThrow());
-        var unused = services.queues()
-                .findListed(services.step(), new ResourceName(ResourceKind.QUEUE, pipe.account(), pipe.queueName()))
-                .thenComposeAsync(
-                        queue -> append(
-                                queue.orElseThrow(() -> GroupServices.missingQueue(pipe.queueName())), cursor, batch),
-                        serial)
-                .whenCompleteAsync((done, thrown) -> delivered(batch, thrown), serial);
+    private void finish(Function<PipeLoop<?>, CompletableFuture<Void>> how) {
+        draining = true;
+        loop.ifPresent(running -> {
+            var unused = how.apply(running).thenRun(() -> drained.complete(null));
+        });
     }
 
-    private CompletableFuture<Void> append(LocatedResource queue, Pipe.Cursor cursor, ShardRecords records) {
-        RecordMessages messages = new RecordMessages(
-                stream.name(), pipe.queueName(), services.parts().cipher());
-        boolean unpacks = services.queues().format(queue.tablet()) >= Format.SIXTH;
-        return appendRest(queue, cursor, new PipedRecords(records.getRecordsList(), messages, this::passes, unpacks));
+    private void activate() {
+        loop.ifPresent(running -> running.setActive(!paused && (ownsQueue || !pipe.fromQueue())));
     }
 
-    private CompletableFuture<Void> appendRest(LocatedResource queue, Pipe.Cursor cursor, PipedRecords records) {
-        CompletableFuture<Void> step =
-                Futures.inOrder(records.next(stream.id(), queue.id(), cursor), batch -> execute(queue, batch));
-        return records.hasMore() ? step.thenComposeAsync(done -> appendRest(queue, cursor, records), serial) : step;
+    private void run(LocatedResource source) {
+        loop = Optional.of(
+                pipe.handler().isEmpty()
+                        ? toQueue()
+                        : toHandler(source, pipe.handler().get()));
+        loop.get().start();
+        activate();
     }
 
-    private CompletableFuture<Void> execute(LocatedResource queue, DeliveryBatch batch) {
-        return services.queues()
-                .execute(services.step(), queue, RequestId.NONE, new TabletCommand.Deliver(batch))
-                .thenAccept(reply -> {
-                    if (!((TabletReply.Accepted) reply).refused().isEmpty()) {
-                        throw GroupServices.missingQueue(pipe.queueName());
-                    }
-                    services.meters().piped().increment(batch.items().size());
-                });
+    private PipeLoop<?> toQueue() {
+        var reading = new StreamSource.Settings(
+                pipe.sourceResource(), QueueSink.RECORDS_MAX, Duration.ZERO, any -> true, 0, "");
+        return ofStream(
+                reading,
+                new QueueSink(services, pipe, () -> session.orElseThrow().groupId(), serial));
     }
 
-    private boolean passes(ShardRecord record) {
-        return filter.isEmpty()
-                || Field.ofBody(record.getData().toStringUtf8())
-                        .filter(filter.get()::matches)
-                        .isPresent();
-    }
-
-    private void delivered(ShardRecords batch, @Nullable Throwable thrown) {
-        if (session.join().holds(batch.getLease())) {
-            if (thrown != null) {
-                retry(batch, thrown);
-                return;
-            }
-            failing = false;
-            int count = batch.getRecordsCount();
-            checkpoint(ShardCheckpoint.newBuilder()
-                    .setLease(batch.getLease())
-                    .setSequenceNumber(
-                            count == 0 ? "" : batch.getRecords(count - 1).getSequenceNumber())
-                    .setEndOfShard(batch.getEndOfShard()));
+    private PipeLoop<?> toHandler(LocatedResource source, PipeHandler handler) {
+        HandlerSettings settings = new HandlerSettings(handler, source.name());
+        String region = services.parts().region();
+        health.setCallTimeout(settings.timeout());
+        if (pipe.fromQueue()) {
+            var receiving = new QueueSource.Settings(settings.batchSize(), settings.window(), pipe.group());
+            return new PipeLoop<>(
+                    new QueueSource(shared.queues(), source, receiving, serial),
+                    sink(settings, new MessageFormat(region, settings)),
+                    health,
+                    serial);
         }
-        delivering--;
-        session.join().resume();
+        var reading = new StreamSource.Settings(
+                source.name(),
+                settings.batchSize(),
+                settings.window(),
+                RecordFilter.of(pipe)::passesWhole,
+                handler.attemptsMax(),
+                handler.deadLetterQueue());
+        return ofStream(reading, sink(settings, new KinesisFormat(region, source.name())));
     }
 
-    private void retry(ShardRecords batch, Throwable thrown) {
-        services.meters().pipeFailures().increment();
-        if (!failing) {
-            LOG.warn(
-                    "a pipe cannot deliver, will retry stream={} pipe={} reason={}",
-                    stream.name(),
-                    pipe.name(),
-                    Failures.error(thrown).text());
-        }
-        failing = true;
-        CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS, serial)
-                .execute(() -> deliver(batch));
+    private PipeLoop<?> ofStream(StreamSource.Settings reading, Sink<ShardRecord> sink) {
+        stream = Optional.of(new StreamSource(services, () -> session.orElseThrow(), reading, health, serial));
+        return new PipeLoop<>(stream.get(), sink, health, serial);
     }
 
-    private void checkpoint(ShardCheckpoint.Builder checkpoint) {
-        session.join().checkpoint(checkpoint.build(), CompletableFuture::allOf);
+    private <T> Sink<T> sink(HandlerSettings settings, RequestFormat<T> format) {
+        WebhookSignature signature = new WebhookSignature(Base64.getDecoder().decode(pipe.secret()));
+        return new HandlerSink<>(
+                shared.calls(), settings, format, signature, services.parts().clockMillis(), serial);
     }
 }

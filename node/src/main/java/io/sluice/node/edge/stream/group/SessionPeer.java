@@ -10,6 +10,11 @@ interface SessionPeer {
     /** Whether it takes records now. */
     boolean isReady();
 
+    /** How many shards may be read for it at a time. */
+    default int readsMax() {
+        return Integer.MAX_VALUE;
+    }
+
     void send(ConsumeStreamResponse response);
 
     /** The last call. */

@@ -70,7 +70,7 @@ final class ShardPolls {
         if (peer.isReady()) {
             release();
         }
-        while (reading < READS_MAX && !due.isEmpty() && peer.isReady()) {
+        while (reading < Math.min(READS_MAX, peer.readsMax()) && !due.isEmpty() && peer.isReady()) {
             OwnedShard shard = due.iterator().next();
             due.remove(shard);
             if (shard.takesRecords()) {

@@ -6,6 +6,7 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.resource.PageTokens;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.StreamDefinition;
@@ -173,6 +174,7 @@ public final class StreamErrors {
         return (name.startsWith(Pipe.GROUP_PREFIX)
                         ? "Pipe " + name.substring(Pipe.GROUP_PREFIX.length())
                         : "Consumer group " + name)
-                + " of stream " + named(stream);
+                + (stream.kind() == ResourceKind.QUEUE ? " of queue " : " of stream ")
+                + named(stream);
     }
 }

@@ -1,0 +1,42 @@
+package io.sluice.node.edge.stream.group;
+
+import io.sluice.api.v1.ShardRecord;
+import io.sluice.node.command.QueueCommand;
+import io.sluice.node.command.QueueReply;
+import io.sluice.node.command.Reply;
+import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.ApiOperation;
+import io.sluice.node.edge.call.CallId;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.model.DeliveryItem;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.queue.Outgoing;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+
+/** Sends the failed records of a stream to a queue. */
+record DeadLetterSender(GroupServices services, ResourceName stream, LocatedResource queue) {
+    CompletableFuture<Void> send(ShardRecord record, String failure) {
+        DeliveryItem item =
+                new RecordMessages(stream, queue.name().name(), services.parts().cipher()).item(record, failure);
+        // Each failure is a message: the same record may fail in another group, or again after a reset.
+        CallId id = services.parts().ids().fresh(ApiOperation.CONSUME_STREAM);
+        Outgoing message = new Outgoing(
+                item.payload(),
+                0,
+                OptionalLong.empty(),
+                item.groupId(),
+                item.groupId().isEmpty() ? "" : Long.toHexString(id.number(0)),
+                false);
+        return services.queues()
+                .execute(services.step(), queue, id.only(), new QueueCommand.Send(queue.id(), List.of(message)))
+                .thenAccept(reply -> {
+                    if (!(reply instanceof QueueReply.Sent sent)
+                            || sent.messages().get(0) instanceof Reply.Rejected) {
+                        throw new ApiFailure(GroupSession.unavailable("The dead-letter queue refused a record."));
+                    }
+                    services.meters().deadLetters().increment();
+                });
+    }
+}

@@ -1,0 +1,83 @@
+package io.sluice.node.edge.stream.group;
+
+import io.sluice.api.v1.ShardRecord;
+import io.sluice.node.cluster.routing.Futures;
+import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.TabletReply;
+import io.sluice.node.edge.pipe.Outcome;
+import io.sluice.node.edge.pipe.Sink;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.stream.shard.SequenceNumber;
+import io.sluice.node.model.DeliveryBatch;
+import io.sluice.node.model.Format;
+import io.sluice.node.model.RequestId;
+import io.sluice.node.model.stream.Pipe;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+
+/**
+ * Sends the records of a stream to a queue. The queue keeps a cursor for each shard and skips what it has, so a batch
+ * may be delivered again, also by a former owner. Confined to {@code serial}.
+ */
+final class QueueSink implements Sink<ShardRecord> {
+    static final int RECORDS_MAX = 1_000;
+
+    private static final int DELIVERIES_MAX = 4;
+
+    private final GroupServices services;
+    private final Pipe pipe;
+    private final LongSupplier groupId;
+    private final RecordFilter filter;
+    private final Executor serial;
+    private int delivering;
+
+    QueueSink(GroupServices services, Pipe pipe, LongSupplier groupId, Executor serial) {
+        this.services = services;
+        this.pipe = pipe;
+        this.groupId = groupId;
+        this.filter = RecordFilter.of(pipe);
+        this.serial = serial;
+    }
+
+    @Override
+    public int room() {
+        return DELIVERIES_MAX - delivering;
+    }
+
+    @Override
+    public CompletableFuture<Outcome> deliver(List<ShardRecord> records) {
+        Pipe.Cursor cursor = new Pipe.Cursor(
+                groupId.getAsLong(), SequenceNumber.of(records.get(0)).shard());
+        CompletableFuture<LocatedResource> target = services.listedQueue(pipe.account(), pipe.queueName());
+        delivering++;
+        return target.thenComposeAsync(queue -> append(queue, cursor, records), serial)
+                .whenCompleteAsync((done, thrown) -> delivering--, serial)
+                .thenApply(done -> Outcome.delivered(records.size()));
+    }
+
+    private CompletableFuture<Void> append(LocatedResource queue, Pipe.Cursor cursor, List<ShardRecord> records) {
+        RecordMessages messages = new RecordMessages(
+                pipe.sourceResource(), pipe.queueName(), services.parts().cipher());
+        boolean unpacks = services.queues().format(queue.tablet()) >= Format.SIXTH;
+        return appendRest(queue, cursor, new PipedRecords(records, messages, filter::passes, unpacks));
+    }
+
+    private CompletableFuture<Void> appendRest(LocatedResource queue, Pipe.Cursor cursor, PipedRecords records) {
+        CompletableFuture<Void> step =
+                Futures.inOrder(records.next(pipe.source(), queue.id(), cursor), batch -> execute(queue, batch));
+        return records.hasMore() ? step.thenComposeAsync(done -> appendRest(queue, cursor, records), serial) : step;
+    }
+
+    private CompletableFuture<Void> execute(LocatedResource queue, DeliveryBatch batch) {
+        return services.queues()
+                .execute(services.step(), queue, RequestId.NONE, new TabletCommand.Deliver(batch))
+                .thenAccept(reply -> {
+                    if (!((TabletReply.Accepted) reply).refused().isEmpty()) {
+                        throw GroupServices.missingQueue(pipe.queueName());
+                    }
+                    services.meters().piped().increment(batch.items().size());
+                });
+    }
+}

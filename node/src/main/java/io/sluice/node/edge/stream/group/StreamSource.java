@@ -1,0 +1,328 @@
+package io.sluice.node.edge.stream.group;
+
+import io.sluice.api.v1.ConsumeStreamResponse;
+import io.sluice.api.v1.Lease;
+import io.sluice.api.v1.ShardCheckpoint;
+import io.sluice.api.v1.ShardRecord;
+import io.sluice.api.v1.ShardRecords;
+import io.sluice.node.cluster.memory.MemoryBudget;
+import io.sluice.node.cluster.routing.Futures;
+import io.sluice.node.edge.call.Failures;
+import io.sluice.node.edge.pipe.Outcome;
+import io.sluice.node.edge.pipe.PipeHealth;
+import io.sluice.node.edge.pipe.Source;
+import io.sluice.node.edge.stream.shard.SequenceNumber;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.raft.propose.Batch;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * The shards that this node owns, as the source of a pipe. A batch is a page of one shard, and the next one is read
+ * when its checkpoint is stored. Confined to {@code serial}.
+ */
+final class StreamSource implements Source<ShardRecord> {
+    private static final long RETRY_MILLIS_MIN = 1_000;
+    private static final long RETRY_MILLIS_MAX = 30_000;
+
+    /** The page, the request, and its encoding. */
+    private static final int COPIES = 3;
+
+    private final GroupServices services;
+    private final Supplier<GroupSession> session;
+    private final Settings settings;
+    private final PipeHealth health;
+    private final Executor serial;
+    private final Map<Lease, Shard> shards = new HashMap<>();
+    private final Deque<Page> ready = new ArrayDeque<>();
+    private Optional<Listener> listener = Optional.empty();
+    private int wanted;
+
+    /**
+     * How a stream is read.
+     *
+     * @param filter records that it refuses count as delivered
+     * @param attemptsMax after so many failures a record goes to the dead-letter queue; 0 for never
+     */
+    record Settings(
+            ResourceName stream,
+            int batchSize,
+            Duration window,
+            Predicate<ShardRecord> filter,
+            int attemptsMax,
+            String deadLetterQueue) {}
+
+    private static final class Shard {
+        /** Number of the record that the next page should begin with; 0 if unknown. */
+        private long expected;
+
+        /** The records that have failed last. They are repeated without newer ones, which have all their attempts. */
+        private long failedFirst;
+
+        private long failedLast;
+        private int attempts;
+        private CompletableFuture<Void> checkpoint = CompletableFuture.allOf();
+    }
+
+    StreamSource(
+            GroupServices services,
+            Supplier<GroupSession> session,
+            Settings settings,
+            PipeHealth health,
+            Executor serial) {
+        this.services = services;
+        this.session = session;
+        this.settings = settings;
+        this.health = health;
+        this.serial = serial;
+    }
+
+    @Override
+    public void start(Listener given) {
+        listener = Optional.of(given);
+    }
+
+    @Override
+    public void want(int batches) {
+        wanted = batches;
+        while (ready.size() > batches) {
+            Page page = ready.removeLast();
+            var unused = page.settle(Outcome.returned(page.items().size(), "", 0));
+        }
+        session.get().resume();
+    }
+
+    @Override
+    public Optional<Batch<ShardRecord>> next() {
+        return Optional.ofNullable(ready.poll());
+    }
+
+    @Override
+    public void tick() {}
+
+    @Override
+    public CompletableFuture<?> close() {
+        return CompletableFuture.allOf();
+    }
+
+    int readsMax() {
+        return wanted - ready.size();
+    }
+
+    int batchSize() {
+        return settings.batchSize();
+    }
+
+    /** The session has ended, and will answer no checkpoint. */
+    void ended() {
+        shards.values().forEach(shard -> shard.checkpoint.complete(null));
+        shards.clear();
+    }
+
+    void accept(ConsumeStreamResponse response) {
+        switch (response.getStepCase()) {
+            case ASSIGNED -> {
+                shards.put(response.getAssigned(), new Shard());
+                poll(response.getAssigned());
+            }
+            case RECORDS -> read(response.getRecords());
+            case REVOKING -> {
+                forget(response.getRevoking());
+                session.get()
+                        .checkpoint(
+                                ShardCheckpoint.newBuilder()
+                                        .setLease(response.getRevoking())
+                                        .setRelease(true)
+                                        .build(),
+                                CompletableFuture::allOf);
+            }
+            case LOST -> forget(response.getLost());
+            case CHECKPOINTED ->
+                Optional.ofNullable(shards.get(
+                                response.getCheckpointed().getCheckpoint().getLease()))
+                        .ifPresent(shard -> shard.checkpoint.complete(null));
+            case STALLED -> listener.orElseThrow().failed(response.getStalled().getReason());
+            case HEARTBEAT, STEP_NOT_SET -> {}
+        }
+    }
+
+    private void forget(Lease lease) {
+        Optional.ofNullable(shards.remove(lease)).ifPresent(shard -> shard.checkpoint.complete(null));
+    }
+
+    private void poll(Lease lease) {
+        Shard shard = shards.get(lease);
+        if (shard != null && session.get().holds(lease)) {
+            shard.expected = session.get().next(lease);
+            session.get().poll(lease);
+        } else {
+            forget(lease);
+        }
+    }
+
+    private void pollAfter(Lease lease, long millis) {
+        (millis == 0 ? serial : CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, serial))
+                .execute(() -> poll(lease));
+    }
+
+    private void read(ShardRecords sent) {
+        Shard shard = shards.get(sent.getLease());
+        if (shard == null) {
+            return;
+        }
+        List<ShardRecord> records = sent.getRecordsList();
+        if (!records.isEmpty() && shard.expected > 0) {
+            health.expired(Math.max(0, number(records.get(0)) - shard.expected));
+        }
+        int repeated = (int) records.stream()
+                .takeWhile(record -> number(record) <= shard.failedLast)
+                .count();
+        boolean cut = repeated > 0 && repeated < records.size();
+        if (cut) {
+            session.get().rewind(sent.getLease(), number(records.get(repeated)));
+        }
+        long waitMillis = repeated > 0 ? 0 : millisToFill(sent);
+        if (waitMillis > 0) {
+            session.get().rewind(sent.getLease(), number(records.get(0)));
+            pollAfter(sent.getLease(), Math.min(waitMillis, RETRY_MILLIS_MIN));
+            return;
+        }
+        Page page = new Page(
+                sent.getLease(),
+                shard,
+                cut ? List.copyOf(records.subList(0, repeated)) : records,
+                !cut && sent.getEndOfShard());
+        if (page.items().isEmpty()) {
+            var unused = page.settle(Outcome.delivered(0));
+        } else {
+            ready.add(page);
+            listener.orElseThrow().changed();
+        }
+    }
+
+    /** How long a page may still wait for more records. */
+    private long millisToFill(ShardRecords page) {
+        if (settings.window().isZero()
+                || page.getEndOfShard()
+                || page.getRecordsBehindLatest() > 0
+                || page.getRecordsCount() >= settings.batchSize()) {
+            return 0;
+        }
+        return page.getRecords(0).getApproximateArrivalTimestamp()
+                + settings.window().toMillis()
+                - services.parts().clockMillis().getAsLong();
+    }
+
+    private static long number(ShardRecord record) {
+        return SequenceNumber.of(record).number();
+    }
+
+    private final class Page implements Batch<ShardRecord> {
+        private final Lease lease;
+        private final Shard shard;
+        private final List<ShardRecord> records;
+        private final List<ShardRecord> items;
+        private final boolean endOfShard;
+        private final MemoryBudget.Reservation memory;
+
+        Page(Lease lease, Shard shard, List<ShardRecord> records, boolean endOfShard) {
+            this.lease = lease;
+            this.shard = shard;
+            this.records = records;
+            this.items = records.stream().filter(settings.filter()).toList();
+            this.endOfShard = endOfShard;
+            this.memory = services.parts().memory().open(settings.stream().account());
+            memory.countAnyway(COPIES
+                    * records.stream().mapToLong(ShardRecord::getSerializedSize).sum());
+        }
+
+        @Override
+        public List<ShardRecord> items() {
+            return items;
+        }
+
+        @Override
+        public CompletableFuture<?> settle(Outcome outcome) {
+            int delivered = countFrom(0, Outcome.Result.DELIVERED, outcome);
+            int failed = countFrom(delivered, Outcome.Result.FAILED, outcome);
+            if (failed == 0) {
+                return advance(delivered, Math.min(outcome.holdMillis(), RETRY_MILLIS_MIN));
+            }
+            long first = number(items.get(delivered));
+            shard.attempts = first == shard.failedFirst ? shard.attempts + 1 : 1;
+            shard.failedFirst = first;
+            shard.failedLast = number(items.get(delivered + failed - 1));
+            long retryMillis = Math.min(RETRY_MILLIS_MAX, RETRY_MILLIS_MIN << Math.min(shard.attempts - 1, 5));
+            if (settings.attemptsMax() == 0
+                    || shard.attempts < settings.attemptsMax()
+                    || !session.get().holds(lease)) {
+                return advance(delivered, retryMillis);
+            }
+            return deadLetter(items.subList(delivered, delivered + failed), outcome.reason())
+                    .thenComposeAsync(sent -> advance(delivered + sent, sent == failed ? 0 : retryMillis), serial);
+        }
+
+        /** Completes with the number of records that were sent. */
+        private CompletableFuture<Integer> deadLetter(List<ShardRecord> failed, String reason) {
+            AtomicInteger sent = new AtomicInteger();
+            return services.listedQueue(settings.stream().account(), settings.deadLetterQueue())
+                    .thenApply(queue -> new DeadLetterSender(services, settings.stream(), queue))
+                    .thenCompose(sender -> Futures.inOrder(
+                            failed, record -> sender.send(record, reason).thenRun(sent::incrementAndGet)))
+                    .handle((done, thrown) -> {
+                        if (thrown != null) {
+                            listener.orElseThrow()
+                                    .failed("no dead letter: "
+                                            + Failures.error(thrown).text());
+                        }
+                        return sent.get();
+                    });
+        }
+
+        /** Stores that the first items are done, and has the rest read again after a pause. */
+        private CompletableFuture<Void> advance(int itemsDone, long pauseMillis) {
+            memory.close();
+            boolean whole = itemsDone == items.size();
+            int done = whole ? records.size() : records.indexOf(items.get(itemsDone));
+            CompletableFuture<Void> stored = new CompletableFuture<>();
+            if (shards.containsKey(lease) && session.get().holds(lease) && (done > 0 || whole)) {
+                shard.checkpoint = stored;
+                session.get()
+                        .checkpoint(
+                                ShardCheckpoint.newBuilder()
+                                        .setLease(lease)
+                                        .setSequenceNumber(
+                                                done == 0
+                                                        ? ""
+                                                        : records.get(done - 1).getSequenceNumber())
+                                        .setEndOfShard(whole && endOfShard)
+                                        .build(),
+                                CompletableFuture::allOf);
+            } else {
+                stored.complete(null);
+            }
+            if (!whole) {
+                session.get().rewind(lease, number(records.get(done)));
+            }
+            return stored.thenRun(() -> pollAfter(lease, pauseMillis));
+        }
+
+        private static int countFrom(int index, Outcome.Result result, Outcome outcome) {
+            return (int) outcome.results().stream()
+                    .skip(index)
+                    .takeWhile(one -> one == result)
+                    .count();
+        }
+    }
+}
