@@ -109,9 +109,11 @@ public final class ConsumerGroupClient {
         call(ConsumerGroupServiceGrpc.getCreatePipeMethod(), request.build());
     }
 
+    /** The pipes to queues. {@link PipeClient} also has those to handlers. */
     public List<Pipe> pipes(String stream) {
         var request = ListPipesRequest.newBuilder().setStreamName(stream);
         return call(ConsumerGroupServiceGrpc.getListPipesMethod(), request.build()).getPipesList().stream()
+                .filter(pipe -> !pipe.hasHandler())
                 .map(pipe -> new Pipe(pipe.getPipeName(), pipe.getQueueName(), pipe.getFilterPolicy()))
                 .toList();
     }

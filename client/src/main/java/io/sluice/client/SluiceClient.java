@@ -28,6 +28,7 @@ public final class SluiceClient implements AutoCloseable {
     private final DefinitionClient definitions;
     private final StreamClient streams;
     private final ConsumerGroupClient consumerGroups;
+    private final PipeClient pipes;
     private final GroupClient groups;
     private final DeliveryClient delivery;
     private final DeadLetterClient deadLetters;
@@ -52,6 +53,7 @@ public final class SluiceClient implements AutoCloseable {
         this.topics = new TopicClient(calls, config.callbacks());
         this.streams = new StreamClient(calls, config.callbacks());
         this.consumerGroups = new ConsumerGroupClient(calls, transport);
+        this.pipes = new PipeClient(calls);
         this.groups = new GroupClient(calls);
         this.delivery = new DeliveryClient(calls);
         this.deadLetters = new DeadLetterClient(calls);
@@ -91,6 +93,11 @@ public final class SluiceClient implements AutoCloseable {
     /** Consumer groups and pipes of streams. */
     public ConsumerGroupClient consumerGroups() {
         return consumerGroups;
+    }
+
+    /** Pipes from streams and queues to queues and HTTP handlers. */
+    public PipeClient pipes() {
+        return pipes;
     }
 
     /** Returns the client for message groups of FIFO queues. */

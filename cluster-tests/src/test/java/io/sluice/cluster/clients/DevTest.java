@@ -123,7 +123,9 @@ final class DevTest {
             streams: {s: {retentionHours: 1}}                                | from 24 to 8760
             streams: {s: {pipes: {p: {queue: never, filter: {a: b}}}}}       | line 3: p:
             streams: {clicks: {shards: 9}}                                   | at most double
-            streams: {clicks: {pipes: {to-checkouts: {queue: never}}}}       | delete it first
+            streams: {clicks: {pipes: {to-checkouts: {url: 'http://127.0.0.1:1'}}}} | delete it first
+            "  b: {pipes: {p: {url: 'http://10.0.0.1/'}}}"                   | line 3: p: http://10.0.0.1 is an internal
+            "  b: {pipes: {p: {queue: never}}}"                              | line 3: queue: unknown key
             keys: {k: {id: a/b, secret: s}}                                  | line 3: k:
             streams: [                                                       | line 3: invalid YAML
             keys: {k: {id: k, secret: '${UNSET}'}}                           | the variable UNSET is not set

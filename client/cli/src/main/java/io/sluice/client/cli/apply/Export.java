@@ -1,9 +1,12 @@
 package io.sluice.client.cli.apply;
 
-import io.sluice.client.ConsumerGroupClient;
+import io.sluice.client.HttpHandler;
+import io.sluice.client.PipeClient;
 import io.sluice.client.SluiceClient;
+import io.sluice.client.SluiceException;
 import io.sluice.client.StreamInfo;
 import io.sluice.client.SubscriptionInfo;
+import io.sluice.client.cli.stream.HandlerFields;
 import io.sluice.client.cli.support.Fields;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -72,7 +75,9 @@ record Export(SluiceClient client, Omissions omissions) {
                 "attributes",
                 settings(shown),
                 "tags",
-                new TreeMap<>(client.queues().tags(name)));
+                new TreeMap<>(client.queues().tags(name)),
+                "pipes",
+                pipes("queue " + name, pipesOfQueue(name), queues));
     }
 
     /** A file with a dead-letter queue that does not exist would be refused. */
@@ -146,20 +151,41 @@ record Export(SluiceClient client, Omissions omissions) {
                 stream.put(setting.key(), unquoted(value.toString()));
             }
         }
-        Map<String, Object> pipes = new TreeMap<>();
-        for (ConsumerGroupClient.Pipe pipe : client.consumerGroups().pipes(name)) {
-            if (queues.contains(pipe.queue())) {
-                pipes.put(
-                        pipe.name(),
-                        withoutEmpty(
-                                Fields.of("queue", pipe.queue(), "filter", JsonText.meaning(pipe.filterPolicy()))));
-            } else {
-                omissions.add("stream " + name, "the pipe " + pipe.name() + ", because its queue is missing");
-            }
-        }
         stream.put("tags", new TreeMap<>(client.streams().tags(name)));
-        stream.put("pipes", pipes);
+        stream.put("pipes", pipes("stream " + name, client.pipes().list(PipeClient.Source.ofStream(name)), queues));
         return stream;
+    }
+
+    private Map<String, Object> pipes(String owner, List<PipeClient.Info> listed, Set<String> queues) {
+        Map<String, Object> pipes = new TreeMap<>();
+        for (PipeClient.Info info : listed) {
+            PipeClient.Definition pipe = info.definition();
+            String queue = pipe.handler().map(HttpHandler::deadLetterQueue).orElse(pipe.queue());
+            if (!queue.isEmpty() && !queues.contains(queue)) {
+                omissions.add(owner, "the pipe " + pipe.name() + ", because its queue is missing");
+                continue;
+            }
+            if (info.paused()) {
+                omissions.add(owner, "the pause of its pipe " + pipe.name());
+            }
+            Map<String, Object> fields =
+                    Fields.of("queue", pipe.queue(), "filter", JsonText.meaning(pipe.filterPolicy()));
+            pipe.handler().map(HandlerFields::of).ifPresent(fields::putAll);
+            pipes.put(pipe.name(), withoutEmpty(fields));
+        }
+        return pipes;
+    }
+
+    /** A key that could export before need not have this permission, and an older cluster has no such pipes. */
+    private List<PipeClient.Info> pipesOfQueue(String name) {
+        try {
+            return client.pipes().list(PipeClient.Source.ofQueue(name));
+        } catch (SluiceException.Rejected e) {
+            if (e.code().startsWith("AccessDenied")) {
+                omissions.add("queue " + name, "whatever ListPipes would show (" + e.code() + ")");
+            }
+            return List.of();
+        }
     }
 
     static Map<String, Object> settings(Map<String, String> shown) {

@@ -14,7 +14,7 @@ record QueuePlanner(Plan plan, QueueClient queues) {
     }
 
     private Runnable add(YamlValue queue) {
-        queue.allowOnly("attributes", "tags");
+        queue.allowOnly("attributes", "tags", "pipes");
         String name = queue.name();
         Map<String, String> tags = plan.tags(queue);
         Attributes attributes = new Attributes(

@@ -33,6 +33,7 @@ public final class ResourceFile {
         root.member("streams").members().forEach(new StreamPlanner(plan, client.streams())::add);
         new TopicPlanner(plan, client.topics()).addAll(root.member("topics"));
         new KeyPlanner(plan, client.keys(), System.getenv()).addAll(root.member("keys"));
+        new PipePlanner(plan, client.pipes()).addAll(root);
         warnings.forEach(warning -> options.err().println("warning: " + warning));
 
         for (Plan.Change change : plan.changes()) {

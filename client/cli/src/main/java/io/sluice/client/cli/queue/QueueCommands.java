@@ -2,6 +2,7 @@ package io.sluice.client.cli.queue;
 
 import io.sluice.client.PlacementClient;
 import io.sluice.client.SluiceClient;
+import io.sluice.client.cli.stream.PipeCommands;
 import io.sluice.client.cli.support.BodyText;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.Fields;
@@ -37,6 +38,7 @@ import picocli.CommandLine.Spec;
             DeliveryCommands.Resume.class,
             DeliveryCommands.Limit.class,
             DeliveryCommands.Show.class,
+            PipeCommands.class,
             TagCommands.Tag.class,
             TagCommands.Untag.class,
             TagCommands.Tags.class,

@@ -1,29 +1,48 @@
 package io.sluice.client.cli.stream;
 
-import io.sluice.client.ConsumerGroupClient;
+import io.sluice.client.HttpHandler;
+import io.sluice.client.PipeClient;
 import io.sluice.client.cli.support.BodyText;
 import io.sluice.client.cli.support.Cluster;
+import io.sluice.client.cli.support.CommandFailure;
+import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.Output;
 import io.sluice.client.cli.support.UsageErrors;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code sluice stream pipe}. */
+/** {@code sluice stream pipe} and {@code sluice queue pipe}. */
 @Command(
         name = "pipe",
         mixinStandardHelpOptions = true,
-        description = "Manages pipes, which send the records of a stream to a queue.",
-        subcommands = {PipeCommands.Create.class, PipeCommands.ListAll.class, PipeCommands.Delete.class})
-final class PipeCommands implements Runnable {
+        description = "Manages pipes, which call HTTP handlers or send the records of a stream to a queue.",
+        subcommands = {
+            PipeCommands.Create.class,
+            PipeCommands.ListAll.class,
+            PipeCommands.Update.class,
+            PipeCommands.Pause.class,
+            PipeCommands.Resume.class,
+            PipeCommands.Secret.class,
+            PipeCommands.Delete.class
+        })
+public final class PipeCommands implements Runnable {
+    private static final String FILTER = "Pipe only JSON records that match this filter policy of SNS: JSON or @FILE.";
+
     @Spec
     private CommandSpec spec;
 
@@ -32,80 +51,181 @@ final class PipeCommands implements Runnable {
         throw new UsageErrors.NoVerb(spec.commandLine(), "missing subcommand");
     }
 
+    abstract static class OfSource implements Callable<Integer> {
+        @Mixin
+        Cluster cluster;
+
+        @Spec
+        CommandSpec spec;
+
+        @Parameters(index = "0", paramLabel = "SOURCE", description = "Name of the stream or the queue that it reads.")
+        private String source;
+
+        PipeClient.Source source() {
+            return spec.parent().parent().name().equals("queue")
+                    ? PipeClient.Source.ofQueue(source)
+                    : PipeClient.Source.ofStream(source);
+        }
+    }
+
+    abstract static class OfPipe extends OfSource {
+        @Parameters(index = "1", paramLabel = "PIPE", description = "Name of the pipe.")
+        String pipe;
+
+        Integer setPaused(boolean paused) {
+            return cluster.run((client, out) -> {
+                client.pipes().setPaused(source(), pipe, paused);
+                out.print(() -> Fields.of("name", pipe, "paused", paused), () -> paused ? "paused" : "resumed");
+            });
+        }
+    }
+
     @Command(
             name = "create",
             mixinStandardHelpOptions = true,
-            description = "Creates a pipe. Its progress is the consumer group pipe:PIPE.")
-    static final class Create implements Callable<Integer> {
-        @Mixin
-        private Cluster cluster;
+            description = "Creates a pipe. In a stream its progress is the consumer group pipe:PIPE.")
+    static final class Create extends OfPipe {
+        @Parameters(index = "2", arity = "0..1", paramLabel = "QUEUE", description = "The target, unless --url is.")
+        private String queue = "";
 
-        @Parameters(index = "0", paramLabel = "STREAM", description = "Name of the stream.")
-        private String stream;
-
-        @Parameters(index = "1", paramLabel = "PIPE", description = "Name of the pipe.")
-        private String pipe;
-
-        @Parameters(index = "2", paramLabel = "QUEUE", description = "Name of the queue.")
-        private String queue;
-
-        @Option(
-                names = "--filter",
-                paramLabel = "POLICY",
-                description = "Pipe only JSON records that match this filter policy of SNS: JSON or @FILE.")
+        @Option(names = "--filter", paramLabel = "POLICY", description = FILTER)
         private String filter = "";
 
         @Option(names = "--from", paramLabel = "POSITION", description = ReadCommand.POSITIONS + " (default: oldest).")
         private String from = "oldest";
 
+        @Mixin
+        private HandlerOptions options;
+
         @Override
         public Integer call() throws IOException {
+            Optional<HttpHandler> handler = options.appliedTo(Optional.empty());
+            if (queue.isEmpty() && handler.isEmpty()) {
+                throw new ParameterException(spec.commandLine(), "missing target: give --url, or for a stream a QUEUE");
+            }
             return cluster.run((client, out) -> {
-                client.consumerGroups()
-                        .createPipe(
-                                stream,
-                                new ConsumerGroupClient.Pipe(pipe, queue, BodyText.setting(filter)),
-                                ReadCommand.position(from, ""));
+                var definition = new PipeClient.Definition(pipe, queue, handler, BodyText.setting(filter));
+                if (source().stream().isEmpty() && from.equals("oldest")) {
+                    client.pipes().create(source(), definition);
+                } else {
+                    client.pipes().create(source(), definition, ReadCommand.position(from, ""));
+                }
                 out.print(() -> Fields.of("name", pipe, "queue", queue), () -> "created");
             });
         }
     }
 
-    @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists the pipes of a stream.")
-    static final class ListAll implements Callable<Integer> {
-        @Mixin
-        private Cluster cluster;
-
-        @Parameters(index = "0", paramLabel = "STREAM", description = "Name of the stream.")
-        private String stream;
-
+    @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists the pipes, with their last errors.")
+    static final class ListAll extends OfSource {
         @Override
         public Integer call() {
             return cluster.run((client, out) -> {
-                List<Map<String, Object>> pipes = client.consumerGroups().pipes(stream).stream()
-                        .map(pipe ->
-                                Fields.of("name", pipe.name(), "queue", pipe.queue(), "filter", pipe.filterPolicy()))
-                        .toList();
-                out.print(() -> Map.of("pipes", pipes), () -> Output.rows(pipes));
+                List<PipeClient.Info> pipes = client.pipes().list(source());
+                out.print(
+                        () -> Map.of(
+                                "pipes",
+                                pipes.stream()
+                                        .map(pipe -> fields(pipe, same -> same))
+                                        .toList()),
+                        () -> Output.rows(pipes.stream()
+                                .map(pipe -> fields(pipe, ListAll::line))
+                                .toList()));
+            });
+        }
+
+        private static Map<String, Object> fields(PipeClient.Info info, Function<Map<String, Object>, Object> show) {
+            PipeClient.Definition pipe = info.definition();
+            Map<String, Object> fields =
+                    Fields.of("name", pipe.name(), "queue", pipe.queue(), "filter", pipe.filterPolicy());
+            fields.put(
+                    "handler", show.apply(pipe.handler().map(HandlerFields::of).orElse(Map.of())));
+            fields.put("paused", info.paused());
+            fields.put("last_error", info.lastError());
+            return fields;
+        }
+
+        private static String line(Map<String, Object> settings) {
+            return settings.entrySet().stream().map(Object::toString).collect(Collectors.joining(" "));
+        }
+    }
+
+    @Command(
+            name = "set",
+            mixinStandardHelpOptions = true,
+            description = "Changes the given settings, once the pipe's running calls have ended.")
+    static final class Update extends OfPipe {
+        @Option(names = "--queue", paramLabel = "QUEUE", description = "Another queue, for a pipe that has one.")
+        private @Nullable String queue;
+
+        @Option(names = "--filter", paramLabel = "POLICY", description = FILTER)
+        private @Nullable String filter;
+
+        @Mixin
+        private HandlerOptions options;
+
+        @Override
+        public Integer call() throws IOException {
+            return cluster.run((client, out) -> {
+                PipeClient.Definition old = client.pipes().list(source()).stream()
+                        .map(PipeClient.Info::definition)
+                        .filter(one -> one.name().equals(pipe))
+                        .findFirst()
+                        .orElseThrow(() -> new CommandFailure(ExitCode.ERROR, "there is no pipe " + pipe));
+                client.pipes()
+                        .update(
+                                source(),
+                                new PipeClient.Definition(
+                                        pipe,
+                                        Objects.requireNonNullElse(queue, old.queue()),
+                                        options.appliedTo(old.handler()),
+                                        filter == null ? old.filterPolicy() : BodyText.setting(filter)));
+                out.print(() -> Map.of("changed", pipe), () -> "changed");
+            });
+        }
+    }
+
+    @Command(
+            name = "pause",
+            mixinStandardHelpOptions = true,
+            description = "Pauses a pipe; running calls end normally.")
+    static final class Pause extends OfPipe {
+        @Override
+        public Integer call() {
+            return setPaused(true);
+        }
+    }
+
+    @Command(name = "resume", mixinStandardHelpOptions = true, description = "Resumes a pipe.")
+    static final class Resume extends OfPipe {
+        @Override
+        public Integer call() {
+            return setPaused(false);
+        }
+    }
+
+    @Command(
+            name = "secret",
+            mixinStandardHelpOptions = true,
+            description = "Prints the key that signs a pipe's calls.")
+    static final class Secret extends OfPipe {
+        @Override
+        public Integer call() {
+            return cluster.run((client, out) -> {
+                String secret = client.pipes()
+                        .signingSecret(source(), pipe)
+                        .orElseThrow(() ->
+                                new CommandFailure(ExitCode.ERROR, "there is no pipe " + pipe + " with a handler"));
+                out.print(() -> Map.of("secret", secret), () -> secret);
             });
         }
     }
 
     @Command(name = "delete", mixinStandardHelpOptions = true, description = "Deletes a pipe.")
-    static final class Delete implements Callable<Integer> {
-        @Mixin
-        private Cluster cluster;
-
-        @Parameters(index = "0", paramLabel = "STREAM", description = "Name of the stream.")
-        private String stream;
-
-        @Parameters(index = "1", paramLabel = "PIPE", description = "Name of the pipe.")
-        private String pipe;
-
+    static final class Delete extends OfPipe {
         @Override
         public Integer call() {
             return cluster.run((client, out) -> {
-                client.consumerGroups().deletePipe(stream, pipe);
+                client.pipes().delete(source(), pipe);
                 out.print(() -> Map.of("deleted", pipe), () -> "deleted");
             });
         }
