@@ -188,6 +188,22 @@ groups:
           summary: "group {{ $labels.group }} of {{ $labels.stream }} is {{ $value }} seconds behind"
           runbook: deploy/runbooks/SluiceConsumerGroupBehind.md
 
+      - alert: SluicePipeStuck
+        expr: max by (account, kind, source, pipe) (sluice_pipe_stuck_seconds{job="sluice"}) > 600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "pipe {{ $labels.pipe }} of the {{ $labels.kind }} {{ $labels.source }} delivers nothing"
+          runbook: deploy/runbooks/SluicePipeStuck.md
+
+      - alert: SluicePipeMissedRecords
+        expr: sum by (account, source, pipe) (increase(sluice_pipe_expired_records_total{job="sluice"}[1h])) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value | humanize }} records of {{ $labels.source }} expired before {{ $labels.pipe }} got them"
+          runbook: deploy/runbooks/SluicePipeMissedRecords.md
+
       - alert: SluiceBackupOld
         expr: >-
           time() - topk(1, sluice_backup_last_timestamp_seconds{job="sluice"} > 0)

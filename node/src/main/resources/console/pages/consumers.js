@@ -3,20 +3,8 @@ import { call } from '../api.js';
 import { count, duration, shardName, some, sum } from '../format.js';
 import { action } from '../forms.js';
 import { useLoad } from '../load.js';
-import {
-  buttons,
-  card,
-  clipped,
-  empty,
-  hint,
-  html,
-  loadBar,
-  loaded,
-  notice,
-  pager,
-  resourceLink,
-  table,
-} from '../parts.js';
+import { card, empty, hint, html, loadBar, loaded, notice, pager, table } from '../parts.js';
+import { Pipes } from './pipes.js';
 
 const PAGE = 10;
 
@@ -24,7 +12,6 @@ const PAGE = 10;
 export function Consumers({ name: streamName, query: { page } }) {
   const offset = Number(page ?? 0);
   const groups = useLoad(() => call('ConsumerGroup/ListConsumerGroups', { streamName }), []);
-  const pipes = useLoad(() => call('ConsumerGroup/ListPipes', { streamName }), []);
   return [
     loaded(groups, ({ groupNames }) => [
       groupNames
@@ -34,39 +21,7 @@ export function Consumers({ name: streamName, query: { page } }) {
         card('Consumer groups', empty('No consumer group reads this stream.', `stream consume ${streamName} billing`)),
       pager(offset + PAGE < groupNames.length && String(offset + PAGE)),
     ]),
-    card(
-      'Pipes',
-      loaded(pipes, (found) =>
-        table(
-          found.pipes,
-          {
-            Name: (pipe) => pipe.pipeName,
-            Queue: (pipe) => resourceLink('queue', pipe.queueName),
-            Filter: (pipe) => (pipe.filterPolicy ? clipped(pipe.filterPolicy) : '–'),
-            Actions: ({ pipeName, queueName }) =>
-              buttons(
-                action('Delete pipe', {
-                  title: `Delete the pipe ${pipeName}`,
-                  style: 'bad',
-                  effect: () => `${queueName} will get no further record. No record or message is deleted.`,
-                  run: () => call('ConsumerGroup/DeletePipe', { streamName, pipeName }),
-                }),
-              ),
-          },
-          hint('A pipe sends each record to a queue.'),
-        ),
-      ),
-      action('Create pipe', {
-        title: 'Create a pipe',
-        fields: {
-          pipeName: { label: 'Name', required: true },
-          queueName: { label: 'Queue', required: true },
-          filterPolicy: { label: 'Filter', lines: 3, example: '{"page": ["checkout"]}' },
-          type: { label: 'From', options: { LATEST: 'now', TRIM_HORIZON: 'the oldest record' } },
-        },
-        run: ({ type, ...pipe }) => call('ConsumerGroup/CreatePipe', { streamName, pipe, startingPosition: { type } }),
-      }),
-    ),
+    html`<${Pipes} source=${{ streamName }} />`,
   ];
 }
 

@@ -12,7 +12,7 @@ const SCANS_MAX = 20;
 export function DeadLetters({ name: queueUrl, resource }) {
   const moves = useLoad(() => call('Queue/ListMessageMoveTasks', { sourceArn: resource.arn, maxResults: 10 }), []);
   const found = useLoad(() => tally(queueUrl), [], Number(resource.backlog) < 10_000);
-  const [own] = resource.links;
+  const own = resource.links.find((link) => link.type === 'dead letters');
   return [
     own &&
       notice('muted', 'Messages that fail in this queue go to ', resourceLink('queue', own.name, 'dead-letters'), '.'),

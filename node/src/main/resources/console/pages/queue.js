@@ -4,11 +4,12 @@ import { chart, useHistory } from '../chart.js';
 import { count, duration, some, sum } from '../format.js';
 import { action, messageFields, messageOptions } from '../forms.js';
 import { useLoad } from '../load.js';
-import { badge, card, columns, facts, figures, heading, loaded, resourceLink, tabs } from '../parts.js';
+import { badge, card, columns, facts, figures, heading, html, loaded, resourceLink, tabs } from '../parts.js';
 import { go } from '../route.js';
 import { DeadLetters } from './dead-letters.js';
 import { MessageGroups } from './message-groups.js';
 import { Messages } from './messages.js';
+import { Pipes } from './pipes.js';
 import { Schedules } from './schedules.js';
 import { settingsTable } from './settings.js';
 
@@ -42,7 +43,7 @@ export function Queue(route) {
         run: () => call('Queue/PurgeQueue', { queueUrl: name }),
       }),
       action('Delete', {
-        title: `Delete ${name} with its schedules`,
+        title: `Delete ${name} with its schedules and pipes`,
         style: 'bad',
         effect: loss,
         run: () => call('Queue/DeleteQueue', { queueUrl: name }).then(() => go('queues')),
@@ -58,12 +59,23 @@ export function Queue(route) {
         'Out/s': count(resource.outPerSecond),
       }),
       tabs(
-        { Overview, Messages, 'Dead letters': DeadLetters, 'Message groups': MessageGroups, Schedules, Settings },
+        {
+          Overview,
+          Messages,
+          'Dead letters': DeadLetters,
+          'Message groups': MessageGroups,
+          Pipes: PipesOfQueue,
+          Schedules,
+          Settings,
+        },
         { ...route, resource },
       ),
     ]),
   ];
 }
+
+/** @param {import('../parts.js').TabProps} props */
+const PipesOfQueue = ({ name }) => html`<${Pipes} source=${{ sourceQueueName: name }} />`;
 
 /** @param {string} queueUrl */
 const send = (queueUrl) =>
@@ -80,6 +92,7 @@ function Overview({ name: queueUrl, resource }) {
   const history = useHistory('queue', queueUrl);
   const delivery = useLoad(() => call('Queue/GetDelivery', { queueUrl }), []);
   const paused = delivery.data?.paused;
+  const deadLetters = resource.links.find((link) => link.type === 'dead letters');
   const verb = paused ? 'Resume' : 'Pause';
   return [
     columns(
@@ -92,9 +105,7 @@ function Overview({ name: queueUrl, resource }) {
         facts({
           State: paused ? badge('warn', 'paused') : badge('good', 'delivering'),
           'Held back': some(resource.withheld, 'message'),
-          'Dead-letter queue': resource.links[0]
-            ? resourceLink('queue', resource.links[0].name, 'dead-letters')
-            : 'none',
+          'Dead-letter queue': deadLetters ? resourceLink('queue', deadLetters.name, 'dead-letters') : 'none',
           ARN: resource.arn,
         }),
       ),
