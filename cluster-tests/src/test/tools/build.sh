@@ -14,6 +14,10 @@ mkdir -p "$target"
 go build -C paced-sender -buildvcs=false -o "$target/paced-sender" .
 python3 -m pip install --quiet --upgrade --target "$target/python" 'async-kinesis[dynamodb]==3.0.1'
 python3 -m pip install --quiet --upgrade --target "$target/web" fastapi==0.170.4 gunicorn==27.0.1 uvicorn==0.58.0
+GOBIN=$target go install \
+    github.com/aws/aws-lambda-runtime-interface-emulator/cmd/aws-lambda-rie@v0.0.0-20261030222936-bef5c4ba774d
+python3 -m pip install --quiet --upgrade --target "$target/lambda" awslambdaric==4.2.3 aws-lambda-powertools==3.42.2 \
+    pydantic==2.14.4
 npm install --silent --no-audit --no-fund --prefix "$target/node" lifion-kinesis@1.3.3 esbuild@0.28.2
 
 ../../../../mvnw -B -q -f "$PWD/pom.xml" -DoutputDirectory="$target/binder" "$plugin:copy-dependencies"

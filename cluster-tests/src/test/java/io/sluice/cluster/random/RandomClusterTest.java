@@ -5,9 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterPlan;
+import io.sluice.cluster.harness.HandlerLoad;
 import io.sluice.cluster.harness.MixedLoad;
 import io.sluice.cluster.harness.Operator;
 import io.sluice.cluster.harness.StopSignal;
+import io.sluice.cluster.harness.TestHandler;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,14 +70,14 @@ final class RandomClusterTest {
                         .until(() -> nodes.cluster().placement().getReplicas() == 3);
                 new Operator(nodes.cluster()).awaitSettled();
                 MajorityCheck check = new MajorityCheck(nodes, view);
-                MixedLoad.run(
-                        nodes.cluster(),
-                        "random",
-                        load -> play(
-                                nodes,
-                                view,
-                                check,
-                                LongStream.range(firstSeed, firstSeed + rounds).toArray()));
+                try (HandlerLoad handlers = new HandlerLoad(nodes.cluster(), "random-handled")) {
+                    long[] seeds =
+                            LongStream.range(firstSeed, firstSeed + rounds).toArray();
+                    MixedLoad.run(nodes.cluster(), "random", load -> {
+                        play(nodes, view, check, seeds);
+                        handlers.finish();
+                    });
+                }
                 assertThat(nodes.deaths()).as("nodes that ended by themselves").isEmpty();
                 System.out.println(rounds + " rounds from seed " + firstSeed + " passed on " + size + " nodes");
             } catch (Exception | AssertionError e) {
@@ -138,6 +140,7 @@ final class RandomClusterTest {
                 .with("SLUICE_RAFT_LOG_ENTRIES_KEPT", "0")
                 .with("SLUICE_RAFT_CLOSE_MAX", "0ms")
                 .with("SLUICE_EDGE_STOP_TIME", "100ms")
+                .with(TestHandler.ALLOWED_NETWORKS, TestHandler.LOOPBACK)
                 .with("SLUICE_STOP_TIMEOUT", "5m")
                 .with(
                         "SLUICE_ENCRYPTION_KEY_FILE",

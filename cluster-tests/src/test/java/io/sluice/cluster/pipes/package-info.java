@@ -1,0 +1,5 @@
+/** Pipes that call handlers, on real nodes. */
+@NullMarked
+package io.sluice.cluster.pipes;
+
+import org.jspecify.annotations.NullMarked;
