@@ -59,8 +59,10 @@ def install_upgrade_grow_and_roll(shop: Release) -> None:
     shop.await_rollout()
     refused("tlsSecretName", shop, tlsSecretName="tls")
     refused("backup.location", shop, backup={"location": "/tmp/shop"})
-    passed("it is upgraded")
+    # The released chart's pods stop while the service still leads calls to them.
+    passed("it is upgraded: " + load.finish(tolerated="starting or stopping|Could not connect|Connection was closed"))
 
+    load = Load()
     starts = shop.kubelet.starts
     upgrade(shop, replicas=5)
     shop.await_rollout()

@@ -1,6 +1,7 @@
 """The chart's service for HTTP, and a counted load through it."""
 
 import random
+import re
 import socket
 import threading
 import time
@@ -62,7 +63,8 @@ class Load:
         self._senders = [self._repeat(self._send, queue, self._stop_sending) for queue in self.QUEUES]
         self._receivers = [self._repeat(self._receive, queue, self._stop_receiving) for queue in self.QUEUES]
 
-    def finish(self) -> str:
+    def finish(self, tolerated: str = "") -> str:
+        """Fails for a lost message, and for an error that does not match the pattern `tolerated`."""
         self._stop_sending.set()
         for thread in self._senders:
             thread.join()
@@ -75,7 +77,8 @@ class Load:
         lost = len(set(self._sent) - self._received.keys())
         twice = sum(len(ids) > 1 for ids in self._received.values())
         summary = f"{len(self._sent)} sent, {lost} lost, {twice} stored twice, {len(self._errors)} errors"
-        assert self._sent and not lost and not twice and not self._errors, (summary, self._errors[:3])
+        errors = [error for error in self._errors if not (tolerated and re.search(tolerated, str(error)))]
+        assert self._sent and not lost and not twice and not errors, (summary, errors[:3])
         return summary
 
     def _repeat(self, step: Callable[[str], None], queue: str, stop: threading.Event) -> threading.Thread:

@@ -3,6 +3,7 @@ package io.sluice.cluster.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.common.net.InetAddresses;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.cli.Main;
 import io.sluice.junit.SluiceExtension;
@@ -47,7 +48,7 @@ final class DevTest {
     /** Node.js takes localhost for ::1. */
     @Test
     void bothPortsAnswerOverIpv6() throws IOException {
-        InetAddress loopback = InetAddress.getByName("::1");
+        InetAddress loopback = InetAddresses.forString("::1");
         assumeTrue(NetworkInterface.getByInetAddress(loopback) != null, "this machine has no IPv6");
         URI health = URI.create("http://[::1]:" + SLUICE.endpoint().getPort() + "/readyz");
 

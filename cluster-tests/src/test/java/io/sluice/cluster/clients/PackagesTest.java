@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,12 @@ final class PackagesTest {
         inPackages(Tools.EXAMPLES.resolveSibling("package") + " --built --output . deb image chart");
         inPackages("skopeo --insecure-policy copy --quiet docker-archive:$(echo sluice-image-*.tar) oci:oci:sluice");
         inPackages("umoci unpack --image oci:sluice bundle");
+    }
+
+    /** JUnit would warn of each link in the image that points outside the folder. */
+    @AfterAll
+    static void deleteImage() {
+        inPackages("rm -rf bundle");
     }
 
     private static String inPackages(String line) {

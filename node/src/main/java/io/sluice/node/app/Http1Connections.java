@@ -13,9 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the unanswered requests of each HTTP/1.1 connection, and stops reading from it while they are too many. The library has no such
- * limit: it calls the service for each pipelined request at once and buffers responses until the earlier ones are sent,
- * so a single connection could open any number of long polls. HTTP/2 limits streams instead.
+ * Counts the unanswered requests of each HTTP/1.1 connection, and stops reading from it while they are too many. The
+ * library has no such limit: it calls the service for each pipelined request at once and buffers responses until the
+ * earlier ones are sent, so a single connection could open any number of long polls. HTTP/2 limits streams instead.
  *
  * <p>Requests that arrive in a single socket read (at most 64 KiB) are served even beyond the limit.
  */
