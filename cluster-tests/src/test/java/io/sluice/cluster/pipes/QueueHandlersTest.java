@@ -81,7 +81,7 @@ final class QueueHandlersTest extends HandlerCluster {
     void aHandlerThatIsDownOrThrottlesUsesUpNoAttempt() throws Exception {
         createWithDeadLetters("down", 1);
         sendNumbers("down", 20);
-        Queue<Integer> statuses = new ConcurrentLinkedQueue<>(List.of(200, 429, 200, 503, 429));
+        Queue<Integer> statuses = new ConcurrentLinkedQueue<>(List.of(200, 429, 200, 503, 502));
         try (TestHandler handler =
                 new TestHandler(request -> new Response(Objects.requireNonNullElse(statuses.poll(), 200), ""))) {
             pipe("down", HttpHandler.at(handler.url()));
@@ -105,9 +105,9 @@ final class QueueHandlersTest extends HandlerCluster {
     void messagesThatAreAlwaysThrottledDoNotHoldUpTheOthers() throws IOException {
         createWithDeadLetters("refused", 1);
         sendNumbers("refused", 20);
-        try (TestHandler handler =
-                TestHandler.started(request -> new Response(request.body().matches("[012]") ? 503 : 200, ""))) {
-            pipe("refused", HttpHandler.at(handler.url()));
+        try (TestHandler handler = TestHandler.started(request -> new Response(
+                request.items().stream().anyMatch(item -> item.text().matches("0|4|13")) ? 503 : 200, ""))) {
+            pipe("refused", HttpHandler.at(handler.url()).withFormat("lambda"));
 
             eventually().until(() -> depth("refused") == 3);
             assertThat(depth("refused-dead")).isZero();
@@ -247,6 +247,33 @@ final class QueueHandlersTest extends HandlerCluster {
 
             assertThat(hanging.requests()).hasSize(100);
             client.queues().deleteQueue("hanging");
+        }
+    }
+
+    @Test
+    void callsThatHangHoldNoMemory() throws IOException {
+        client.queues().createQueue("large");
+        try (TestHandler handler = TestHandler.started(request -> Response.okAfter(Duration.ofMinutes(10)))) {
+            pipe("large", HttpHandler.at(handler.url()).withConcurrency(100).withTimeout(Duration.ofMinutes(10)));
+
+            // Three times these are more than a node's budget.
+            IntStream.range(0, 80)
+                    .forEach(number -> client.queues().send("large", OutgoingMessage.of("x".repeat(1_000_000))));
+
+            eventually().until(() -> handler.running() == 80);
+            client.queues().deleteQueue("large");
+        }
+    }
+
+    @Test
+    void aUrlThatFailsAtOnceDoesNotTakeTheMessagesOfASlowOne() throws IOException {
+        createWithDeadLetters("uneven", 1);
+        sendNumbers("uneven", 50);
+        try (TestHandler slow = TestHandler.started(request -> Response.okAfter(Duration.ofMillis(200)));
+                TestHandler broken = TestHandler.started(request -> new Response(500, ""))) {
+            pipe("uneven", HttpHandler.at(slow.url(), broken.url()));
+
+            assertThat(awaitDeadLetters("uneven", 1)).hasSizeLessThan(15);
         }
     }
 

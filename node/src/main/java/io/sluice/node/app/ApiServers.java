@@ -108,7 +108,6 @@ final class ApiServers {
                 () -> List.of(Models.sqs(), Models.sns(), Models.kinesis(), Models.dynamodb(), Models.sts()));
 
         SecureRandom random = new SecureRandom();
-
         PeriodicTasks tasks = new PeriodicTasks(LOG);
         shutdown.add("edge-rounds", tasks::close);
         AccessSetup access = AccessSetup.of(config, edge, dataDir, running, random, tasks);
@@ -190,7 +189,7 @@ final class ApiServers {
             ReplicationServices.Running running,
             MeterRegistry meters) {
         HandlerCalls calls = new HandlerCalls(providers::handlers, running.outbound(), running.memory());
-        return new PipeServices(queues.consumeServices(), calls, providers::mayPost, edge.account(), meters);
+        return new PipeServices(queues.pipeSources(), calls, providers::mayPost, edge.account(), meters);
     }
 
     private static OverviewEndpoint overview(

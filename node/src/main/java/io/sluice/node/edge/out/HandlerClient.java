@@ -53,14 +53,21 @@ public final class HandlerClient {
     public static final class Call {
         private final HttpResponse stream;
         private final CompletableFuture<Response> response;
+        private final CompletableFuture<?> written;
 
-        private Call(HttpResponse stream, CompletableFuture<Response> response) {
+        private Call(HttpResponse stream, CompletableFuture<Response> response, CompletableFuture<?> written) {
+            this.written = CompletableFuture.anyOf(written, response);
             this.stream = stream;
             this.response = response;
         }
 
         public CompletableFuture<Response> response() {
             return response;
+        }
+
+        /** Completes when the request has left this process, or never will. */
+        public CompletableFuture<?> written() {
+            return written;
         }
 
         /** Closes the connection. */
@@ -73,12 +80,14 @@ public final class HandlerClient {
     /** @param memory reserves so many bytes for the response, and tells whether it could */
     public Call post(URI url, Map<String, String> headers, byte[] body, Duration timeout, LongPredicate memory) {
         Reader reader = new Reader(timeout, memory);
+        CompletableFuture<Void> written = new CompletableFuture<>();
         HttpResponse stream = poster.execute(url, headers, body, context -> {
+            var unused = context.log().whenRequestComplete().thenRun(() -> written.complete(null));
             context.setWriteTimeout(timeout);
             context.setResponseTimeout(TimeoutMode.SET_FROM_START, timeout);
         });
         stream.subscribe(reader);
-        return new Call(stream, reader.response);
+        return new Call(stream, reader.response, written);
     }
 
     private static final class Reader implements Subscriber<HttpObject> {

@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 
 /** A resource with all its figures, before it is known who asks. */
 record Row(LocatedResource resource, String policy, ResourceSummary summary) {
+    static final String PIPE_LINK = "pipe";
+
     /** Has only what the caller could also learn through the operations named here. */
     Optional<Row> seenBy(Caller caller, Instant now) {
         if (caller.identity().trusted()) {
@@ -42,7 +44,7 @@ record Row(LocatedResource resource, String policy, ResourceSummary summary) {
         if (kind == ResourceKind.QUEUE && !may.test("ListPipes")) {
             shown.clearLinks()
                     .addAllLinks(summary.getLinksList().stream()
-                            .filter(link -> !link.getType().equals(RowReader.PIPE))
+                            .filter(link -> !link.getType().equals(PIPE_LINK))
                             .toList());
         }
         if (kind == ResourceKind.STREAM

@@ -45,7 +45,6 @@ import java.util.stream.Collectors;
 /** Reads the figures of resources for one call. Blocks. */
 final class RowReader {
     static final String DEAD_LETTERS = "dead letters";
-    static final String PIPE = "pipe";
 
     private static final int LINKS_MAX = 50;
     private static final int SUBSCRIPTIONS_MAX = 1_000;
@@ -224,8 +223,8 @@ final class RowReader {
 
     private void addPipes(LocatedResource source, ResourceSummary.Builder summary) {
         pipes.get().stream().filter(pipe -> pipe.source().equals(source.id())).forEach(pipe -> {
-            ResourceLink.Builder link =
-                    toQueue(PIPE, pipe.queueName()).setFailing(!pipe.lastError().isEmpty());
+            ResourceLink.Builder link = toQueue(Row.PIPE_LINK, pipe.queueName())
+                    .setFailing(!pipe.lastError().isEmpty());
             pipe.handler()
                     .ifPresent(handler -> link.setKind("handler")
                             .setName(HandlerSettings.origin(handler.urls().get(0))));

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * @param results one for each item
  * @param error what went wrong, without any text of the handler; empty if nothing did
  * @param response the beginning of the handler's response to a failed call
- * @param holdMillis how long the returned items should stay away, so that others get their turn
+ * @param holdMillis how long the postponed items should stay away, so that others get their turn
  */
 public record Outcome(List<Result> results, String error, String response, long holdMillis) {
     private static final int REASON_CHARS_MAX = 256;
@@ -23,7 +23,9 @@ public record Outcome(List<Result> results, String error, String response, long 
         /** It has used up an attempt. */
         FAILED,
         /** It must be delivered again, through no fault of its own. */
-        RETURNED
+        RETURNED,
+        /** The same, but not at once. */
+        POSTPONED
     }
 
     public static Outcome delivered(int items) {
@@ -34,8 +36,12 @@ public record Outcome(List<Result> results, String error, String response, long 
         return new Outcome(Collections.nCopies(items, Result.FAILED), error, response, 0);
     }
 
-    public static Outcome returned(int items, String error, long holdMillis) {
-        return new Outcome(Collections.nCopies(items, Result.RETURNED), error, "", holdMillis);
+    public static Outcome returned(int items, String error) {
+        return new Outcome(Collections.nCopies(items, Result.RETURNED), error, "", 0);
+    }
+
+    public static Outcome postponed(int items, String error, long holdMillis) {
+        return new Outcome(Collections.nCopies(items, Result.POSTPONED), error, "", holdMillis);
     }
 
     /** For a batch of which only the first items were tried. */

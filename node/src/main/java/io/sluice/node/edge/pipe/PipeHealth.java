@@ -38,6 +38,10 @@ public final class PipeHealth implements AutoCloseable {
     private long callNanos;
     private Optional<String> unreported = Optional.empty();
     private long reportDueNanos;
+    private Optional<Blocked> blocked = Optional.empty();
+
+    /** A shard that makes no progress, while others may. */
+    public record Blocked(long sinceNanos, String error) {}
 
     /** @param failures counts those of all pipes */
     public PipeHealth(Pipe pipe, MeterRegistry registry, Counter failures, LongSupplier clockNanos) {
@@ -63,7 +67,7 @@ public final class PipeHealth implements AutoCloseable {
                 .tags(tags)
                 .register(registry);
         this.stuck = Gauge.builder("sluice.pipe.stuck.seconds", this, PipeHealth::stuckSeconds)
-                .description("for how long all deliveries of a pipe have failed")
+                .description("for how long all deliveries of a pipe, or of one of its shards, have failed")
                 .tags(tags)
                 .register(registry);
     }
@@ -77,7 +81,7 @@ public final class PipeHealth implements AutoCloseable {
         items.forEach((result, counter) -> counter.increment(outcome.count(result)));
         if (outcome.count(Outcome.Result.DELIVERED) > 0) {
             stuckSinceNanos = OptionalLong.empty();
-            unreported = Optional.of(outcome.error());
+            unreported = Optional.of(blocked.map(Blocked::error).orElse(outcome.error()));
         } else if (!outcome.error().isEmpty()) {
             failed(outcome.error());
         }
@@ -94,6 +98,13 @@ public final class PipeHealth implements AutoCloseable {
         failedNanos = nowNanos;
         failures.increment();
         unreported = Optional.of(error);
+    }
+
+    public synchronized void setBlocked(Optional<Blocked> longest) {
+        if (blocked.isPresent() && longest.isEmpty() && stuckSinceNanos.isEmpty()) {
+            unreported = Optional.of("");
+        }
+        blocked = longest;
     }
 
     public void expired(long records) {
@@ -116,7 +127,11 @@ public final class PipeHealth implements AutoCloseable {
 
     private synchronized double stuckSeconds() {
         long nowNanos = clockNanos.getAsLong();
-        return isQuiet(nowNanos) ? 0 : (nowNanos - stuckSinceNanos.orElse(nowNanos)) / 1e9;
+        long failingNanos = isQuiet(nowNanos) ? 0 : failedNanos - stuckSinceNanos.orElse(failedNanos);
+        return Math.max(
+                        failingNanos,
+                        nowNanos - blocked.map(Blocked::sinceNanos).orElse(nowNanos))
+                / 1e9;
     }
 
     private boolean isQuiet(long nowNanos) {

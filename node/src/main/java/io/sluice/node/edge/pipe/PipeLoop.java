@@ -1,6 +1,7 @@
 package io.sluice.node.edge.pipe;
 
 import io.sluice.node.edge.call.Failures;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -93,10 +94,12 @@ public final class PipeLoop<T> implements Source.Listener {
 
     private void deliver(Source.Batch<T> batch) {
         unsettled++;
-        var unused = CompletableFuture.completedFuture(batch.items())
-                .thenCompose(sink::deliver)
-                .exceptionally(thrown -> Outcome.returned(
-                        batch.items().size(), Failures.error(thrown).text(), RETRY_MILLIS))
+        List<T> items = batch.takeItems();
+        int count = items.size();
+        var unused = CompletableFuture.completedFuture(items)
+                .thenCompose(taken -> sink.deliver(taken, () -> serial.execute(batch::freeMemory)))
+                .exceptionally(thrown ->
+                        Outcome.postponed(count, Failures.error(thrown).text(), RETRY_MILLIS))
                 .thenComposeAsync(outcome -> settle(batch, outcome), serial)
                 .whenCompleteAsync((done, thrown) -> settled(thrown), serial);
     }

@@ -8,8 +8,12 @@ public interface Sink<T> {
     /** How many further batches it takes now. */
     int room();
 
-    /** A failed future means that the sink is unavailable, and is no failure of the items. */
-    CompletableFuture<Outcome> deliver(List<T> items);
+    /**
+     * A failed future means that the sink is unavailable, and is no failure of the items.
+     *
+     * @param sent may be run, on any thread, once the sink no longer holds the items
+     */
+    CompletableFuture<Outcome> deliver(List<T> items, Runnable sent);
 
     /** Ends the running deliveries early, if it can. */
     default void abort() {}

@@ -19,8 +19,11 @@ public interface Source<T> {
 
     /** Items that a sink takes together. */
     interface Batch<T> {
-        /** At least one. */
-        List<T> items();
+        /** Hands over its items, at least one, and forgets their payloads. Called once. */
+        List<T> takeItems();
+
+        /** The sink no longer holds the payloads either. */
+        void freeMemory();
 
         /** Frees the batch's memory. Completes, and never fails, when the outcome is stored or given up. */
         CompletableFuture<?> settle(Outcome outcome);

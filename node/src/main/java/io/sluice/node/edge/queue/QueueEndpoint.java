@@ -17,9 +17,11 @@ import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.LeaderAddresses;
 import io.sluice.node.edge.encryption.PayloadCipher;
+import io.sluice.node.edge.pipe.QueueSources;
 import io.sluice.node.edge.queue.browse.BrowseOperations;
 import io.sluice.node.edge.queue.consume.ConsumeServices;
 import io.sluice.node.edge.queue.consume.ConsumerStreams;
+import io.sluice.node.edge.queue.consume.QueueSource;
 import io.sluice.node.edge.queue.message.ExtendedQueues;
 import io.sluice.node.edge.queue.message.MessageGroupOperations;
 import io.sluice.node.edge.queue.message.MessageValidator;
@@ -136,9 +138,8 @@ public final class QueueEndpoint implements ServiceEndpoint {
         this.sessions = new ConsumerStreams(consuming);
     }
 
-    /** For the pipes of queues. */
-    public ConsumeServices consumeServices() {
-        return consuming;
+    public QueueSources pipeSources() {
+        return (queue, reading, serial) -> new QueueSource(consuming, queue, reading, serial);
     }
 
     @Override

@@ -2,8 +2,8 @@ package io.sluice.node.edge.out;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.net.InetAddresses;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
@@ -34,7 +34,7 @@ final class HandlerClientTest {
             new ProviderConfig.PushUrls("", "", "", ""));
     private final HttpPoster poster =
             new HttpPoster(HttpPoster.guardedBy(new AddressGuard(List.of("127.0.0.1"))), config);
-    private final ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+    private final ServerSocket server = new ServerSocket(0, 1, InetAddresses.forString("127.0.0.1"));
 
     HandlerClientTest() throws IOException {}
 

@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.stream.Pipe;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,19 @@ final class PipeHealthTest {
         health.failed("down");
         seconds.addAndGet(3_600);
         assertThat(stuckSeconds()).isZero();
+    }
+
+    @Test
+    void oneFailureIsNoStandstillButABlockedShardIsWhileOthersFlow() {
+        health.failed("once");
+        seconds.addAndGet(100);
+        assertThat(stuckSeconds()).isZero();
+
+        health.setBlocked(Optional.of(new PipeHealth.Blocked(TimeUnit.SECONDS.toNanos(1), "a bad record")));
+        health.note(Outcome.delivered(1));
+
+        assertThat(stuckSeconds()).isEqualTo(100);
+        assertThat(health.report("")).contains("a bad record");
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.sluice.node.leader.topic.OutboundConnections;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
@@ -14,13 +15,17 @@ import java.util.function.Supplier;
  * connections, so that handlers that hang leave room for the first call of every other pipe. Thread-safe.
  */
 public final class HandlerCalls {
-    /** A request is held three times, so this is a quarter of the memory budget. */
-    private static final int REQUEST_SHARE = 12;
+    /**
+     * A request is held three times until it is written, so this is an eighth of the memory budget. First calls may
+     * take twice as much.
+     */
+    private static final int REQUEST_SHARE = 24;
 
     private final Supplier<HandlerClient> client;
     private final OutboundConnections connections;
     private final MemoryBudget memory;
     private final AtomicLong requestBytes = new AtomicLong();
+    private final AtomicInteger calls = new AtomicInteger();
 
     public HandlerCalls(Supplier<HandlerClient> client, OutboundConnections connections, MemoryBudget memory) {
         this.client = client;
@@ -30,8 +35,10 @@ public final class HandlerCalls {
 
     /** How many calls a pipe may begin that has so many running. */
     int room(int running) {
-        int further = requestBytes.get() < memory.limitBytes() / REQUEST_SHARE ? connections.available(true) : 0;
-        return running == 0 ? Math.max(further, Math.min(1, connections.available(false))) : further;
+        long shares = requestBytes.get() * REQUEST_SHARE / memory.limitBytes();
+        // Pipes leave as many connections free as they use, for web hooks that are slow.
+        int further = shares < 1 ? Math.max(0, (connections.available(true) - calls.get()) / 2) : 0;
+        return running == 0 && shares < 2 ? Math.max(further, Math.min(1, connections.available(false))) : further;
     }
 
     /** Empty if there is no connection to spare. */
@@ -40,13 +47,16 @@ public final class HandlerCalls {
         if (!connections.tryAcquire(false)) {
             return Optional.empty();
         }
-        requestBytes.addAndGet(request.body().length);
+        int bytes = request.body().length;
+        requestBytes.addAndGet(bytes);
+        calls.incrementAndGet();
         MemoryBudget.Reservation responseMemory = memory.open(account);
         HandlerClient.Call call =
                 opened.post(url, request.headers(), request.body(), timeout, responseMemory::tryGrowTo);
+        var unusedWritten = call.written().thenRun(() -> requestBytes.addAndGet(-bytes));
         var unused = call.response().thenRun(() -> {
             responseMemory.close();
-            requestBytes.addAndGet(-request.body().length);
+            calls.decrementAndGet();
             connections.release();
         });
         return Optional.of(call);

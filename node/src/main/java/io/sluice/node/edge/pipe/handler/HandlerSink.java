@@ -4,6 +4,8 @@ import io.sluice.node.edge.out.HandlerClient;
 import io.sluice.node.edge.out.WebhookSignature;
 import io.sluice.node.edge.pipe.Outcome;
 import io.sluice.node.edge.pipe.Sink;
+import io.sluice.node.edge.pipe.handler.RequestFormat.ItemKey;
+import io.sluice.node.edge.resource.JsonObjects;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +30,7 @@ public final class HandlerSink<T> implements Sink<T> {
     private final LongSupplier clockMillis;
     private final Executor serial;
     private final List<HandlerUrl> urls = new ArrayList<>();
+    private final RefusedItems refused = new RefusedItems();
     private final Set<HandlerClient.Call> running = new HashSet<>();
 
     public HandlerSink(
@@ -57,29 +60,32 @@ public final class HandlerSink<T> implements Sink<T> {
     }
 
     @Override
-    public CompletableFuture<Outcome> deliver(List<T> items) {
+    public CompletableFuture<Outcome> deliver(List<T> items, Runnable sent) {
+        List<ItemKey> keys = items.stream().map(format::key).toList();
         RequestFormat.Request request;
         try {
-            request = format.encode(items);
+            request = format.encode(items.subList(0, refused.sendable(keys)));
         } catch (RequestFormat.UnfitItem unfit) {
             return CompletableFuture.completedFuture(
-                    Outcome.failed(1, String.valueOf(unfit.getMessage()), "").paddedTo(items.size()));
+                    Outcome.failed(1, String.valueOf(unfit.getMessage()), "").paddedTo(keys.size()));
         }
         HandlerUrl url = nextUrl();
         Optional<HandlerClient.Call> begun =
-                calls.post(settings.source().account(), url.url(), signed(request, items.get(0)), settings.timeout());
+                calls.post(settings.source().account(), url.url(), signed(request, keys.get(0)), settings.timeout());
         if (begun.isEmpty()) {
-            return CompletableFuture.completedFuture(Outcome.returned(items.size(), "", 0));
+            return CompletableFuture.completedFuture(Outcome.returned(keys.size(), ""));
         }
+        HandlerClient.Call call = begun.get();
         url.begin();
-        running.add(begun.get());
-        return begun.get()
-                .response()
+        running.add(call);
+        var unused = call.written().thenRun(sent);
+        // Nothing below may refer to the items or the request: a call can take half an hour.
+        List<ItemKey> posted = keys.subList(0, request.items());
+        return call.response()
                 .thenApplyAsync(
                         response -> {
-                            running.remove(begun.get());
-                            return outcome(url, response, items.subList(0, request.items()))
-                                    .paddedTo(items.size());
+                            running.remove(call);
+                            return outcome(url, response, posted).paddedTo(keys.size());
                         },
                         serial);
     }
@@ -99,30 +105,45 @@ public final class HandlerSink<T> implements Sink<T> {
         return url;
     }
 
-    private RequestFormat.Request signed(RequestFormat.Request request, T first) {
+    private RequestFormat.Request signed(RequestFormat.Request request, ItemKey first) {
         Map<String, String> headers = new LinkedHashMap<>(request.headers());
-        headers.putAll(signature.headers(format.id(first), clockMillis.getAsLong(), request.body()));
+        headers.putAll(signature.headers(first.id(), clockMillis.getAsLong(), request.body()));
         return new RequestFormat.Request(headers, request.body(), request.items());
     }
 
-    private Outcome outcome(HandlerUrl url, HandlerClient.Response response, List<T> items) {
-        int status = response.status();
-        boolean throttled = status == 429 || status == 503;
-        if (throttled || response.end() == HandlerClient.End.NOT_SENT) {
-            Duration unavailable = url.refused(System.nanoTime(), response.retryAfterMillis());
-            // The items themselves may be what the handler refuses. They stay away longer each time, and longer than
-            // the URL pauses, so that they cannot keep the others waiting.
-            long holdMillis = throttled ? Math.min(HOLD_MAX.toMillis(), unavailable.toMillis() + 1_000) : 0;
-            return Outcome.returned(items.size(), error(url, response), holdMillis);
+    private Outcome outcome(HandlerUrl url, HandlerClient.Response response, List<ItemKey> items) {
+        long nowNanos = System.nanoTime();
+        if (response.end() == HandlerClient.End.NOT_SENT) {
+            var unused = url.refused(nowNanos, 0);
+            return Outcome.returned(items.size(), error(url, response));
         }
-        url.taken();
+        Optional<Duration> refusedFor =
+                isOverloaded(response) ? refused.refused(items.get(0).id(), nowNanos) : Optional.empty();
+        if (refusedFor.isPresent()) {
+            // They stay away for longer than the URL pauses, so that other items get the next call.
+            Duration unavailable = url.refused(nowNanos, response.retryAfterMillis());
+            long holdMillis = Math.max(unavailable.toMillis(), refusedFor.get().toMillis()) + 1_000;
+            return Outcome.postponed(items.size(), error(url, response), Math.min(HOLD_MAX.toMillis(), holdMillis));
+        }
         if (response.end() == HandlerClient.End.ABANDONED) {
-            return Outcome.returned(items.size(), response.problem(), 0);
+            url.taken();
+            return Outcome.returned(items.size(), response.problem());
         }
-        if (response.end() == HandlerClient.End.BROKEN || status / 100 != 2) {
+        if (response.end() == HandlerClient.End.BROKEN || response.status() / 100 != 2) {
+            url.failed(nowNanos, urls.stream().anyMatch(other -> !other.equals(url) && other.isHealthy()));
             return Outcome.failed(items.size(), error(url, response), response.body());
         }
-        return format.isLambda() ? LambdaResponses.read(response, items, format) : Outcome.delivered(items.size());
+        url.taken();
+        refused.taken(items.get(0).id());
+        return format.isLambda() ? LambdaResponses.read(response, items) : Outcome.delivered(items.size());
+    }
+
+    /** A proxy answers 502 for a handler that is down. Lambda's emulator does for one that has exited, and says so. */
+    private static boolean isOverloaded(HandlerClient.Response response) {
+        return response.status() == 429
+                || response.status() == 503
+                || (response.status() == 502
+                        && !JsonObjects.parseValue(response.body()).has("errorType"));
     }
 
     private static String error(HandlerUrl url, HandlerClient.Response response) {

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
  * until one gets through. Not thread-safe.
  */
 final class HandlerUrl {
+    private static final int FAILURES_MAX = 3;
     private static final long PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
     private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
     private static final long ASKED_PAUSE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
@@ -17,6 +18,7 @@ final class HandlerUrl {
     private final int concurrency;
     private int calls;
     private boolean unavailable;
+    private int failuresInARow;
     private long unavailableSinceNanos;
     private long pausedUntilNanos;
 
@@ -40,10 +42,26 @@ final class HandlerUrl {
         calls++;
     }
 
-    /** Ends a call that the handler has taken, whatever became of it. */
+    /** Whether its last call has not failed. */
+    boolean isHealthy() {
+        return !unavailable && failuresInARow == 0;
+    }
+
+    /** Ends a call that has not failed as a whole. */
     void taken() {
         calls--;
         unavailable = false;
+        failuresInARow = 0;
+    }
+
+    /** Ends a failed call. A URL that fails quickly would get most batches, so it pauses while another one works. */
+    void failed(long nowNanos, boolean anotherWorks) {
+        if (++failuresInARow >= FAILURES_MAX && anotherWorks) {
+            var unused = refused(nowNanos, 0);
+        } else {
+            calls--;
+            unavailable = false;
+        }
     }
 
     /** Ends a call that was not taken. Pauses double. Returns for how long it will have been unavailable by then. */

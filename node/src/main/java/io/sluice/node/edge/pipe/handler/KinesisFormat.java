@@ -34,13 +34,8 @@ public record KinesisFormat(String region, ResourceName stream) implements Reque
     }
 
     @Override
-    public String id(ShardRecord record) {
-        return record.getSequenceNumber();
-    }
-
-    @Override
-    public String orderKey(ShardRecord record) {
-        return "shard";
+    public ItemKey key(ShardRecord record) {
+        return new ItemKey(record.getSequenceNumber(), "shard");
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.sluice.node.edge.pipe.handler;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.node.edge.out.HandlerClient;
 import io.sluice.node.edge.pipe.Outcome;
+import io.sluice.node.edge.pipe.handler.RequestFormat.ItemKey;
 import io.sluice.node.edge.resource.JsonObjects;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,7 +16,7 @@ final class LambdaResponses {
     private LambdaResponses() {}
 
     /** {@code batchItemFailures} always count: on AWS, forgetting to switch them on deletes the failed messages. */
-    static <T> Outcome read(HandlerClient.Response response, List<T> items, RequestFormat<T> format) {
+    static Outcome read(HandlerClient.Response response, List<ItemKey> items) {
         String body = response.body();
         JsonNode json = JsonObjects.parseValue(body);
         if (response.functionError() || json.has("errorType") || json.has("errorMessage")) {
@@ -35,21 +36,21 @@ final class LambdaResponses {
         Set<String> failed = new HashSet<>();
         failures.forEach(one -> failed.add(one.path("itemIdentifier").asText("")));
         if (!failures.isArray()
-                || !items.stream().map(format::id).collect(Collectors.toSet()).containsAll(failed)) {
+                || !items.stream().map(ItemKey::id).collect(Collectors.toSet()).containsAll(failed)) {
             return Outcome.failed(items.size(), "batchItemFailures names no item of the batch", body);
         }
-        return new Outcome(results(items, failed, format), "the handler listed it in batchItemFailures", "", 0);
+        return new Outcome(results(items, failed), "the handler listed it in batchItemFailures", "", 0);
     }
 
-    private static <T> List<Outcome.Result> results(List<T> items, Set<String> failed, RequestFormat<T> format) {
+    private static List<Outcome.Result> results(List<ItemKey> items, Set<String> failed) {
         List<Outcome.Result> results = new ArrayList<>(items.size());
         Set<String> stopped = new HashSet<>();
-        for (T item : items) {
-            String key = format.orderKey(item);
+        for (ItemKey item : items) {
+            String key = item.order();
             if (stopped.contains(key)) {
                 // Libraries list all that follow a failure, without having tried them.
                 results.add(Outcome.Result.RETURNED);
-            } else if (failed.contains(format.id(item))) {
+            } else if (failed.contains(item.id())) {
                 results.add(Outcome.Result.FAILED);
                 if (!key.isEmpty()) {
                     stopped.add(key);

@@ -50,15 +50,11 @@ public record MessageFormat(String region, HandlerSettings settings) implements 
         json.put("dataType", value.getDataType());
     }
 
-    @Override
-    public String id(Message message) {
-        return message.getMessageId();
-    }
-
     /** On a standard queue a message group is a tenant, and has no order. */
     @Override
-    public String orderKey(Message message) {
-        return Names.isFifo(settings.source().name()) ? message.getAttributesOrDefault("MessageGroupId", "") : "";
+    public ItemKey key(Message message) {
+        boolean fifo = Names.isFifo(settings.source().name());
+        return new ItemKey(message.getMessageId(), fifo ? message.getAttributesOrDefault("MessageGroupId", "") : "");
     }
 
     @Override

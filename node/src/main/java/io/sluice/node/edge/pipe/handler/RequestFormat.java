@@ -13,6 +13,14 @@ public interface RequestFormat<T> {
     @SuppressWarnings("ArrayRecordComponent") // never compared, and too large to copy
     record Request(Map<String, String> headers, byte[] body, int items) {}
 
+    /**
+     * What is kept of an item during its call.
+     *
+     * @param id as a handler names it in {@code batchItemFailures}
+     * @param order items with the same one are processed in order; empty for an item without an order
+     */
+    record ItemKey(String id, String order) {}
+
     /** The first item of a batch cannot be sent in this format. */
     final class UnfitItem extends Exception {
         private static final long serialVersionUID = 1L;
@@ -24,11 +32,7 @@ public interface RequestFormat<T> {
 
     Request encode(List<T> items) throws UnfitItem;
 
-    /** As a handler names the item in {@code batchItemFailures}. */
-    String id(T item);
-
-    /** Items with the same key are processed in order; empty for an item without an order. */
-    String orderKey(T item);
+    ItemKey key(T item);
 
     /** Whether the body of a response tells of failures. */
     boolean isLambda();

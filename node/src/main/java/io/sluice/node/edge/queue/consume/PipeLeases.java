@@ -72,17 +72,16 @@ final class PipeLeases {
     /** In a FIFO queue the order of these commands does not matter: a message group waits for its last lease. */
     CompletableFuture<?> settle(List<Receipt> receipts, Outcome outcome) {
         List<Receipt> delivered = having(Outcome.Result.DELIVERED, receipts, outcome);
-        List<Receipt> returned = having(Outcome.Result.RETURNED, receipts, outcome);
-        boolean later = outcome.holdMillis() > 0 && !returned.isEmpty();
-        if (later) {
+        List<Receipt> later = having(Outcome.Result.POSTPONED, receipts, outcome);
+        if (!later.isEmpty()) {
             postponed.add(
-                    new Postponed(returned, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(outcome.holdMillis())));
+                    new Postponed(later, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(outcome.holdMillis())));
         }
         held.settle(delivered);
         return CompletableFuture.allOf(
                 send(delivered, some -> new QueueCommand.Delete(queue.id(), some)),
                 fail(having(Outcome.Result.FAILED, receipts, outcome), outcome),
-                giveBack(later ? List.of() : returned));
+                giveBack(having(Outcome.Result.RETURNED, receipts, outcome)));
     }
 
     /** Makes messages visible at once, and uses up no attempt. */

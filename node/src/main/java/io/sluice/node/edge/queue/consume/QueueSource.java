@@ -7,6 +7,7 @@ import io.sluice.node.command.QueueReply;
 import io.sluice.node.edge.call.CallMemory;
 import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.pipe.Outcome;
+import io.sluice.node.edge.pipe.QueueSources.Settings;
 import io.sluice.node.edge.pipe.Source;
 import io.sluice.node.edge.queue.message.MessageView;
 import io.sluice.node.edge.queue.message.OmittedPayloads;
@@ -17,7 +18,6 @@ import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.queue.Receipt;
 import io.sluice.node.model.queue.WaitMode;
 import io.sluice.node.raft.propose.Batch;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -65,9 +65,6 @@ public final class QueueSource implements Source<Message> {
     private boolean backlog;
     private boolean resting;
     private boolean closed;
-
-    /** @param consumer the name in the traces of messages */
-    public record Settings(int batchSize, Duration window, String consumer) {}
 
     public QueueSource(ConsumeServices shared, LocatedResource queue, Settings settings, Executor serial) {
         this.shared = shared;
@@ -123,7 +120,7 @@ public final class QueueSource implements Source<Message> {
 
     private void poll() {
         int count = settings.batchSize()
-                - filling.map(batch -> batch.items().size()).orElse(0);
+                - filling.map(batch -> batch.receipts.size()).orElse(0);
         MemoryBudget.Reservation memory = shared.memoryFor(queue);
         if (leases.room() < (polls.size() + 1) * count
                 || shared.receipts().unready() != null
@@ -199,8 +196,9 @@ public final class QueueSource implements Source<Message> {
             }
         } else {
             backlog = messages.size() == settings.batchSize() || queue.isFifo();
-            filling = Optional.of(filling.orElseGet(Received::new));
-            filling.get().add(messages, memory);
+            Received batch = filling.orElseGet(Received::new);
+            batch.add(messages, memory);
+            filling = Optional.of(batch);
         }
         finishIfDue();
         if (closed) {
@@ -211,7 +209,7 @@ public final class QueueSource implements Source<Message> {
 
     private void finishIfDue() {
         if (filling.filter(Received::isDue).isPresent()) {
-            ready.add(filling.get());
+            filling.ifPresent(ready::add);
             filling = Optional.empty();
         }
     }
@@ -248,17 +246,24 @@ public final class QueueSource implements Source<Message> {
         }
 
         void giveBack() {
-            var unused = settle(Outcome.returned(messages.size(), "", 0));
+            var unused = settle(Outcome.returned(receipts.size(), ""));
         }
 
         @Override
-        public List<Message> items() {
-            return messages;
+        public List<Message> takeItems() {
+            List<Message> taken = List.copyOf(messages);
+            messages.clear();
+            return taken;
+        }
+
+        @Override
+        public void freeMemory() {
+            memory.forEach(MemoryBudget.Reservation::close);
         }
 
         @Override
         public CompletableFuture<?> settle(Outcome outcome) {
-            memory.forEach(MemoryBudget.Reservation::close);
+            freeMemory();
             return leases.settle(receipts, outcome);
         }
     }

@@ -1,25 +1,42 @@
 package io.sluice.node.edge.stream.group;
 
 import io.sluice.api.v1.ShardRecord;
+import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
+import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.model.DeliveryItem;
-import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.queue.Outgoing;
+import io.sluice.node.model.stream.ShardPosition;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /** Sends the failed records of a stream to a queue. */
-record DeadLetterSender(GroupServices services, ResourceName stream, LocatedResource queue) {
-    CompletableFuture<Void> send(ShardRecord record, String failure) {
-        DeliveryItem item =
-                new RecordMessages(stream, queue.name().name(), services.parts().cipher()).item(record, failure);
+record DeadLetterSender(GroupServices services, LocatedResource stream, LocatedResource queue) {
+    /** Reads the record again, and sends it unless it has expired. */
+    CompletableFuture<Void> send(SequenceNumber failed, String failure) {
+        ApiCall call = services.step();
+        return services.read(call, stream, new ShardPosition(failed.shard(), failed.number()), 1)
+                .thenCompose(read -> Futures.each(
+                        read.stream()
+                                .flatMap(page -> page.getRecordsList().stream())
+                                .filter(record -> SequenceNumber.of(record).equals(failed))
+                                .toList(),
+                        record -> send(record, failure)))
+                .whenComplete((sent, thrown) -> call.end());
+    }
+
+    private CompletableFuture<Void> send(ShardRecord record, String failure) {
+        DeliveryItem item = new RecordMessages(
+                        stream.name(), queue.name().name(), services.parts().cipher())
+                .item(record, failure);
         // Each failure is a message: the same record may fail in another group, or again after a reset.
         CallId id = services.parts().ids().fresh(ApiOperation.CONSUME_STREAM);
         Outgoing message = new Outgoing(

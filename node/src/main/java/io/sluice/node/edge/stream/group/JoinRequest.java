@@ -2,18 +2,14 @@ package io.sluice.node.edge.stream.group;
 
 import io.sluice.api.v1.GroupJoin;
 import io.sluice.api.v1.ShardCheckpoint;
-import io.sluice.api.v1.ShardRecord;
-import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.ConsumerCommand;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.access.Caller;
-import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.read.ReadOperations;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.edge.stream.shard.StreamErrors;
-import io.sluice.node.model.stream.ShardPosition;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -80,21 +76,9 @@ record JoinRequest(GroupServices services, Supplier<CompletableFuture<Caller>> c
         StreamErrors.require(!given.getDeadLetterQueue().isEmpty(), "A failure needs a dead-letter queue.");
         SequenceNumber failed =
                 SequenceNumber.parse(checkpoint.getSequenceNumber()).orElseThrow();
-        ApiCall call = services.step();
-        return services.read(call, stream, new ShardPosition(failed.shard(), failed.number()), 1)
-                .thenCompose(read -> Futures.each(
-                        read.stream()
-                                .flatMap(page -> page.getRecordsList().stream())
-                                .filter(record -> SequenceNumber.of(record).equals(failed))
-                                .toList(),
-                        record -> send(stream, record, checkpoint)))
-                .whenComplete((sent, thrown) -> call.end());
-    }
-
-    private CompletableFuture<Void> send(LocatedResource stream, ShardRecord record, ShardCheckpoint checkpoint) {
         return deadLetterQueue()
-                .thenCompose(queue ->
-                        new DeadLetterSender(services, stream.name(), queue).send(record, checkpoint.getFailure()));
+                .thenCompose(
+                        queue -> new DeadLetterSender(services, stream, queue).send(failed, checkpoint.getFailure()));
     }
 
     private CompletableFuture<LocatedResource> deadLetterQueue() {

@@ -1,8 +1,8 @@
 package io.sluice.node.edge.stream.group;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.node.edge.pipe.QueueSources;
 import io.sluice.node.edge.pipe.handler.HandlerCalls;
-import io.sluice.node.edge.queue.consume.ConsumeServices;
 import java.net.URI;
 import java.util.function.Predicate;
 
@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  * @param clusterAccount the account whose keys may administer without naming the action
  */
 public record PipeServices(
-        ConsumeServices queues,
+        QueueSources queues,
         HandlerCalls calls,
         Predicate<URI> allowedUrl,
         String clusterAccount,

@@ -10,13 +10,13 @@ import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.out.WebhookSignature;
 import io.sluice.node.edge.pipe.PipeHealth;
 import io.sluice.node.edge.pipe.PipeLoop;
+import io.sluice.node.edge.pipe.QueueSources;
 import io.sluice.node.edge.pipe.Sink;
 import io.sluice.node.edge.pipe.handler.HandlerSettings;
 import io.sluice.node.edge.pipe.handler.HandlerSink;
 import io.sluice.node.edge.pipe.handler.KinesisFormat;
 import io.sluice.node.edge.pipe.handler.MessageFormat;
 import io.sluice.node.edge.pipe.handler.RequestFormat;
-import io.sluice.node.edge.queue.consume.QueueSource;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
@@ -30,8 +30,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /**
- * This node as a member of a pipe's group, for one version of the pipe's settings. It runs the pipe's loop on the shards
- * that it is given.
+ * This node as a member of a pipe's group, for one version of the pipe's settings. It runs the pipe's loop on the
+ * shards that it is given.
  */
 final class PipeWorker implements SessionPeer {
     private final GroupServices services;
@@ -121,15 +121,13 @@ final class PipeWorker implements SessionPeer {
 
     /** Aborts the running deliveries, and leaves the group. */
     CompletableFuture<?> stop() {
-        return CompletableFuture.supplyAsync(
-                        () -> {
-                            CompletableFuture<?> left = session.<CompletableFuture<?>>map(GroupSession::leave)
-                                    .orElseGet(CompletableFuture::allOf);
-                            ended(GroupSession.unavailable("The node is stopping."));
-                            return CompletableFuture.allOf(left, drained);
-                        },
-                        serial)
-                .thenCompose(done -> done);
+        return CompletableFuture.allOf().thenComposeAsync(now -> leave(), serial);
+    }
+
+    private CompletableFuture<Void> leave() {
+        CompletableFuture<?> left = session.isPresent() ? session.get().leave() : CompletableFuture.allOf();
+        ended(GroupSession.unavailable("The node is stopping."));
+        return CompletableFuture.allOf(left, drained);
     }
 
     @Override
@@ -180,7 +178,7 @@ final class PipeWorker implements SessionPeer {
                 pipe.handler().isEmpty()
                         ? toQueue()
                         : toHandler(source, pipe.handler().get()));
-        loop.get().start();
+        loop.ifPresent(PipeLoop::start);
         activate();
     }
 
@@ -197,9 +195,9 @@ final class PipeWorker implements SessionPeer {
         String region = services.parts().region();
         health.setCallTimeout(settings.timeout());
         if (pipe.fromQueue()) {
-            var receiving = new QueueSource.Settings(settings.batchSize(), settings.window(), pipe.group());
+            var receiving = new QueueSources.Settings(settings.batchSize(), settings.window(), pipe.group());
             return new PipeLoop<>(
-                    new QueueSource(shared.queues(), source, receiving, serial),
+                    shared.queues().open(source, receiving, serial),
                     sink(settings, new MessageFormat(region, settings)),
                     health,
                     serial);
@@ -215,8 +213,9 @@ final class PipeWorker implements SessionPeer {
     }
 
     private PipeLoop<?> ofStream(StreamSource.Settings reading, Sink<ShardRecord> sink) {
-        stream = Optional.of(new StreamSource(services, () -> session.orElseThrow(), reading, health, serial));
-        return new PipeLoop<>(stream.get(), sink, health, serial);
+        StreamSource source = new StreamSource(services, () -> session.orElseThrow(), reading, health, serial);
+        stream = Optional.of(source);
+        return new PipeLoop<>(source, sink, health, serial);
     }
 
     private <T> Sink<T> sink(HandlerSettings settings, RequestFormat<T> format) {

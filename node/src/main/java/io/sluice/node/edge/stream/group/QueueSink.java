@@ -13,8 +13,10 @@ import io.sluice.node.model.Format;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.stream.Pipe;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -25,6 +27,7 @@ final class QueueSink implements Sink<ShardRecord> {
     static final int RECORDS_MAX = 1_000;
 
     private static final int DELIVERIES_MAX = 4;
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final GroupServices services;
     private final Pipe pipe;
@@ -32,6 +35,9 @@ final class QueueSink implements Sink<ShardRecord> {
     private final RecordFilter filter;
     private final Executor serial;
     private int delivering;
+
+    /** While the queue fails, one page a second is read for it. */
+    private OptionalLong failedNanos = OptionalLong.empty();
 
     QueueSink(GroupServices services, Pipe pipe, LongSupplier groupId, Executor serial) {
         this.services = services;
@@ -43,18 +49,26 @@ final class QueueSink implements Sink<ShardRecord> {
 
     @Override
     public int room() {
-        return DELIVERIES_MAX - delivering;
+        if (failedNanos.isEmpty()) {
+            return DELIVERIES_MAX - delivering;
+        }
+        return delivering == 0 && System.nanoTime() - failedNanos.getAsLong() > RETRY_NANOS ? 1 : 0;
     }
 
     @Override
-    public CompletableFuture<Outcome> deliver(List<ShardRecord> records) {
+    public CompletableFuture<Outcome> deliver(List<ShardRecord> records, Runnable sent) {
         Pipe.Cursor cursor = new Pipe.Cursor(
                 groupId.getAsLong(), SequenceNumber.of(records.get(0)).shard());
         CompletableFuture<LocatedResource> target = services.listedQueue(pipe.account(), pipe.queueName());
         delivering++;
         return target.thenComposeAsync(queue -> append(queue, cursor, records), serial)
-                .whenCompleteAsync((done, thrown) -> delivering--, serial)
+                .whenCompleteAsync((done, thrown) -> ended(thrown == null), serial)
                 .thenApply(done -> Outcome.delivered(records.size()));
+    }
+
+    private void ended(boolean delivered) {
+        delivering--;
+        failedNanos = delivered ? OptionalLong.empty() : OptionalLong.of(System.nanoTime());
     }
 
     private CompletableFuture<Void> append(LocatedResource queue, Pipe.Cursor cursor, List<ShardRecord> records) {

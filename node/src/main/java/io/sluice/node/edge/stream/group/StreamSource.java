@@ -11,11 +11,13 @@ import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.pipe.Outcome;
 import io.sluice.node.edge.pipe.PipeHealth;
 import io.sluice.node.edge.pipe.Source;
+import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.raft.propose.Batch;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -72,6 +74,7 @@ final class StreamSource implements Source<ShardRecord> {
 
         private long failedLast;
         private int attempts;
+        private Optional<PipeHealth.Blocked> blocked = Optional.empty();
         private CompletableFuture<Void> checkpoint = CompletableFuture.allOf();
     }
 
@@ -98,7 +101,7 @@ final class StreamSource implements Source<ShardRecord> {
         wanted = batches;
         while (ready.size() > batches) {
             Page page = ready.removeLast();
-            var unused = page.settle(Outcome.returned(page.items().size(), "", 0));
+            var unused = page.settle(Outcome.returned(page.items.size(), ""));
         }
         session.get().resume();
     }
@@ -109,10 +112,15 @@ final class StreamSource implements Source<ShardRecord> {
     }
 
     @Override
-    public void tick() {}
+    public void tick() {
+        health.setBlocked(shards.values().stream()
+                .flatMap(shard -> shard.blocked.stream())
+                .min(Comparator.comparingLong(PipeHealth.Blocked::sinceNanos)));
+    }
 
     @Override
     public CompletableFuture<?> close() {
+        health.setBlocked(Optional.empty());
         return CompletableFuture.allOf();
     }
 
@@ -203,7 +211,7 @@ final class StreamSource implements Source<ShardRecord> {
                 shard,
                 cut ? List.copyOf(records.subList(0, repeated)) : records,
                 !cut && sent.getEndOfShard());
-        if (page.items().isEmpty()) {
+        if (page.items.isEmpty()) {
             var unused = page.settle(Outcome.delivered(0));
         } else {
             ready.add(page);
@@ -231,38 +239,54 @@ final class StreamSource implements Source<ShardRecord> {
     private final class Page implements Batch<ShardRecord> {
         private final Lease lease;
         private final Shard shard;
-        private final List<ShardRecord> records;
-        private final List<ShardRecord> items;
+        private final List<SequenceNumber> records;
+        private final List<SequenceNumber> items;
         private final boolean endOfShard;
         private final MemoryBudget.Reservation memory;
+        private List<ShardRecord> payloads;
 
-        Page(Lease lease, Shard shard, List<ShardRecord> records, boolean endOfShard) {
+        Page(Lease lease, Shard shard, List<ShardRecord> read, boolean endOfShard) {
             this.lease = lease;
             this.shard = shard;
-            this.records = records;
-            this.items = records.stream().filter(settings.filter()).toList();
+            this.payloads = read.stream().filter(settings.filter()).toList();
+            this.records = read.stream().map(SequenceNumber::of).toList();
+            this.items = payloads.stream().map(SequenceNumber::of).toList();
             this.endOfShard = endOfShard;
             this.memory = services.parts().memory().open(settings.stream().account());
             memory.countAnyway(COPIES
-                    * records.stream().mapToLong(ShardRecord::getSerializedSize).sum());
+                    * read.stream().mapToLong(ShardRecord::getSerializedSize).sum());
         }
 
         @Override
-        public List<ShardRecord> items() {
-            return items;
+        public List<ShardRecord> takeItems() {
+            List<ShardRecord> taken = payloads;
+            payloads = List.of();
+            return taken;
+        }
+
+        @Override
+        public void freeMemory() {
+            memory.close();
         }
 
         @Override
         public CompletableFuture<?> settle(Outcome outcome) {
             int delivered = countFrom(0, Outcome.Result.DELIVERED, outcome);
             int failed = countFrom(delivered, Outcome.Result.FAILED, outcome);
+            if (delivered < items.size() && !outcome.error().isEmpty()) {
+                long sinceNanos = shard.blocked
+                        .filter(before -> delivered == 0)
+                        .map(PipeHealth.Blocked::sinceNanos)
+                        .orElseGet(System::nanoTime);
+                shard.blocked = Optional.of(new PipeHealth.Blocked(sinceNanos, outcome.error()));
+            }
             if (failed == 0) {
                 return advance(delivered, Math.min(outcome.holdMillis(), RETRY_MILLIS_MIN));
             }
-            long first = number(items.get(delivered));
+            long first = items.get(delivered).number();
             shard.attempts = first == shard.failedFirst ? shard.attempts + 1 : 1;
             shard.failedFirst = first;
-            shard.failedLast = number(items.get(delivered + failed - 1));
+            shard.failedLast = items.get(delivered + failed - 1).number();
             long retryMillis = Math.min(RETRY_MILLIS_MAX, RETRY_MILLIS_MIN << Math.min(shard.attempts - 1, 5));
             if (settings.attemptsMax() == 0
                     || shard.attempts < settings.attemptsMax()
@@ -274,10 +298,11 @@ final class StreamSource implements Source<ShardRecord> {
         }
 
         /** Completes with the number of records that were sent. */
-        private CompletableFuture<Integer> deadLetter(List<ShardRecord> failed, String reason) {
+        private CompletableFuture<Integer> deadLetter(List<SequenceNumber> failed, String reason) {
             AtomicInteger sent = new AtomicInteger();
+            LocatedResource stream = session.get().stream();
             return services.listedQueue(settings.stream().account(), settings.deadLetterQueue())
-                    .thenApply(queue -> new DeadLetterSender(services, settings.stream(), queue))
+                    .thenApply(queue -> new DeadLetterSender(services, stream, queue))
                     .thenCompose(sender -> Futures.inOrder(
                             failed, record -> sender.send(record, reason).thenRun(sent::incrementAndGet)))
                     .handle((done, thrown) -> {
@@ -294,6 +319,9 @@ final class StreamSource implements Source<ShardRecord> {
         private CompletableFuture<Void> advance(int itemsDone, long pauseMillis) {
             memory.close();
             boolean whole = itemsDone == items.size();
+            if (itemsDone > 0 && pauseMillis == 0) {
+                shard.blocked = Optional.empty();
+            }
             int done = whole ? records.size() : records.indexOf(items.get(itemsDone));
             CompletableFuture<Void> stored = new CompletableFuture<>();
             if (shards.containsKey(lease) && session.get().holds(lease) && (done > 0 || whole)) {
@@ -305,7 +333,7 @@ final class StreamSource implements Source<ShardRecord> {
                                         .setSequenceNumber(
                                                 done == 0
                                                         ? ""
-                                                        : records.get(done - 1).getSequenceNumber())
+                                                        : records.get(done - 1).text())
                                         .setEndOfShard(whole && endOfShard)
                                         .build(),
                                 CompletableFuture::allOf);
@@ -313,7 +341,7 @@ final class StreamSource implements Source<ShardRecord> {
                 stored.complete(null);
             }
             if (!whole) {
-                session.get().rewind(lease, number(records.get(done)));
+                session.get().rewind(lease, records.get(done).number());
             }
             return stored.thenRun(() -> pollAfter(lease, pauseMillis));
         }

@@ -71,6 +71,10 @@ final class LambdaResponsesTest {
                 new PipeHandler(List.of(), "lambda", "", 0, 0, 0, 0, 0, ""),
                 new ResourceName(ResourceKind.QUEUE, "000000000000", queue));
         var response = new HandlerClient.Response(HandlerClient.End.COMPLETE, 200, body, "", functionError, 0);
-        return LambdaResponses.read(response, BATCH, new MessageFormat("us-east-1", settings));
+        return LambdaResponses.read(
+                response,
+                BATCH.stream()
+                        .map(new MessageFormat("us-east-1", settings)::key)
+                        .toList());
     }
 }
