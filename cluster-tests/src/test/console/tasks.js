@@ -116,6 +116,12 @@ async function createChangeAndDeleteEachKind() {
   await act('Schedule', { values: { scheduleId: 'leap-day', cron: '0 9 29 2 *', body: 'report', group: 'g' } });
   await sees('leap-day');
   await check('schedules');
+  await follow('Pipes');
+  await act('Add handler', { values: { pipeName: 'work', url: 'http://127.0.0.1:1/jobs' } });
+  await row(/work.*failing.*unreachable/).waitFor();
+  await act('Pause pipe', { effect: 'Running calls end' });
+  await row(/work.*paused/).waitFor();
+  await check('pipes');
   await act('Delete', { effect: '2 messages will be deleted' });
 
   await follow('Topics');

@@ -16,7 +16,9 @@ import io.sluice.api.v1.SubscribeToShardRequest;
 import io.sluice.api.v1.SubscribeToShardResponse;
 import io.sluice.client.AccessCredentials;
 import io.sluice.client.ConsumerGroupClient;
+import io.sluice.client.HttpHandler;
 import io.sluice.client.OutgoingRecord;
+import io.sluice.client.PipeClient;
 import io.sluice.client.ReceiveOptions;
 import io.sluice.client.ReceivedMessage;
 import io.sluice.client.RecordId;
@@ -100,6 +102,29 @@ final class FanoutAccessTest {
             assertThatThrownBy(sender.consumerGroups().consume(options, lease -> record -> {})::await)
                     .hasMessageContaining("kinesis:consumestream");
             assertThat(own.consumerGroups().list("grouped")).isEmpty();
+        }
+    }
+
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void aHandlerNeedsItsOwnPermissionAndTheRightToConsume() {
+        try (SluiceClient queuesOnly = client(OWN, "sqs:*");
+                SluiceClient noDeletes = client(OWN, "sluice:CreateHandler", "sqs:CreatePipe", "sqs:ReceiveMessage");
+                SluiceClient allowed = client(OWN, "sluice:CreateHandler", "sqs:*")) {
+            queuesOnly.queues().createQueue("handled");
+            var queue = PipeClient.Source.ofQueue("handled");
+            var pipe = PipeClient.Definition.toHandler("p", HttpHandler.at("http://127.0.0.1:1/"));
+
+            assertThatThrownBy(() -> queuesOnly.pipes().create(queue, pipe))
+                    .hasMessageContaining("sluice:createhandler");
+            assertThatThrownBy(() -> noDeletes.pipes().create(queue, pipe)).hasMessageContaining("sqs:deletemessage");
+            allowed.pipes().create(queue, pipe);
+
+            assertThatThrownBy(() -> queuesOnly.pipes().update(queue, pipe))
+                    .hasMessageContaining("sluice:createhandler");
+            assertThatThrownBy(() -> queuesOnly.pipes().signingSecret(queue, "p"))
+                    .hasMessageContaining("sluice:createhandler");
+            queuesOnly.pipes().delete(queue, "p");
         }
     }
 
