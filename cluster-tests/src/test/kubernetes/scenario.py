@@ -70,7 +70,7 @@ def install_upgrade_grow_and_roll(shop: Release) -> None:
     assert all(f"zone-{zone}" in shop.sluice("status", "-o", "json") for zone in "abc")
     passed("it has grown to five pods in three zones")
 
-    run("kubectl", "rollout", "restart", "statefulset/shop")
+    upgrade(shop, podAnnotations={"restarted": "once"})
     shop.await_rollout()
     assert shop.kubelet.starts == starts + 7
     passed("it has rolled to new addresses: " + load.finish())

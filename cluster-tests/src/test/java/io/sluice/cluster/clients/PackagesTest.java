@@ -39,7 +39,7 @@ final class PackagesTest {
     /** JUnit would warn of each link in the image that points outside the folder. */
     @AfterAll
     static void deleteImage() {
-        inPackages("rm -rf bundle");
+        inPackages("rm -rf bundle machine");
     }
 
     private static String inPackages(String line) {
