@@ -107,7 +107,7 @@ public sealed interface ConsumerCommand extends Command {
         }
     }
 
-    /** Pauses or resumes a pipe. */
+    /** Pauses a pipe, or resumes it and forgets its last error. */
     record PausePipe(ResourceId source, String group, boolean paused) implements ConsumerCommand {
         @Override
         public int formatMin() {

@@ -115,7 +115,7 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
     public Reply pausePipe(ConsumerCommand.PausePipe command, ApplyContext context) {
         return changePipe(
                 new Keys.TextIn(command.source(), command.group()),
-                pipe -> pipe.withState(command.paused(), pipe.lastError()),
+                pipe -> pipe.withState(command.paused(), command.paused() ? pipe.lastError() : ""),
                 context);
     }
 
