@@ -3,6 +3,7 @@ package io.sluice.cluster.harness;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.net.InetAddresses;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -103,7 +104,7 @@ public final class TestHandler implements AutoCloseable {
     }
 
     public void start() throws IOException {
-        HttpServer opened = HttpServer.create(new InetSocketAddress(Member.HOST, port), 1_000);
+        HttpServer opened = HttpServer.create(new InetSocketAddress(InetAddresses.forString(Member.HOST), port), 1_000);
         opened.createContext("/", this::serve);
         opened.setExecutor(threads);
         opened.start();
