@@ -77,7 +77,7 @@ public final class PipeHealth implements AutoCloseable {
         callNanos = timeout.toNanos();
     }
 
-    synchronized void note(Outcome outcome) {
+    synchronized void record(Outcome outcome) {
         items.forEach((result, counter) -> counter.increment(outcome.count(result)));
         if (outcome.count(Outcome.Result.DELIVERED) > 0) {
             stuckSinceNanos = OptionalLong.empty();
@@ -87,7 +87,7 @@ public final class PipeHealth implements AutoCloseable {
         }
     }
 
-    synchronized void failed(String error) {
+    public synchronized void failed(String error) {
         long nowNanos = clockNanos.getAsLong();
         if (isQuiet(nowNanos)) {
             LOG.warn("a pipe cannot deliver, will retry {} reason={}", names(), error);

@@ -8,7 +8,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Hands batches from a source to a sink while that has room. Confined to {@code serial}. */
-public final class PipeLoop<T> implements Source.Listener {
+public final class PipeLoop<T> {
     private static final long RETRY_MILLIS = 1_000;
 
     private final Source<T> source;
@@ -30,7 +30,7 @@ public final class PipeLoop<T> implements Source.Listener {
     }
 
     public void start() {
-        source.start(this);
+        source.start(() -> serial.execute(this::proceed));
     }
 
     public void setActive(boolean active) {
@@ -58,16 +58,6 @@ public final class PipeLoop<T> implements Source.Listener {
         draining = true;
         sink.abort();
         return drain();
-    }
-
-    @Override
-    public void changed() {
-        serial.execute(this::proceed);
-    }
-
-    @Override
-    public void failed(String error) {
-        health.failed(error);
     }
 
     private void proceed() {
@@ -106,7 +96,7 @@ public final class PipeLoop<T> implements Source.Listener {
 
     /** The sink is free again, so the next batch need not wait for the settlement. */
     private CompletableFuture<?> settle(Source.Batch<T> batch, Outcome outcome) {
-        health.note(outcome);
+        health.record(outcome);
         CompletableFuture<?> settled = batch.settle(outcome);
         proceed();
         return settled;

@@ -12,5 +12,5 @@ public interface QueueSources {
     record Settings(int batchSize, Duration window, String consumer) {}
 
     /** Its messages have all their attributes. */
-    Source<Message> open(LocatedResource queue, Settings settings, Executor serial);
+    Source<Message> open(LocatedResource queue, Settings settings, PipeHealth health, Executor serial);
 }

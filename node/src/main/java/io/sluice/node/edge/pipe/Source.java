@@ -9,14 +9,6 @@ import java.util.concurrent.CompletableFuture;
  * what has failed in order to read it again. All methods run on the pipe's executor.
  */
 public interface Source<T> {
-    /** What a source tells its loop. */
-    interface Listener {
-        /** A batch may be ready. */
-        void changed();
-
-        void failed(String error);
-    }
-
     /** Items that a sink takes together. */
     interface Batch<T> {
         /** Hands over its items, at least one, and forgets their payloads. Called once. */
@@ -29,7 +21,8 @@ public interface Source<T> {
         CompletableFuture<?> settle(Outcome outcome);
     }
 
-    void start(Listener listener);
+    /** @param changed to be run when a batch may be ready */
+    void start(Runnable changed);
 
     /** Prepares so many batches, and gives back those that are ready beyond them. */
     void want(int batches);

@@ -139,7 +139,7 @@ public final class QueueEndpoint implements ServiceEndpoint {
     }
 
     public QueueSources pipeSources() {
-        return (queue, reading, serial) -> new QueueSource(consuming, queue, reading, serial);
+        return (queue, reading, health, serial) -> new QueueSource(consuming, queue, reading, health, serial);
     }
 
     @Override

@@ -27,7 +27,7 @@ final class PipeHealthTest {
         health.failed("down");
         assertThat(stuckSeconds()).isEqualTo(100);
 
-        health.note(Outcome.delivered(1));
+        health.record(Outcome.delivered(1));
         assertThat(stuckSeconds()).isZero();
 
         health.failed("down");
@@ -42,7 +42,7 @@ final class PipeHealthTest {
         assertThat(stuckSeconds()).isZero();
 
         health.setBlocked(Optional.of(new PipeHealth.Blocked(TimeUnit.SECONDS.toNanos(1), "a bad record")));
-        health.note(Outcome.delivered(1));
+        health.record(Outcome.delivered(1));
 
         assertThat(stuckSeconds()).isEqualTo(100);
         assertThat(health.report("")).contains("a bad record");
@@ -54,7 +54,7 @@ final class PipeHealthTest {
         health.failed("down");
         assertThat(health.report("")).contains("down");
 
-        health.note(Outcome.delivered(1));
+        health.record(Outcome.delivered(1));
         assertThat(health.report("down")).isEmpty();
         seconds.addAndGet(5);
         assertThat(health.report("down")).contains("");

@@ -7,6 +7,7 @@ import io.sluice.node.command.QueueReply;
 import io.sluice.node.edge.call.CallMemory;
 import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.pipe.Outcome;
+import io.sluice.node.edge.pipe.PipeHealth;
 import io.sluice.node.edge.pipe.QueueSources.Settings;
 import io.sluice.node.edge.pipe.Source;
 import io.sluice.node.edge.queue.message.MessageView;
@@ -54,30 +55,33 @@ public final class QueueSource implements Source<Message> {
     private final ConsumeServices shared;
     private final LocatedResource queue;
     private final Settings settings;
+    private final PipeHealth health;
     private final Executor serial;
     private final MessageView view;
     private final PipeLeases leases;
     private final Set<RetriedCommand> polls = new HashSet<>();
     private final Deque<Received> ready = new ArrayDeque<>();
-    private Optional<Listener> listener = Optional.empty();
+    private Runnable changed = () -> {};
     private Optional<Received> filling = Optional.empty();
     private int wanted;
     private boolean backlog;
     private boolean resting;
     private boolean closed;
 
-    public QueueSource(ConsumeServices shared, LocatedResource queue, Settings settings, Executor serial) {
+    public QueueSource(
+            ConsumeServices shared, LocatedResource queue, Settings settings, PipeHealth health, Executor serial) {
         this.shared = shared;
         this.queue = queue;
         this.settings = settings;
+        this.health = health;
         this.serial = serial;
         this.view = shared.viewOfAll();
         this.leases = new PipeLeases(shared, queue, serial);
     }
 
     @Override
-    public void start(Listener given) {
-        listener = Optional.of(given);
+    public void start(Runnable given) {
+        changed = given;
     }
 
     @Override
@@ -175,7 +179,7 @@ public final class QueueSource implements Source<Message> {
             report.receipts().forEach(others::remove);
             leases.forget(report.receipts());
             var unused = shared.release(queue, report);
-            listener.orElseThrow().failed(readable.notice());
+            health.failed(readable.notice());
         }
         var unused = leases.giveBack(List.copyOf(others));
         return readable.shown();
@@ -192,7 +196,7 @@ public final class QueueSource implements Source<Message> {
             backlog = false;
             resting = true;
             if (thrown != null && !closed) {
-                listener.orElseThrow().failed(Failures.error(thrown).text());
+                health.failed(Failures.error(thrown).text());
             }
         } else {
             backlog = messages.size() == settings.batchSize() || queue.isFifo();
@@ -204,7 +208,7 @@ public final class QueueSource implements Source<Message> {
         if (closed) {
             want(0);
         }
-        listener.orElseThrow().changed();
+        changed.run();
     }
 
     private void finishIfDue() {

@@ -44,8 +44,7 @@ final class PipeWorker implements SessionPeer {
     // Confined to serial, and present once it has joined.
     private Optional<GroupSession> session = Optional.empty();
     private Optional<PipeLoop<?>> loop = Optional.empty();
-    private Optional<StreamSource> stream = Optional.empty();
-    private boolean ownsQueue;
+    private PipeShare share = new PipeShare.OfQueue();
     private boolean paused;
     private boolean draining;
 
@@ -71,7 +70,7 @@ final class PipeWorker implements SessionPeer {
                         services.step(), inCatalog, new ConsumerQuery.ListPipes(), ConsumerReply.Pipes.class))
                 .thenAcceptAsync(
                         current -> {
-                            if (!draining && current.pipes().stream().anyMatch(this::isThis)) {
+                            if (!draining && current.pipes().stream().anyMatch(this::isUnchanged)) {
                                 session = Optional.of(sessions.open(inCatalog, join, this, serial));
                                 run(located.join());
                             }
@@ -86,7 +85,7 @@ final class PipeWorker implements SessionPeer {
                         serial);
     }
 
-    private boolean isThis(Pipe current) {
+    private boolean isUnchanged(Pipe current) {
         return current.hasSettingsOf(pipe) && current.paused() == pipe.paused();
     }
 
@@ -132,7 +131,7 @@ final class PipeWorker implements SessionPeer {
 
     @Override
     public int recordsMax() {
-        return stream.map(StreamSource::batchSize).orElse(1);
+        return share.recordsMax();
     }
 
     /** Its batches have reservations of their own. */
@@ -143,22 +142,21 @@ final class PipeWorker implements SessionPeer {
 
     @Override
     public int readsMax() {
-        return stream.map(StreamSource::readsMax).orElse(0);
+        return share.readsMax();
     }
 
     @Override
     public void send(ConsumeStreamResponse response) {
-        if (stream.isPresent()) {
-            stream.get().accept(response);
-        } else if (response.hasAssigned() || response.hasLost()) {
-            ownsQueue = response.hasAssigned();
+        boolean before = share.mayDeliver();
+        share.accept(response);
+        if (share.mayDeliver() != before) {
             activate();
         }
     }
 
     @Override
     public void ended(ApiError reason) {
-        stream.ifPresent(StreamSource::ended);
+        share.ended();
         finish(PipeLoop::abort);
     }
 
@@ -170,7 +168,7 @@ final class PipeWorker implements SessionPeer {
     }
 
     private void activate() {
-        loop.ifPresent(running -> running.setActive(!paused && (ownsQueue || !pipe.fromQueue())));
+        loop.ifPresent(running -> running.setActive(!paused && share.mayDeliver()));
     }
 
     private void run(LocatedResource source) {
@@ -197,7 +195,7 @@ final class PipeWorker implements SessionPeer {
         if (pipe.fromQueue()) {
             var receiving = new QueueSources.Settings(settings.batchSize(), settings.window(), pipe.group());
             return new PipeLoop<>(
-                    shared.queues().open(source, receiving, serial),
+                    shared.queues().open(source, receiving, health, serial),
                     sink(settings, new MessageFormat(region, settings)),
                     health,
                     serial);
@@ -214,7 +212,7 @@ final class PipeWorker implements SessionPeer {
 
     private PipeLoop<?> ofStream(StreamSource.Settings reading, Sink<ShardRecord> sink) {
         StreamSource source = new StreamSource(services, () -> session.orElseThrow(), reading, health, serial);
-        stream = Optional.of(source);
+        share = source;
         return new PipeLoop<>(source, sink, health, serial);
     }
 

@@ -34,9 +34,9 @@ import java.util.function.Supplier;
  * The shards that this node owns, as the source of a pipe. A batch is a page of one shard, and the next one is read
  * when its checkpoint is stored. Confined to {@code serial}.
  */
-final class StreamSource implements Source<ShardRecord> {
-    private static final long RETRY_MILLIS_MIN = 1_000;
-    private static final long RETRY_MILLIS_MAX = 30_000;
+final class StreamSource implements Source<ShardRecord>, PipeShare {
+    /** How often a page that waits for its window to end is read again. */
+    private static final long REFILL_MILLIS = 1_000;
 
     /** The page, the request, and its encoding. */
     private static final int COPIES = 3;
@@ -48,7 +48,7 @@ final class StreamSource implements Source<ShardRecord> {
     private final Executor serial;
     private final Map<Lease, Shard> shards = new HashMap<>();
     private final Deque<Page> ready = new ArrayDeque<>();
-    private Optional<Listener> listener = Optional.empty();
+    private Runnable changed = () -> {};
     private int wanted;
 
     /**
@@ -69,12 +69,7 @@ final class StreamSource implements Source<ShardRecord> {
         /** Number of the record that the next page should begin with; 0 if unknown. */
         private long expected;
 
-        /** The records that have failed last. They are repeated without newer ones, which have all their attempts. */
-        private long failedFirst;
-
-        private long failedLast;
-        private int attempts;
-        private Optional<PipeHealth.Blocked> blocked = Optional.empty();
+        private final ShardRetries retries = new ShardRetries();
         private CompletableFuture<Void> checkpoint = CompletableFuture.allOf();
     }
 
@@ -92,8 +87,8 @@ final class StreamSource implements Source<ShardRecord> {
     }
 
     @Override
-    public void start(Listener given) {
-        listener = Optional.of(given);
+    public void start(Runnable given) {
+        changed = given;
     }
 
     @Override
@@ -114,7 +109,7 @@ final class StreamSource implements Source<ShardRecord> {
     @Override
     public void tick() {
         health.setBlocked(shards.values().stream()
-                .flatMap(shard -> shard.blocked.stream())
+                .flatMap(shard -> shard.retries.blocked().stream())
                 .min(Comparator.comparingLong(PipeHealth.Blocked::sinceNanos)));
     }
 
@@ -124,21 +119,29 @@ final class StreamSource implements Source<ShardRecord> {
         return CompletableFuture.allOf();
     }
 
-    int readsMax() {
+    @Override
+    public boolean mayDeliver() {
+        return true;
+    }
+
+    @Override
+    public int readsMax() {
         return wanted - ready.size();
     }
 
-    int batchSize() {
+    @Override
+    public int recordsMax() {
         return settings.batchSize();
     }
 
-    /** The session has ended, and will answer no checkpoint. */
-    void ended() {
+    @Override
+    public void ended() {
         shards.values().forEach(shard -> shard.checkpoint.complete(null));
         shards.clear();
     }
 
-    void accept(ConsumeStreamResponse response) {
+    @Override
+    public void accept(ConsumeStreamResponse response) {
         switch (response.getStepCase()) {
             case ASSIGNED -> {
                 shards.put(response.getAssigned(), new Shard());
@@ -160,7 +163,7 @@ final class StreamSource implements Source<ShardRecord> {
                 Optional.ofNullable(shards.get(
                                 response.getCheckpointed().getCheckpoint().getLease()))
                         .ifPresent(shard -> shard.checkpoint.complete(null));
-            case STALLED -> listener.orElseThrow().failed(response.getStalled().getReason());
+            case STALLED -> health.failed(response.getStalled().getReason());
             case HEARTBEAT, STEP_NOT_SET -> {}
         }
     }
@@ -194,7 +197,7 @@ final class StreamSource implements Source<ShardRecord> {
             health.expired(Math.max(0, number(records.get(0)) - shard.expected));
         }
         int repeated = (int) records.stream()
-                .takeWhile(record -> number(record) <= shard.failedLast)
+                .takeWhile(record -> shard.retries.hasFailed(number(record)))
                 .count();
         boolean cut = repeated > 0 && repeated < records.size();
         if (cut) {
@@ -203,7 +206,7 @@ final class StreamSource implements Source<ShardRecord> {
         long waitMillis = repeated > 0 ? 0 : millisToFill(sent);
         if (waitMillis > 0) {
             session.get().rewind(sent.getLease(), number(records.get(0)));
-            pollAfter(sent.getLease(), Math.min(waitMillis, RETRY_MILLIS_MIN));
+            pollAfter(sent.getLease(), Math.min(waitMillis, REFILL_MILLIS));
             return;
         }
         Page page = new Page(
@@ -215,7 +218,7 @@ final class StreamSource implements Source<ShardRecord> {
             var unused = page.settle(Outcome.delivered(0));
         } else {
             ready.add(page);
-            listener.orElseThrow().changed();
+            changed.run();
         }
     }
 
@@ -250,7 +253,9 @@ final class StreamSource implements Source<ShardRecord> {
             this.shard = shard;
             this.payloads = read.stream().filter(settings.filter()).toList();
             this.records = read.stream().map(SequenceNumber::of).toList();
-            this.items = payloads.stream().map(SequenceNumber::of).toList();
+            this.items = payloads.size() == read.size()
+                    ? records
+                    : payloads.stream().map(SequenceNumber::of).toList();
             this.endOfShard = endOfShard;
             this.memory = services.parts().memory().open(settings.stream().account());
             memory.countAnyway(COPIES
@@ -274,22 +279,17 @@ final class StreamSource implements Source<ShardRecord> {
             int delivered = countFrom(0, Outcome.Result.DELIVERED, outcome);
             int failed = countFrom(delivered, Outcome.Result.FAILED, outcome);
             if (delivered < items.size() && !outcome.error().isEmpty()) {
-                long sinceNanos = shard.blocked
-                        .filter(before -> delivered == 0)
-                        .map(PipeHealth.Blocked::sinceNanos)
-                        .orElseGet(System::nanoTime);
-                shard.blocked = Optional.of(new PipeHealth.Blocked(sinceNanos, outcome.error()));
+                shard.retries.block(outcome.error(), delivered > 0);
             }
             if (failed == 0) {
-                return advance(delivered, Math.min(outcome.holdMillis(), RETRY_MILLIS_MIN));
+                return advance(delivered, Math.min(outcome.holdMillis(), ShardRetries.PAUSE_MILLIS_MIN));
             }
-            long first = items.get(delivered).number();
-            shard.attempts = first == shard.failedFirst ? shard.attempts + 1 : 1;
-            shard.failedFirst = first;
-            shard.failedLast = items.get(delivered + failed - 1).number();
-            long retryMillis = Math.min(RETRY_MILLIS_MAX, RETRY_MILLIS_MIN << Math.min(shard.attempts - 1, 5));
+            shard.retries.failed(
+                    items.get(delivered).number(),
+                    items.get(delivered + failed - 1).number());
+            long retryMillis = shard.retries.pauseMillis();
             if (settings.attemptsMax() == 0
-                    || shard.attempts < settings.attemptsMax()
+                    || shard.retries.attempts() < settings.attemptsMax()
                     || !session.get().holds(lease)) {
                 return advance(delivered, retryMillis);
             }
@@ -307,9 +307,8 @@ final class StreamSource implements Source<ShardRecord> {
                             failed, record -> sender.send(record, reason).thenRun(sent::incrementAndGet)))
                     .handle((done, thrown) -> {
                         if (thrown != null) {
-                            listener.orElseThrow()
-                                    .failed("no dead letter: "
-                                            + Failures.error(thrown).text());
+                            health.failed(
+                                    "no dead letter: " + Failures.error(thrown).text());
                         }
                         return sent.get();
                     });
@@ -320,7 +319,7 @@ final class StreamSource implements Source<ShardRecord> {
             memory.close();
             boolean whole = itemsDone == items.size();
             if (itemsDone > 0 && pauseMillis == 0) {
-                shard.blocked = Optional.empty();
+                shard.retries.unblock();
             }
             int done = whole ? records.size() : records.indexOf(items.get(itemsDone));
             CompletableFuture<Void> stored = new CompletableFuture<>();
