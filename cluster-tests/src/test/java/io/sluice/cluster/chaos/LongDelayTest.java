@@ -62,10 +62,7 @@ final class LongDelayTest {
     private void restartWithClocks(String offset) {
         cluster.nodes().forEach(NodeProcess::kill);
         for (NodeProcess node : cluster.nodes()) {
-            node.set("LD_PRELOAD", "/usr/$LIB/faketime/libfaketimeMT.so.1");
-            node.set("FAKETIME", offset);
-            node.set("FAKETIME_DONT_FAKE_MONOTONIC", "1");
-            node.set("FAKETIME_FORCE_MONOTONIC_FIX", "0");
+            node.fakeWallClock("FAKETIME", offset);
             node.start();
         }
         cluster.awaitLed();

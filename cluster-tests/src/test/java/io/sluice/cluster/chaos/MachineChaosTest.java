@@ -299,11 +299,8 @@ final class MachineChaosTest {
 
     private static Path fakeClock(NodeProcess node, String offset) throws IOException {
         Path file = Files.writeString(Path.of(node.log() + ".clock"), offset);
-        node.set("LD_PRELOAD", "/usr/$LIB/faketime/libfaketimeMT.so.1");
-        node.set("FAKETIME_TIMESTAMP_FILE", file.toString());
+        node.fakeWallClock("FAKETIME_TIMESTAMP_FILE", file.toString());
         node.set("FAKETIME_CACHE_DURATION", "1");
-        node.set("FAKETIME_DONT_FAKE_MONOTONIC", "1");
-        node.set("FAKETIME_FORCE_MONOTONIC_FIX", "0");
         return file;
     }
 

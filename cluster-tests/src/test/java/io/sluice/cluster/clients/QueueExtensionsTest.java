@@ -12,7 +12,6 @@ import io.sluice.cluster.harness.Topics;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -115,7 +114,7 @@ final class QueueExtensionsTest {
                 Awaitility.await()
                         .atMost(Cluster.HEALTHY_WITHIN)
                         .pollInterval(Duration.ofMillis(20))
-                        .until(() -> last ? depth(input) == 0 : depth(output) >= goal);
+                        .until(() -> last ? Topics.depth(client, input) == 0 : Topics.depth(client, output) >= goal);
             } finally {
                 worker.destroyForcibly().waitFor();
             }
@@ -125,16 +124,6 @@ final class QueueExtensionsTest {
                 .hasSize(10_000)
                 .extracting(ReceivedMessage::body)
                 .doesNotHaveDuplicates();
-    }
-
-    private int depth(String queue) {
-        return client
-                .queues()
-                .attributes(queue, List.of("ApproximateNumberOfMessages", "ApproximateNumberOfMessagesNotVisible"))
-                .values()
-                .stream()
-                .mapToInt(Integer::parseInt)
-                .sum();
     }
 
     private static MessageAttributeValue attribute(String text) {

@@ -67,13 +67,7 @@ public abstract class HandlerCluster {
 
     /** Waiting and in flight. */
     protected int depth(String queue) {
-        return client
-                .queues()
-                .attributes(queue, List.of("ApproximateNumberOfMessages", "ApproximateNumberOfMessagesNotVisible"))
-                .values()
-                .stream()
-                .mapToInt(Integer::parseInt)
-                .sum();
+        return Topics.depth(client, queue);
     }
 
     protected void awaitEmpty(String queue) {

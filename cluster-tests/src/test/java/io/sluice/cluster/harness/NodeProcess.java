@@ -291,4 +291,12 @@ public final class NodeProcess {
     public String toString() {
         return id();
     }
+
+    /** From the next start on, libfaketime changes its wall clock as this variable says. */
+    public void fakeWallClock(String variable, String value) {
+        set("LD_PRELOAD", "/usr/$LIB/faketime/libfaketimeMT.so.1");
+        set("FAKETIME_DONT_FAKE_MONOTONIC", "1");
+        set("FAKETIME_FORCE_MONOTONIC_FIX", "0");
+        set(variable, value);
+    }
 }

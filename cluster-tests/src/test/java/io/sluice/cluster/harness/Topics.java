@@ -64,4 +64,15 @@ public final class Topics {
                 .send(HttpRequest.newBuilder(URI.create(link)).build(), HttpResponse.BodyHandlers.discarding())
                 .statusCode();
     }
+
+    /** The messages of a queue that are visible or in flight. */
+    public static int depth(SluiceClient client, String queue) {
+        return client
+                .queues()
+                .attributes(queue, List.of("ApproximateNumberOfMessages", "ApproximateNumberOfMessagesNotVisible"))
+                .values()
+                .stream()
+                .mapToInt(Integer::parseInt)
+                .sum();
+    }
 }
