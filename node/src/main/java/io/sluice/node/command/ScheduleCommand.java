@@ -1,6 +1,7 @@
 package io.sluice.node.command;
 
 import io.sluice.codegen.Proto;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.model.queue.Recurrence;
@@ -32,9 +33,27 @@ public sealed interface ScheduleCommand extends Command {
      * @param message message to send; its delay is ignored
      * @param dueMillis time of the first send; a time in the past means now
      * @param recurrence absent to send only once
+     * @param deduplicateNow true if the deduplication id of a FIFO message counts from now and not from the due time; a
+     *     duplicate then gets {@link QueueReply.SentOne}
      */
-    record Schedule(ResourceId queue, String id, Outgoing message, long dueMillis, Optional<Recurrence> recurrence)
+    record Schedule(
+            ResourceId queue,
+            String id,
+            Outgoing message,
+            long dueMillis,
+            Optional<Recurrence> recurrence,
+            boolean deduplicateNow)
             implements ScheduleCommand {
+        public Schedule(
+                ResourceId queue, String id, Outgoing message, long dueMillis, Optional<Recurrence> recurrence) {
+            this(queue, id, message, dueMillis, recurrence, false);
+        }
+
+        @Override
+        public int formatMin() {
+            return deduplicateNow ? Format.QUEUE_EXTENSIONS : Format.FIRST;
+        }
+
         @Override
         public boolean addsData() {
             return true;

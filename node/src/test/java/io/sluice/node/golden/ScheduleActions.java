@@ -74,7 +74,12 @@ final class ScheduleActions {
                 Actions.ttl(line),
                 Actions.key(line, line.find("key").orElse(""), body));
         return new ScheduleCommand.Schedule(
-                queue(line), line.text("id"), message, at(line.text("at")), recurrence(line));
+                queue(line),
+                line.text("id"),
+                message,
+                at(line.text("at")),
+                recurrence(line),
+                line.has("deduplicate-now"));
     }
 
     private static Optional<Recurrence> recurrence(ScriptLine line) {

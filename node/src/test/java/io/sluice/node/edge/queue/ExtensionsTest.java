@@ -15,6 +15,7 @@ import io.sluice.node.model.queue.Outgoing;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -102,6 +103,16 @@ final class ExtensionsTest {
     }
 
     @Test
+    void aDelayReplacesATimeThatHasPassedButNotOneToCome() {
+        send(message("jobs", "sluice.deliverAt=2020-01-01T00:00:00Z").setDelaySeconds(30));
+
+        assertThat(sent()).extracting(Outgoing::delayMillis).containsExactly(OptionalLong.of(30_000));
+        assertThatThrownBy(() -> send(
+                        message("jobs", "sluice.deliverAt=2027-01-16T08:00:00Z").setDelaySeconds(30)))
+                .hasMessageContaining("both");
+    }
+
+    @Test
     void aBatchMixesPromptLateAndBadEntries() {
         SendMessageBatchRequest.Builder batch =
                 SendMessageBatchRequest.newBuilder().setQueueUrl("jobs");
@@ -139,6 +150,7 @@ final class ExtensionsTest {
         assertThat(scheduled())
                 .singleElement()
                 .satisfies(one -> assertThat(one.message().deduplicationId()).isEqualTo("d"));
+        assertThat(scheduled()).allMatch(ScheduleCommand.Schedule::deduplicateNow);
     }
 
     @ParameterizedTest

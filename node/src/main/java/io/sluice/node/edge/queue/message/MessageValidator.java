@@ -185,7 +185,11 @@ public final class MessageValidator {
 
     private Validated<ValidatedMessage> extended(Given given, ExtensionAttributes asked, Extensions queue) {
         long delaySeconds = given.delaySeconds().orElse(0);
-        if ((asked.deliverAtMillis().isPresent() && delaySeconds != 0)
+        // A received message that is sent again with a delay still has its old time.
+        OptionalLong deliverAtMillis = asked.deliverAtMillis().stream()
+                .filter(millis -> delaySeconds == 0 || millis > queue.nowMillis())
+                .findAny();
+        if ((deliverAtMillis.isPresent() && delaySeconds != 0)
                 || (asked.priority().isPresent() && given.priority() != Limits.PRIORITY_DEFAULT)
                 || given.terms().overlaps(asked)) {
             return Validated.bad(QueueErrors.invalid(
@@ -195,7 +199,7 @@ public final class MessageValidator {
         boolean longDelay = ExtensionAttributes.needsSchedule(delaySeconds, given.fifo());
         OptionalLong dueMillis = longDelay
                 ? OptionalLong.of(queue.nowMillis() + TimeUnit.SECONDS.toMillis(delaySeconds))
-                : asked.deliverAtMillis();
+                : deliverAtMillis;
         Given message = given.with(
                 longDelay ? OptionalLong.empty() : given.delaySeconds(),
                 given.terms().with(asked, longDelay ? "in " + delaySeconds : ""),

@@ -66,7 +66,8 @@ record SendCommands(QueueRouting routing, ApiCall call, LocatedResource queue, C
                 scheduleId.toString(),
                 message.outgoing(),
                 message.dueMillis().orElseThrow(),
-                Optional.empty());
+                Optional.empty(),
+                queue.isFifo());
         return routing.execute(call, queue, id.part(index + 1L), command);
     }
 }

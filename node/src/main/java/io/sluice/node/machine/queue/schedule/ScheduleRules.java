@@ -8,6 +8,7 @@ import io.sluice.node.command.ScheduleCommand.Following;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.departure.MessageLifetimes;
 import io.sluice.node.machine.queue.fifo.FifoLedger;
+import io.sluice.node.machine.queue.fifo.FifoQueue;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.QueueSettings;
 import io.sluice.node.machine.queue.ledger.SendKeys;
@@ -30,11 +31,17 @@ import java.util.TreeMap;
  * so each due time sends once, however often and by whomever the run is proposed.
  */
 public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, Reply> {
+    /** What the duplicate of a scheduled message is told. No message has this sequence. */
+    private static final long NO_SEQUENCE = 0;
+
     @Override
     public Reply schedule(ScheduleCommand.Schedule command, ApplyContext context) {
         Optional<QueueLedger> ledger = QueueLedger.of(context, command.queue());
         if (ledger.isEmpty()) {
             return new Reply.Rejected(RejectionCode.RESOURCE_MISSING, "");
+        }
+        if (command.deduplicateNow() && ledger.get().settings().isFifo()) {
+            return scheduleDeduplicated(command, ledger.get(), context);
         }
         if (command.message().key().isEmpty()) {
             return add(command, ledger.get().settings(), context);
@@ -45,6 +52,27 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
         keys.save();
         ledger.get().store(context.tx());
         context.level(FifoLedger.levelOf(context.tx(), ledger.get(), context.nowMillis()));
+        return reply;
+    }
+
+    private static Reply scheduleDeduplicated(
+            ScheduleCommand.Schedule command, QueueLedger ledger, ApplyContext context) {
+        FifoQueue queue = FifoQueue.open(ledger, context);
+        queue.messages().showDelayed();
+        SendKeys keys = new SendKeys(ledger, context.tx(), context.nowMillis());
+        Reply reply = keys.once(command.message().key(), () -> {
+            OptionalLong original = queue.memory().original(command.message());
+            if (original.isPresent()) {
+                return new QueueReply.SentOne(original.getAsLong());
+            }
+            Reply added = add(command, ledger.settings(), context);
+            if (added instanceof QueueReply.Scheduled) {
+                queue.memory().sent(command.message(), NO_SEQUENCE);
+            }
+            return added;
+        });
+        keys.save();
+        queue.close();
         return reply;
     }
 
@@ -64,10 +92,8 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
                 message.sizeBytes(),
                 message.groupId(),
                 message.priority());
-        book.add(
-                command.id(),
-                row,
-                new ScheduledMessageRow(message.payload(), message.deduplicationId(), message.ttlMillis()));
+        String idWhenDue = command.deduplicateNow() ? "" : message.deduplicationId();
+        book.add(command.id(), row, new ScheduledMessageRow(message.payload(), idWhenDue, message.ttlMillis()));
         book.close(context);
         return new QueueReply.Scheduled(command.id(), command.dueMillis());
     }
