@@ -19,6 +19,8 @@ import com.linecorp.armeria.common.util.SafeCloseable;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollChannelOption;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -62,8 +64,12 @@ public final class HttpPoster implements AutoCloseable {
 
     /** Connections for subscribers' URLs. The check is at the connect, after any name was resolved. */
     static ClientFactoryBuilder guardedBy(AddressGuard guard) {
-        return ClientFactory.builder()
-                .preferHttp1(true)
+        ClientFactoryBuilder builder = ClientFactory.builder();
+        if (Epoll.isAvailable()) {
+            // Armeria derives this from the idle timeout. It would end a request that a busy server reads late.
+            builder.channelOption(EpollChannelOption.TCP_USER_TIMEOUT, 0);
+        }
+        return builder.preferHttp1(true)
                 .idleTimeoutMillis(IDLE_MILLIS)
                 .option(
                         ClientFactoryOptions.CHANNEL_PIPELINE_CUSTOMIZER,

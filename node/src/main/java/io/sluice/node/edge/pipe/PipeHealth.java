@@ -36,6 +36,7 @@ public final class PipeHealth implements AutoCloseable {
     private OptionalLong stuckSinceNanos = OptionalLong.empty();
     private long failedNanos;
     private long callNanos;
+    private boolean paused;
     private Optional<String> unreported = Optional.empty();
     private long reportDueNanos;
     private Optional<Blocked> blocked = Optional.empty();
@@ -75,6 +76,11 @@ public final class PipeHealth implements AutoCloseable {
     /** How long a call may take before its failure is known. */
     public synchronized void setCallTimeout(Duration timeout) {
         callNanos = timeout.toNanos();
+    }
+
+    /** A paused pipe is not stuck. */
+    public synchronized void setPaused(boolean paused) {
+        this.paused = paused;
     }
 
     synchronized void record(Outcome outcome) {
@@ -126,6 +132,9 @@ public final class PipeHealth implements AutoCloseable {
     }
 
     private synchronized double stuckSeconds() {
+        if (paused) {
+            return 0;
+        }
         long nowNanos = clockNanos.getAsLong();
         long failingNanos = isQuiet(nowNanos) ? 0 : failedNanos - stuckSinceNanos.orElse(failedNanos);
         return Math.max(

@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -22,16 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class HandlerClientTest {
     private static final Duration PATIENT = Duration.ofSeconds(30);
 
-    private final ProviderConfig config = new ProviderConfig(
-            PATIENT,
-            Optional.empty(),
-            Optional.empty(),
-            "",
-            Optional.empty(),
-            "",
-            List.of(),
-            false,
-            new ProviderConfig.PushUrls("", "", "", ""));
+    private final ProviderConfig config = NoProviders.CONFIG;
     private final HttpPoster poster =
             new HttpPoster(HttpPoster.guardedBy(new AddressGuard(List.of("127.0.0.1"))), config);
     private final ServerSocket server = new ServerSocket(0, 1, InetAddresses.forString("127.0.0.1"));
@@ -71,6 +61,18 @@ final class HandlerClientTest {
         try (Socket open = answer("HTTP/1.1 200 OK~content-length: 9~~{}")) {
             assertThat(call.response().join().problem()).isEqualTo("did not answer within 3 s");
             assertThat(open.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void aLargeRequestWaitsForABusyServerUntilItsOwnTimeout() {
+        try (HttpPoster soonIdle = new HttpPoster(
+                HttpPoster.guardedBy(new AddressGuard(List.of("127.0.0.1"))).idleTimeoutMillis(100), config)) {
+            URI url = URI.create("http://127.0.0.1:" + server.getLocalPort());
+            HandlerClient.Call call = new HandlerClient(soonIdle)
+                    .post(url, Map.of(), new byte[4 << 20], Duration.ofSeconds(8), bytes -> true);
+
+            assertThat(call.response().join().problem()).isEqualTo("did not answer within 8 s");
         }
     }
 

@@ -46,6 +46,8 @@ final class PipeHealthTest {
 
         assertThat(stuckSeconds()).isEqualTo(100);
         assertThat(health.report("")).contains("a bad record");
+        health.setPaused(true);
+        assertThat(stuckSeconds()).isZero();
     }
 
     @Test

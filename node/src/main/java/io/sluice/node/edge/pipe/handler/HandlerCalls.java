@@ -21,6 +21,9 @@ public final class HandlerCalls {
      */
     private static final int REQUEST_SHARE = 24;
 
+    /** A socket's buffer takes such a request whole, so it is sent whatever the larger ones hold. */
+    private static final int SMALL_BYTES = 64 << 10;
+
     private final Supplier<HandlerClient> client;
     private final OutboundConnections connections;
     private final MemoryBudget memory;
@@ -35,19 +38,18 @@ public final class HandlerCalls {
 
     /** How many calls a pipe may begin that has so many running. */
     int room(int running) {
-        long shares = requestBytes.get() * REQUEST_SHARE / memory.limitBytes();
         // Pipes leave as many connections free as they use, for web hooks that are slow.
-        int further = shares < 1 ? Math.max(0, (connections.available(true) - calls.get()) / 2) : 0;
-        return running == 0 && shares < 2 ? Math.max(further, Math.min(1, connections.available(false))) : further;
+        int further = sharesHeld() < 1 ? Math.max(0, (connections.available(true) - calls.get()) / 2) : 0;
+        return running == 0 ? Math.max(further, Math.min(1, connections.available(false))) : further;
     }
 
-    /** Empty if there is no connection to spare. */
+    /** Empty if there is no memory or connection to spare. */
     Optional<HandlerClient.Call> post(String account, URI url, RequestFormat.Request request, Duration timeout) {
         HandlerClient opened = client.get();
-        if (!connections.tryAcquire(false)) {
+        int bytes = request.body().length;
+        if ((bytes > SMALL_BYTES && sharesHeld() >= 2) || !connections.tryAcquire(false)) {
             return Optional.empty();
         }
-        int bytes = request.body().length;
         requestBytes.addAndGet(bytes);
         calls.incrementAndGet();
         MemoryBudget.Reservation responseMemory = memory.open(account);
@@ -60,5 +62,9 @@ public final class HandlerCalls {
             connections.release();
         });
         return Optional.of(call);
+    }
+
+    private long sharesHeld() {
+        return requestBytes.get() * REQUEST_SHARE / memory.limitBytes();
     }
 }

@@ -72,11 +72,13 @@ public final class HandlerSink<T> implements Sink<T> {
         HandlerUrl url = nextUrl();
         Optional<HandlerClient.Call> begun =
                 calls.post(settings.source().account(), url.url(), signed(request, keys.get(0)), settings.timeout());
+        url.begin();
         if (begun.isEmpty()) {
-            return CompletableFuture.completedFuture(Outcome.returned(keys.size(), ""));
+            var unused = url.refused(System.nanoTime(), 0);
+            return CompletableFuture.completedFuture(
+                    Outcome.returned(keys.size(), "other calls hold the node's memory or connections"));
         }
         HandlerClient.Call call = begun.get();
-        url.begin();
         running.add(call);
         var unused = call.written().thenRun(sent);
         // Nothing below may refer to the items or the request: a call can take half an hour.
@@ -126,14 +128,14 @@ public final class HandlerSink<T> implements Sink<T> {
             return Outcome.postponed(items.size(), error(url, response), Math.min(HOLD_MAX.toMillis(), holdMillis));
         }
         if (response.end() == HandlerClient.End.ABANDONED) {
-            url.taken();
+            var unused = url.refused(nowNanos, 0);
             return Outcome.returned(items.size(), response.problem());
         }
         if (response.end() == HandlerClient.End.BROKEN || response.status() / 100 != 2) {
             url.failed(nowNanos, urls.stream().anyMatch(other -> !other.equals(url) && other.isHealthy()));
             return Outcome.failed(items.size(), error(url, response), response.body());
         }
-        url.taken();
+        url.taken(nowNanos);
         refused.taken(items.get(0).id());
         return format.isLambda() ? LambdaResponses.read(response, items) : Outcome.delivered(items.size());
     }

@@ -35,7 +35,7 @@ final class HandlerUrl {
         if (!unavailable) {
             return concurrency - calls;
         }
-        return calls == 0 && nowNanos - pausedUntilNanos >= 0 ? 1 : 0;
+        return calls == 0 && !isPaused(nowNanos) ? 1 : 0;
     }
 
     void begin() {
@@ -48,9 +48,8 @@ final class HandlerUrl {
     }
 
     /** Ends a call that has not failed as a whole. */
-    void taken() {
-        calls--;
-        unavailable = false;
+    void taken(long nowNanos) {
+        answered(nowNanos);
         failuresInARow = 0;
     }
 
@@ -59,21 +58,31 @@ final class HandlerUrl {
         if (++failuresInARow >= FAILURES_MAX && anotherWorks) {
             var unused = refused(nowNanos, 0);
         } else {
-            calls--;
-            unavailable = false;
+            answered(nowNanos);
         }
+    }
+
+    /** A call that ends during a pause began before it, and does not end it. */
+    private void answered(long nowNanos) {
+        calls--;
+        unavailable = isPaused(nowNanos);
+    }
+
+    private boolean isPaused(long nowNanos) {
+        return unavailable && nowNanos - pausedUntilNanos < 0;
     }
 
     /** Ends a call that was not taken. Pauses double. Returns for how long it will have been unavailable by then. */
     Duration refused(long nowNanos, long retryAfterMillis) {
         calls--;
+        long leftNanos = isPaused(nowNanos) ? pausedUntilNanos - nowNanos : 0;
         if (!unavailable) {
             unavailable = true;
             unavailableSinceNanos = nowNanos;
         }
         long pauseNanos = Math.max(PAUSE_NANOS_MIN, Math.min(PAUSE_NANOS_MAX, nowNanos - unavailableSinceNanos));
         long askedNanos = Math.min(ASKED_PAUSE_NANOS_MAX, TimeUnit.MILLISECONDS.toNanos(retryAfterMillis));
-        pausedUntilNanos = nowNanos + Math.max(pauseNanos, askedNanos);
+        pausedUntilNanos = nowNanos + Math.max(leftNanos, Math.max(pauseNanos, askedNanos));
         return Duration.ofNanos(pausedUntilNanos - unavailableSinceNanos);
     }
 }

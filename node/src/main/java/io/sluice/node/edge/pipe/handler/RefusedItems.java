@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -16,28 +15,36 @@ final class RefusedItems {
     private static final Duration GRACE = Duration.ofMinutes(15);
     private static final int KEPT_MAX = 256;
 
-    /** When each was first refused; those that were refused last come last. */
-    private final Map<String, Long> sinceNanos = new LinkedHashMap<>();
+    /** Longer than an item is held back. The pipe was paused or the handler away, and that time does not count. */
+    private static final Duration GAP = Duration.ofMinutes(11);
+
+    /** By item; those that were refused last come last. */
+    private final Map<String, Refusals> refusals = new LinkedHashMap<>();
+
+    private record Refusals(long firstNanos, long lastNanos) {}
 
     /** How many items of a batch to send: a refused one alone, and otherwise those before it. */
     int sendable(List<ItemKey> items) {
         int others = (int) items.stream()
-                .takeWhile(item -> !sinceNanos.containsKey(item.id()))
+                .takeWhile(item -> !refusals.containsKey(item.id()))
                 .count();
         return Math.max(1, others);
     }
 
     /** Notes a refusal. Returns the time since the item's first one; empty if that is too long for an overload. */
     Optional<Duration> refused(String id, long nowNanos) {
-        long firstNanos = Objects.requireNonNullElse(sinceNanos.remove(id), nowNanos);
-        sinceNanos.put(id, firstNanos);
-        if (sinceNanos.size() > KEPT_MAX) {
-            sinceNanos.remove(sinceNanos.keySet().iterator().next());
+        long firstNanos = Optional.ofNullable(refusals.remove(id))
+                .filter(before -> nowNanos - before.lastNanos() < GAP.toNanos())
+                .map(Refusals::firstNanos)
+                .orElse(nowNanos);
+        refusals.put(id, new Refusals(firstNanos, nowNanos));
+        if (refusals.size() > KEPT_MAX) {
+            refusals.remove(refusals.keySet().iterator().next());
         }
         return Optional.of(Duration.ofNanos(nowNanos - firstNanos)).filter(time -> time.compareTo(GRACE) < 0);
     }
 
     void taken(String id) {
-        sinceNanos.remove(id);
+        refusals.remove(id);
     }
 }

@@ -74,6 +74,7 @@ final class PipeWorkers {
         PipeHealth health = before != null
                 ? before.health()
                 : new PipeHealth(pipe, shared.meters(), services.meters().pipeFailures(), System::nanoTime);
+        health.setPaused(pipe.paused());
         if (before == null || before.worker().isDrained()) {
             PipeWorker worker = new PipeWorker(services, shared, pipe, health);
             running.put(key, new Running(worker, health));

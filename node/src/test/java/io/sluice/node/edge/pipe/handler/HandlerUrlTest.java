@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class HandlerUrlTest {
@@ -35,7 +36,19 @@ final class HandlerUrlTest {
         assertThat(List.of(url.room(6 * SECOND), url.room(7 * SECOND))).containsExactly(0, 1);
         url.begin();
         assertThat(url.room(8 * SECOND)).isZero();
-        url.taken();
+        url.taken(8 * SECOND);
         assertThat(url.room(8 * SECOND)).isEqualTo(4);
+    }
+
+    @Test
+    void callsThatBeganEarlierNeitherEndNorShortenAPause() {
+        IntStream.range(0, 4).forEach(call -> url.begin());
+        var unusedAsked = url.refused(0, 60_000);
+
+        url.taken(SECOND);
+        url.failed(2 * SECOND, false);
+        var unused = url.refused(3 * SECOND, 0);
+
+        assertThat(List.of(url.room(59 * SECOND), url.room(60 * SECOND))).containsExactly(0, 1);
     }
 }
