@@ -41,6 +41,14 @@ test('a generator is refused, and its message returns unseen', async (t) => {
   assert.deepEqual([node.deleted, node.releases.map(({ unseen }) => unseen)], [[], [true]]);
 });
 
+test('a retry delay that a node would count as none is refused', async (t) => {
+  const { client } = await startFake(t);
+  await assert.rejects(
+    work(client, 'q', () => {}, { retrySeconds: 0.5 }),
+    /must be 0, or 1 or more/,
+  );
+});
+
 test("a handler has its sender's trace, and learns of a stop", async (t) => {
   context.setGlobalContextManager(new AsyncLocalStorageContextManager());
   propagation.setGlobalPropagator(new W3CTraceContextPropagator());
