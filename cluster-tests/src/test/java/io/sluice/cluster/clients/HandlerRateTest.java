@@ -37,6 +37,7 @@ final class HandlerRateTest extends HandlerCluster {
             try (TestHandler handler = TestHandler.started(this::handle)) {
                 pipe(piped, HttpHandler.at(handler.url()).withFormat("lambda").withConcurrency(CONCURRENCY));
                 measure(piped);
+                client.queues().deleteQueue(piped);
             }
             String polled = filled("polled-" + turn);
             String url = client.queues().queueUrl(polled);
@@ -95,6 +96,5 @@ final class HandlerRateTest extends HandlerCluster {
         long beganNanos = System.nanoTime();
         eventually().pollInterval(Duration.ofMillis(5)).until(() -> handled.size() == MESSAGES && depth(queue) == 0);
         System.out.printf("%s: %,.0f messages/s%n", queue, MESSAGES * 1e9 / (System.nanoTime() - beganNanos));
-        client.queues().deleteQueue(queue);
     }
 }
