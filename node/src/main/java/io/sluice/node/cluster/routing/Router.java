@@ -32,6 +32,17 @@ public interface Router {
     CompletableFuture<Reply> execute(
             TabletId tablet, RequestId requestId, Command command, long deadlineNanos, OptionalLong waitMillis);
 
+    /** Like {@link #execute}. When {@code endWait} is completed, the leader answers a long poll with what it has. */
+    default CompletableFuture<Reply> poll(
+            TabletId tablet,
+            RequestId requestId,
+            Command command,
+            long deadlineNanos,
+            OptionalLong waitMillis,
+            CompletableFuture<Void> endWait) {
+        return execute(tablet, requestId, command, deadlineNanos, waitMillis);
+    }
+
     /**
      * Undoes a command whose reply did not reach the caller, as far as possible: received messages are returned to the
      * queue.

@@ -82,26 +82,36 @@ public final class TabletRouter implements Router {
     @Override
     public CompletableFuture<Reply> execute(
             TabletId tablet, RequestId given, Command command, long deadlineNanos, OptionalLong waitMillis) {
+        return poll(tablet, given, command, deadlineNanos, waitMillis, new CompletableFuture<>());
+    }
+
+    @Override
+    public CompletableFuture<Reply> poll(
+            TabletId tablet,
+            RequestId given,
+            Command command,
+            long deadlineNanos,
+            OptionalLong waitMillis,
+            CompletableFuture<Void> endWait) {
         RequestId requestId = format(tablet) >= Format.CHECKED_REQUEST_IDS ? given : given.bare();
         if (!isUnderstood(tablet, command.formatMin())) {
             return laterFormat(tablet, command.formatMin());
         }
         Bytes item = new Bytes(EntryCodec.encodeItem(requestId, command));
         long begunNanos = System.nanoTime();
-        CompletableFuture<Void> callerGone = new CompletableFuture<>();
         Attempt attempt = new Attempt(tablet, command.formatMin(), deadlineNanos, leader -> {
             long spentMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos);
             OptionalLong waitLeft = waitMillis.isPresent()
                     ? OptionalLong.of(Math.max(0, waitMillis.getAsLong() - spentMillis))
                     : OptionalLong.empty();
-            ForwardedCommand call = new ForwardedCommand(requestId, command, item, deadlineNanos, waitLeft, callerGone);
+            ForwardedCommand call = new ForwardedCommand(requestId, command, item, deadlineNanos, waitLeft, endWait);
             return leader.equals(members.self())
                     ? local.execute(tablet, call)
                     : links.to(leader).execute(tablet, call);
         });
         if (command.polledResource().isPresent()) {
             attempt.unheard =
-                    Optional.of(new AbandonedPoll(callerGone, reply -> undo(tablet, requestId, command, reply, true)));
+                    Optional.of(new AbandonedPoll(endWait, reply -> undo(tablet, requestId, command, reply, true)));
         }
         attempt.start();
         return attempt.result;

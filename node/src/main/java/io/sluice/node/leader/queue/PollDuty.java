@@ -65,7 +65,9 @@ public final class PollDuty implements Duty {
         LongPolls polls = queues.computeIfAbsent(queue, this::polls);
         // Without a long-poll queue the resource does not exist here, and the state machine rejects the command. A
         // retry of a poll that was already answered must get the stored reply, whatever is visible now.
-        if (polls == null || (polls.idle() && context.tablets().answered(context.tablet(), call.requestId()))) {
+        if (polls == null
+                || ((polls.idle() || call.callerGone().isDone())
+                        && context.tablets().answered(context.tablet(), call.requestId()))) {
             return propose(call);
         }
         return call.command().mayRepeatPoll()

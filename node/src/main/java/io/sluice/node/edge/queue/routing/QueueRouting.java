@@ -84,8 +84,8 @@ public final class QueueRouting extends ResourceRouting {
      */
     public CompletableFuture<Reply> poll(
             ApiCall call, LocatedResource locatedQueue, RequestId id, Command command, OptionalLong waitMillis) {
-        return polls.hold(call.await(router.execute(
-                        locatedQueue.tablet(), id, command, call.deadlineNanos(), polls.wait(waitMillis))))
+        return polls.hold(endWait -> call.await(router.poll(
+                        locatedQueue.tablet(), id, command, call.deadlineNanos(), polls.wait(waitMillis), endWait)))
                 .thenApply(reply -> {
                     call.ifUnheard(() -> router.undo(locatedQueue.tablet(), id, command, reply, false));
                     return reply;
@@ -109,7 +109,7 @@ public final class QueueRouting extends ResourceRouting {
                                 : CompletableFuture.allOf()));
     }
 
-    /** Answers all long polls because the node is shutting down. Blocks for a fraction of a second. */
+    /** Answers all long polls because the node is shutting down. Blocks for a second at most. */
     public void endPolls() {
         polls.end();
     }

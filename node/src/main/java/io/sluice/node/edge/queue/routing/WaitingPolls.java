@@ -1,72 +1,68 @@
 package io.sluice.node.edge.queue.routing;
 
-import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
+import io.sluice.node.raft.api.ProposeFailure;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Function;
 
 /**
- * The long polls that wait through this node. On shutdown they are answered without messages, so that clients retry on
- * another node. Thread-safe.
+ * The long polls that wait through this node. On shutdown their leaders are asked to answer them at once, so that
+ * clients go on at another node. Thread-safe.
  */
 final class WaitingPolls {
-    /** On shutdown, time for receives that are already being executed to complete; they take a few milliseconds. */
-    private static final long UNDER_WAY_MILLIS = 200;
+    private static final Duration ANSWER_TIME_MAX = Duration.ofSeconds(1);
 
-    private static final Logger LOG = LoggerFactory.getLogger(WaitingPolls.class);
-
-    private final Map<Long, CompletableFuture<Reply>> waiting = new ConcurrentHashMap<>();
-    private final AtomicLong numbers = new AtomicLong();
+    private final Set<Waiting> waiting = ConcurrentHashMap.newKeySet();
     private volatile boolean ended;
+
+    private record Waiting(CompletableFuture<Reply> poll, CompletableFuture<Void> endWait) {}
 
     /** How long a new poll may wait: 0 if the node is shutting down. */
     OptionalLong wait(OptionalLong wantedMillis) {
         return ended ? OptionalLong.of(0) : wantedMillis;
     }
 
-    /** Tracks a poll; its reply has no messages if the node shuts down first. */
-    CompletableFuture<Reply> hold(CompletableFuture<Reply> poll) {
+    /** Starts a poll with the future that ends its wait, and tracks it. */
+    CompletableFuture<Reply> hold(Function<CompletableFuture<Void>, CompletableFuture<Reply>> start) {
+        CompletableFuture<Void> endWait = new CompletableFuture<>();
+        CompletableFuture<Reply> poll = start.apply(endWait);
         if (poll.isDone()) {
             return poll;
         }
-        Long number = numbers.incrementAndGet();
-        waiting.put(number, poll);
+        Waiting held = new Waiting(poll, endWait);
+        waiting.add(held);
+        if (ended) {
+            endWait.complete(null);
+        }
         return poll.handle((reply, thrown) -> {
-            waiting.remove(number);
+            waiting.remove(held);
             if (thrown == null) {
                 return reply;
             }
             if (ended && poll.isCancelled()) {
-                return new QueueReply.Received(List.of());
+                // Only the leader knows whether it has leased messages. A retry with the same request id gets them.
+                throw ProposeFailure.cutOff("this node is stopping, and the queue's leader has not answered");
             }
             throw thrown instanceof CompletionException wrapped ? wrapped : new CompletionException(thrown);
         });
     }
 
-    /** Answers all polls. Blocks for at most {@link #UNDER_WAY_MILLIS}. */
+    /** Ends all polls. Those that their leader does not answer in time fail. */
     void end() {
         ended = true;
-        // A failed poll must not end the wait for the others.
-        CompletableFuture<?>[] now = waiting.values().stream()
-                .map(poll -> poll.handle((reply, thrown) -> true))
-                .toArray(CompletableFuture<?>[]::new);
-        try {
-            CompletableFuture.allOf(now).get(UNDER_WAY_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (TimeoutException | ExecutionException e) {
-            LOG.debug("canceling long polls that did not finish before shutdown");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        waiting.values().forEach(poll -> poll.cancel(false));
+        List<Waiting> now = List.copyOf(waiting);
+        now.forEach(held -> held.endWait().complete(null));
+        CompletableFuture.allOf(now.stream().map(Waiting::poll).toArray(CompletableFuture[]::new))
+                .exceptionally(thrown -> null)
+                .completeOnTimeout(null, ANSWER_TIME_MAX.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+        now.forEach(held -> held.poll().cancel(false));
     }
 }
