@@ -14,6 +14,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -51,6 +52,29 @@ final class StoppingNodeTest {
             assertThat(http1.get(30, TimeUnit.SECONDS).statusCode()).isEqualTo(200);
             assertThat(http2.get(30, TimeUnit.SECONDS).statusCode()).isEqualTo(200);
         } finally {
+            node.start();
+            cluster.awaitLed();
+        }
+    }
+
+    @Test
+    void aNodeThatStopsWhileCutOffFailsThemBecauseTheyMayHoldMessages() throws Exception {
+        Cluster cluster = CLUSTER.get();
+        String url = cluster.createQueue("long-poll-cut-off", Map.of());
+        LongPollTest.awaitWaitingPolls(cluster, 0);
+        NodeProcess node = cluster.otherThan(cluster.leaderOf(url));
+        List<NodeProcess> others =
+                cluster.nodes().stream().filter(other -> !other.equals(node)).toList();
+        CompletableFuture<HttpResponse<String>> poll = poll(cluster, node, url, HttpClient.Version.HTTP_1_1);
+        LongPollTest.awaitWaitingPolls(cluster, 1);
+
+        others.forEach(NodeProcess::pause);
+        try {
+            var unused = node.stop();
+
+            assertThat(poll.get(30, TimeUnit.SECONDS).statusCode()).isEqualTo(503);
+        } finally {
+            others.forEach(NodeProcess::resume);
             node.start();
             cluster.awaitLed();
         }
