@@ -18,6 +18,7 @@ final class HandlerUrl {
     private final int concurrency;
     private int calls;
     private boolean unavailable;
+    private boolean probing;
     private int failuresInARow;
     private long unavailableSinceNanos;
     private long pausedUntilNanos;
@@ -35,11 +36,12 @@ final class HandlerUrl {
         if (!unavailable) {
             return concurrency - calls;
         }
-        return calls == 0 && !isPaused(nowNanos) ? 1 : 0;
+        return !probing && calls < concurrency && !isPaused(nowNanos) ? 1 : 0;
     }
 
     void begin() {
         calls++;
+        probing = unavailable;
     }
 
     /** Whether its last call has not failed. */
@@ -64,8 +66,13 @@ final class HandlerUrl {
 
     /** A call that ends during a pause began before it, and does not end it. */
     private void answered(long nowNanos) {
-        calls--;
+        end();
         unavailable = isPaused(nowNanos);
+    }
+
+    private void end() {
+        calls--;
+        probing = false;
     }
 
     private boolean isPaused(long nowNanos) {
@@ -74,7 +81,7 @@ final class HandlerUrl {
 
     /** Ends a call that was not taken. Pauses double. Returns for how long it will have been unavailable by then. */
     Duration refused(long nowNanos, long retryAfterMillis) {
-        calls--;
+        end();
         long leftNanos = isPaused(nowNanos) ? pausedUntilNanos - nowNanos : 0;
         if (!unavailable) {
             unavailable = true;

@@ -15,13 +15,13 @@ final class RefusedItems {
     private static final Duration GRACE = Duration.ofMinutes(15);
     private static final int KEPT_MAX = 256;
 
-    /** Longer than an item is held back. The pipe was paused or the handler away, and that time does not count. */
-    private static final Duration GAP = Duration.ofMinutes(11);
+    /** The most that the time between two refusals counts: the pipe may have been paused, or the handler away. */
+    private static final Duration GAP_MAX = Duration.ofMinutes(5);
 
     /** By item; those that were refused last come last. */
     private final Map<String, Refusals> refusals = new LinkedHashMap<>();
 
-    private record Refusals(long firstNanos, long lastNanos) {}
+    private record Refusals(long totalNanos, long lastNanos) {}
 
     /** How many items of a batch to send: a refused one alone, and otherwise those before it. */
     int sendable(List<ItemKey> items) {
@@ -31,17 +31,16 @@ final class RefusedItems {
         return Math.max(1, others);
     }
 
-    /** Notes a refusal. Returns the time since the item's first one; empty if that is too long for an overload. */
+    /** Notes a refusal. Returns for how long the item has been refused; empty if that is too long for an overload. */
     Optional<Duration> refused(String id, long nowNanos) {
-        long firstNanos = Optional.ofNullable(refusals.remove(id))
-                .filter(before -> nowNanos - before.lastNanos() < GAP.toNanos())
-                .map(Refusals::firstNanos)
-                .orElse(nowNanos);
-        refusals.put(id, new Refusals(firstNanos, nowNanos));
+        long totalNanos = Optional.ofNullable(refusals.remove(id))
+                .map(before -> before.totalNanos() + Math.min(GAP_MAX.toNanos(), nowNanos - before.lastNanos()))
+                .orElse(0L);
+        refusals.put(id, new Refusals(totalNanos, nowNanos));
         if (refusals.size() > KEPT_MAX) {
             refusals.remove(refusals.keySet().iterator().next());
         }
-        return Optional.of(Duration.ofNanos(nowNanos - firstNanos)).filter(time -> time.compareTo(GRACE) < 0);
+        return Optional.of(Duration.ofNanos(totalNanos)).filter(time -> time.compareTo(GRACE) < 0);
     }
 
     void taken(String id) {

@@ -51,4 +51,17 @@ final class HandlerUrlTest {
 
         assertThat(List.of(url.room(59 * SECOND), url.room(60 * SECOND))).containsExactly(0, 1);
     }
+
+    @Test
+    void theCallAfterAPauseDoesNotWaitForASlowOneFromBefore() {
+        url.begin();
+        url.begin();
+        var unused = url.refused(0, 0);
+
+        assertThat(url.room(SECOND)).isEqualTo(1);
+        url.begin();
+        assertThat(url.room(SECOND)).isZero();
+        url.taken(2 * SECOND);
+        assertThat(url.room(2 * SECOND)).isEqualTo(3);
+    }
 }

@@ -23,18 +23,19 @@ final class RefusedItemsTest {
 
     @Test
     void afterFifteenMinutesARefusalIsTheItemsFault() {
-        assertThat(IntStream.of(0, 7, 14, 15, 16)
+        assertThat(IntStream.of(0, 5, 10, 14, 15, 16)
                         .mapToObj(minute -> refused.refused("a", TimeUnit.MINUTES.toNanos(minute))
                                 .isPresent()))
-                .containsExactly(true, true, true, false, false);
+                .containsExactly(true, true, true, true, false, false);
         assertThat(refused.refused("b", TimeUnit.MINUTES.toNanos(16))).contains(Duration.ZERO);
     }
 
     @Test
-    void aLongTimeWithoutACallDoesNotCount() {
-        assertThat(refused.refused("a", 0)).isPresent();
-
-        assertThat(refused.refused("a", TimeUnit.MINUTES.toNanos(20))).contains(Duration.ZERO);
+    void aLongTimeWithoutACallCountsAsFiveMinutes() {
+        assertThat(IntStream.of(0, 60, 120, 180)
+                        .mapToObj(minute -> refused.refused("a", TimeUnit.MINUTES.toNanos(minute))
+                                .isPresent()))
+                .containsExactly(true, true, true, false);
     }
 
     private int sendable(String ids) {
