@@ -15,6 +15,7 @@ import io.sluice.cluster.harness.ClusterPlan;
 import io.sluice.cluster.harness.Directories;
 import io.sluice.cluster.harness.JsonApi;
 import io.sluice.cluster.harness.Operator;
+import io.sluice.cluster.harness.TestHandler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +61,8 @@ final class ExportRoundTripTest {
                     + "|.*(MoveTask|MessageGroup(Head)?|Shards?|PhoneNumber)|CancelSchedule|RescheduleMessage"
                     + "|SpreadStream|ResetConsumerGroup|ConfirmSubscription|CreatePlatformEndpoint"
                     + "|Set(Endpoint|PlatformApplication)Attributes|Create(Queue|Topic|Stream)|Subscribe"
+                    // These two change what CreatePipe sets.
+                    + "|UpdatePipe|SetPipePaused"
                     // These two can set nothing, because Sluice bills nothing.
                     + "|UpdateAccountSettings|UpdateStreamWarmThroughput");
 
@@ -161,6 +164,7 @@ final class ExportRoundTripTest {
     private static Cluster start(String region, String account) throws IOException {
         return Cluster.start(
                 ClusterPlan.ofOne()
+                        .with(TestHandler.ALLOWED_NETWORKS, TestHandler.LOOPBACK)
                         .with("SLUICE_EDGE_REGION", region)
                         .with("SLUICE_EDGE_ACCOUNT_ID", account)
                         .with("SLUICE_TIER_LOCATION", ROOT.resolve("tier").toString()),
