@@ -12,6 +12,7 @@ import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
 import io.sluice.node.app.config.LoggingSettings;
+import io.sluice.node.app.log.RefusalRateLimit;
 import io.sluice.node.app.log.UnknownHostFilter;
 import io.sluice.node.edge.call.AuditLog;
 import java.util.List;

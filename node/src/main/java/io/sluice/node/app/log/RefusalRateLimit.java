@@ -1,4 +1,4 @@
-package io.sluice.node.app;
+package io.sluice.node.app.log;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -12,7 +12,7 @@ import org.slf4j.event.KeyValuePair;
  * Anybody can cause a refusal, so the audit log takes only so many a minute. The next one that it takes says how many
  * were left out. Administrative calls always pass.
  */
-final class RefusalRateLimit extends Filter<ILoggingEvent> {
+public final class RefusalRateLimit extends Filter<ILoggingEvent> {
     static final int PER_MINUTE_MAX = 600;
 
     private long minute;

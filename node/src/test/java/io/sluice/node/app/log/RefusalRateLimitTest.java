@@ -1,4 +1,4 @@
-package io.sluice.node.app;
+package io.sluice.node.app.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
