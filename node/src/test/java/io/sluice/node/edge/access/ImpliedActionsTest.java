@@ -43,9 +43,19 @@ final class ImpliedActionsTest {
             "ListResources",
             "GetHistory");
 
-    /** They act on the cluster or on item tables, which have no policies. */
+    /** They act on the cluster, on delivery streams or on item tables, which have no policies. */
     private static final Set<String> WITHOUT_POLICIES = Set.of(
-            "Admin", "Backup", "Cluster", "Definition", "Encryption", "Identity", "Item", "Placement", "Role", "Tier");
+            "Admin",
+            "Backup",
+            "Cluster",
+            "Definition",
+            "Encryption",
+            "Firehose",
+            "Identity",
+            "Item",
+            "Placement",
+            "Role",
+            "Tier");
 
     private static final Map<String, ResourceKind> KINDS = Map.of(
             "Queue",
@@ -55,6 +65,10 @@ final class ImpliedActionsTest {
             "Topic",
             ResourceKind.TOPIC,
             "Stream",
+            ResourceKind.STREAM,
+            "StreamQueue",
+            ResourceKind.STREAM,
+            "Channel",
             ResourceKind.STREAM,
             "ConsumerGroup",
             ResourceKind.STREAM);
