@@ -526,7 +526,7 @@ type StreamDescriptionSummary struct {
 	WarmThroughput *WarmThroughputObject `protobuf:"bytes,13,opt,name=warm_throughput,json=warmThroughput,proto3" json:"warm_throughput,omitempty"`
 	// Maximum size of a record's data; always 1024.
 	MaxRecordSizeInKiB int32 `protobuf:"varint,14,opt,name=max_record_size_in_ki_b,json=maxRecordSizeInKiB,proto3" json:"max_record_size_in_ki_b,omitempty"`
-	// Always 0.
+	// How many channels it has.
 	ChannelCount int32 `protobuf:"varint,15,opt,name=channel_count,json=channelCount,proto3" json:"channel_count,omitempty"`
 	// Only USER_PARTITION_KEY is supported.
 	RecordDistributionStrategy string `protobuf:"bytes,16,opt,name=record_distribution_strategy,json=recordDistributionStrategy,proto3" json:"record_distribution_strategy,omitempty"`
@@ -536,8 +536,10 @@ type StreamDescriptionSummary struct {
 	PermanentIterators bool `protobuf:"varint,18,opt,name=permanent_iterators,json=permanentIterators,proto3" json:"permanent_iterators,omitempty"`
 	// Records move to the tier after so many seconds; 0 if they stay on the nodes.
 	LocalRetentionSeconds int64 `protobuf:"varint,19,opt,name=local_retention_seconds,json=localRetentionSeconds,proto3" json:"local_retention_seconds,omitempty"`
-	unknownFields         protoimpl.UnknownFields
-	sizeCache             protoimpl.SizeCache
+	// How many queues it has.
+	QueueCount    int32 `protobuf:"varint,20,opt,name=queue_count,json=queueCount,proto3" json:"queue_count,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *StreamDescriptionSummary) Reset() {
@@ -699,6 +701,13 @@ func (x *StreamDescriptionSummary) GetPermanentIterators() bool {
 func (x *StreamDescriptionSummary) GetLocalRetentionSeconds() int64 {
 	if x != nil {
 		return x.LocalRetentionSeconds
+	}
+	return 0
+}
+
+func (x *StreamDescriptionSummary) GetQueueCount() int32 {
+	if x != nil {
+		return x.QueueCount
 	}
 	return 0
 }
@@ -1416,6 +1425,61 @@ func (x *StreamTag) GetValue() string {
 	return ""
 }
 
+// A stream, as listings of queues and channels name it.
+type StreamIdentifier struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Its ARN.
+	StreamArn string `protobuf:"bytes,1,opt,name=stream_arn,json=streamArn,proto3" json:"stream_arn,omitempty"`
+	// Tells it from an earlier stream of that name.
+	StreamCreationTimestamp *int64 `protobuf:"varint,2,opt,name=stream_creation_timestamp,json=streamCreationTimestamp,proto3,oneof" json:"stream_creation_timestamp,omitempty"`
+	unknownFields           protoimpl.UnknownFields
+	sizeCache               protoimpl.SizeCache
+}
+
+func (x *StreamIdentifier) Reset() {
+	*x = StreamIdentifier{}
+	mi := &file_sluice_api_v1_stream_types_proto_msgTypes[19]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *StreamIdentifier) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*StreamIdentifier) ProtoMessage() {}
+
+func (x *StreamIdentifier) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_stream_types_proto_msgTypes[19]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use StreamIdentifier.ProtoReflect.Descriptor instead.
+func (*StreamIdentifier) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_stream_types_proto_rawDescGZIP(), []int{19}
+}
+
+func (x *StreamIdentifier) GetStreamArn() string {
+	if x != nil {
+		return x.StreamArn
+	}
+	return ""
+}
+
+func (x *StreamIdentifier) GetStreamCreationTimestamp() int64 {
+	if x != nil && x.StreamCreationTimestamp != nil {
+		return *x.StreamCreationTimestamp
+	}
+	return 0
+}
+
 var File_sluice_api_v1_stream_types_proto protoreflect.FileDescriptor
 
 const file_sluice_api_v1_stream_types_proto_rawDesc = "" +
@@ -1455,7 +1519,7 @@ const file_sluice_api_v1_stream_types_proto_rawDesc = "" +
 	"\x06key_id\x18\v \x01(\tR\x05keyId\"`\n" +
 	"\x14WarmThroughputObject\x12\"\n" +
 	"\rtarget_mi_bps\x18\x01 \x01(\x05R\vtargetMiBps\x12$\n" +
-	"\x0ecurrent_mi_bps\x18\x02 \x01(\x05R\fcurrentMiBps\"\xb6\a\n" +
+	"\x0ecurrent_mi_bps\x18\x02 \x01(\x05R\fcurrentMiBps\"\xd7\a\n" +
 	"\x18StreamDescriptionSummary\x12\x1f\n" +
 	"\vstream_name\x18\x01 \x01(\tR\n" +
 	"streamName\x12\x1d\n" +
@@ -1479,7 +1543,9 @@ const file_sluice_api_v1_stream_types_proto_rawDesc = "" +
 	"\vrate_limits\x18\x11 \x01(\bR\n" +
 	"rateLimits\x12/\n" +
 	"\x13permanent_iterators\x18\x12 \x01(\bR\x12permanentIterators\x126\n" +
-	"\x17local_retention_seconds\x18\x13 \x01(\x03R\x15localRetentionSeconds\"\x82\x02\n" +
+	"\x17local_retention_seconds\x18\x13 \x01(\x03R\x15localRetentionSeconds\x12\x1f\n" +
+	"\vqueue_count\x18\x14 \x01(\x05R\n" +
+	"queueCount\"\x82\x02\n" +
 	"\rStreamSummary\x12\x1f\n" +
 	"\vstream_name\x18\x01 \x01(\tR\n" +
 	"streamName\x12\x1d\n" +
@@ -1531,7 +1597,12 @@ const file_sluice_api_v1_stream_types_proto_rawDesc = "" +
 	"\tStreamTag\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x19\n" +
 	"\x05value\x18\x02 \x01(\tH\x00R\x05value\x88\x01\x01B\b\n" +
-	"\x06_valueB>\n" +
+	"\x06_value\"\x90\x01\n" +
+	"\x10StreamIdentifier\x12\x1d\n" +
+	"\n" +
+	"stream_arn\x18\x01 \x01(\tR\tstreamArn\x12?\n" +
+	"\x19stream_creation_timestamp\x18\x02 \x01(\x03H\x00R\x17streamCreationTimestamp\x88\x01\x01B\x1c\n" +
+	"\x1a_stream_creation_timestampB>\n" +
 	"\x10io.sluice.api.v1B\x10StreamTypesProtoP\x01Z\x16sluice.io/sluice/apiv1b\x06proto3"
 
 var (
@@ -1546,7 +1617,7 @@ func file_sluice_api_v1_stream_types_proto_rawDescGZIP() []byte {
 	return file_sluice_api_v1_stream_types_proto_rawDescData
 }
 
-var file_sluice_api_v1_stream_types_proto_msgTypes = make([]protoimpl.MessageInfo, 19)
+var file_sluice_api_v1_stream_types_proto_msgTypes = make([]protoimpl.MessageInfo, 20)
 var file_sluice_api_v1_stream_types_proto_goTypes = []any{
 	(*StreamModeDetails)(nil),        // 0: sluice.api.v1.StreamModeDetails
 	(*HashKeyRange)(nil),             // 1: sluice.api.v1.HashKeyRange
@@ -1567,6 +1638,7 @@ var file_sluice_api_v1_stream_types_proto_goTypes = []any{
 	(*PackedRecord)(nil),             // 16: sluice.api.v1.PackedRecord
 	(*ChildShard)(nil),               // 17: sluice.api.v1.ChildShard
 	(*StreamTag)(nil),                // 18: sluice.api.v1.StreamTag
+	(*StreamIdentifier)(nil),         // 19: sluice.api.v1.StreamIdentifier
 }
 var file_sluice_api_v1_stream_types_proto_depIdxs = []int32{
 	1,  // 0: sluice.api.v1.Shard.hash_key_range:type_name -> sluice.api.v1.HashKeyRange
@@ -1595,13 +1667,14 @@ func file_sluice_api_v1_stream_types_proto_init() {
 	}
 	file_sluice_api_v1_stream_types_proto_msgTypes[9].OneofWrappers = []any{}
 	file_sluice_api_v1_stream_types_proto_msgTypes[18].OneofWrappers = []any{}
+	file_sluice_api_v1_stream_types_proto_msgTypes[19].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_sluice_api_v1_stream_types_proto_rawDesc), len(file_sluice_api_v1_stream_types_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   19,
+			NumMessages:   20,
 			NumExtensions: 0,
 			NumServices:   0,
 		},
