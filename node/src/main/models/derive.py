@@ -6,8 +6,8 @@
 Kept are operations, members, constraints, errors and what the query protocol calls things; words for
 people are not. A service that speaks JSON now and spoke the query protocol before has its former model
 named by --query: from there come the query names and the codes and statuses of errors. What no model of
-a service says of its errors stands in SERVICE-errors.json beside this script. One line for each operation,
-error and shape, so that a new model reads as a difference.
+a service says of its errors stands in SERVICE-errors.json beside this script, and constraints that Sluice
+relaxes in SERVICE-shapes.json. One line for each operation, error and shape, so that a new model reads as a difference.
 """
 import argparse
 import json
@@ -57,7 +57,8 @@ def shape(name, described, shapes, old):
         kept["flat"] = described.get("flattened", False)
         names = [former["key"].get("locationName", "key"), former["value"].get("locationName", "value")]
         kept["names"] = None if names == ["key", "value"] else names
-    return without_defaults(kept)
+    # A length cannot be negative anyway, but a number can.
+    return without_defaults(kept) | ({"min": 0} if kind == "integer" and kept.get("min") == 0 else {})
 
 
 def member_of(name, member, shapes, former, old):
@@ -118,6 +119,11 @@ def derive(model, former, said_of_errors):
     return "{\n" + ",\n".join(parts) + "\n}\n"
 
 
+def beside(name):
+    path = pathlib.Path(__file__).with_name(name)
+    return json.loads(path.read_text()) if path.exists() else {}
+
+
 def main():
     arguments = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     arguments.add_argument("target", type=pathlib.Path)
@@ -127,11 +133,13 @@ def main():
     former = dict(one.split("=", 1) for one in given.query)
     for path in given.models:
         before = former.get(path.stem)
-        beside = pathlib.Path(__file__).with_name(path.stem + "-errors.json")
+        model = json.loads(path.read_text())
+        for name, relaxed in beside(path.stem + "-shapes.json").items():
+            model["shapes"][name] |= relaxed
         text = derive(
-            json.loads(path.read_text()),
+            model,
             json.loads(pathlib.Path(before).read_text()) if before else None,
-            json.loads(beside.read_text()) if beside.exists() else {},
+            beside(path.stem + "-errors.json"),
         )
         (given.target / path.name).write_text(text)
 

@@ -69,12 +69,14 @@ final class DerivedModelsTest {
                 published("kinesis.json"),
                 published("dynamodb.json"),
                 published("sts.json"),
+                published("firehose.json"),
                 "--query",
                 "sqs=" + published("sqs-query.json"));
 
         assertThat(ended.output()).isEmpty();
         assertThat(ended.code()).isZero();
-        for (String model : List.of("sqs.json", "sns.json", "kinesis.json", "dynamodb.json", "sts.json")) {
+        for (String model :
+                List.of("sqs.json", "sns.json", "kinesis.json", "dynamodb.json", "sts.json", "firehose.json")) {
             assertThat(target.resolve(model)).hasSameTextualContentAs(DERIVED.resolve(model));
         }
     }
