@@ -40,12 +40,12 @@ final class BoundOperation {
         this.calls = calls;
         this.emptyLists = model.writesEmptyLists();
         this.prototype = prototype(method.getRequestMarshaller());
-        this.request = MessagePlan.of(operation.input(), prototype.getDescriptorForType(), model.isPartial());
+        this.request = MessagePlan.of(operation.input(), prototype.getDescriptorForType(), model::mayLack);
         this.response = operation
                 .output()
                 .map(shape -> method.getType().serverSendsOneMessage() ? shape : eventOf(shape))
                 .map(shape -> MessagePlan.of(
-                        shape, prototype(method.getResponseMarshaller()).getDescriptorForType(), model.isPartial()));
+                        shape, prototype(method.getResponseMarshaller()).getDescriptorForType(), model::mayLack));
         this.trace = TraceCarrier.of(prototype.getDescriptorForType());
         this.requestId = prototype.getDescriptorForType().findFieldByName(REQUEST_ID);
     }

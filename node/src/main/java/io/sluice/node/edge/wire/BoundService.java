@@ -5,11 +5,12 @@ import io.grpc.ServerServiceDefinition;
 import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.wire.shape.ServiceModel;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * An AWS service bound to one of our gRPC services.
+ * An AWS service bound to our gRPC services.
  *
  * @param operations the supported operations, by AWS's name
  */
@@ -17,9 +18,10 @@ record BoundService(ServiceModel model, Map<String, BoundOperation> operations, 
     /**
      * Binds each operation of a model to the method of the same name; one without a method is not supported.
      */
-    static BoundService of(ServiceModel model, ServerServiceDefinition service) {
+    static BoundService of(ServiceModel model, List<ServerServiceDefinition> services) {
         Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
-        service.getMethods()
+        services.stream()
+                .flatMap(service -> service.getMethods().stream())
                 .forEach(method -> methods.put(method.getMethodDescriptor().getBareMethodName(), method));
         Map<String, BoundOperation> operations = new HashMap<>();
         model.operations().forEach((name, operation) -> {

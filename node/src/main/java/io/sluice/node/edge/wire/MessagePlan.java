@@ -18,6 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 final class MessagePlan {
     /** The one list that Kinesis leaves out when it is empty. */
     private static final String ONLY_AT_SHARD_END = "ChildShards";
+
+    /** Firehose has three names for it, in shapes that are otherwise alike and so share one message. */
+    private static final Set<String> BUCKET_OF_ENDPOINT = Set.of("S3Update", "S3DestinationDescription");
 
     private final StructureShape shape;
     private final List<Part> parts = new ArrayList<>();
@@ -43,15 +48,15 @@ final class MessagePlan {
             @Nullable MessagePlan inner) {}
 
     /** The plans that are made or being made: a structure may contain itself. */
-    private record Plans(Map<List<Object>, MessagePlan> made, boolean partial) {}
+    private record Plans(Map<List<Object>, MessagePlan> made, Predicate<String> mayLack) {}
 
     private MessagePlan(StructureShape shape) {
         this.shape = shape;
     }
 
     /** Creates the plan for a shape and a message type. */
-    static MessagePlan of(StructureShape shape, Descriptor message, boolean partial) {
-        return of(shape, message, new Plans(new HashMap<>(), partial));
+    static MessagePlan of(StructureShape shape, Descriptor message, Predicate<String> mayLack) {
+        return of(shape, message, new Plans(new HashMap<>(), mayLack));
     }
 
     private static MessagePlan of(Shape shape, Descriptor message, Plans plans) {
@@ -69,9 +74,12 @@ final class MessagePlan {
         }
         for (Shape.Member member : plan.shape.members()) {
             FieldDescriptor field = message.findFieldByName(fieldName(member.name()));
+            if (field == null && BUCKET_OF_ENDPOINT.contains(member.name())) {
+                field = message.findFieldByName("s3_configuration");
+            }
             if (field != null) {
                 plan.parts.add(part(member, field, plans));
-            } else if (plans.partial()) {
+            } else if (plans.mayLack().test(member.name())) {
                 plan.unsupported.add(member);
             } else {
                 throw new IllegalArgumentException(message.getName() + " has no field for " + member.name());

@@ -60,7 +60,11 @@ public final class WireEndpoint implements HttpService {
     private final CallerRegions regions;
 
     /** An AWS service and the gRPC service that implements it. */
-    public record Served(ServiceModel model, ServerServiceDefinition by) {}
+    public record Served(ServiceModel model, List<ServerServiceDefinition> by) {
+        public Served(ServiceModel model, ServerServiceDefinition... by) {
+            this(model, List.of(by));
+        }
+    }
 
     /**
      * Dependencies of the endpoint.

@@ -43,6 +43,10 @@ public final class Models {
         return read("kinesis.json");
     }
 
+    public static ServiceModel firehose() {
+        return read("firehose.json");
+    }
+
     public static ServiceModel dynamodb() {
         return read("dynamodb.json");
     }

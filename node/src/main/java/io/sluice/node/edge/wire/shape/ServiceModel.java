@@ -68,8 +68,8 @@ public record ServiceModel(
         return json != Json.V1_0;
     }
 
-    /** Whether only some members are served. A request with any other is refused. */
-    public boolean isPartial() {
-        return name.equals("DynamoDB");
+    /** Whether a member need not be served. If it is not, a request with it is refused. */
+    public boolean mayLack(String member) {
+        return name.equals("DynamoDB") || name.equals("Firehose") || member.startsWith("S3Tables");
     }
 }
