@@ -1,13 +1,17 @@
 package io.sluice.node.command;
 
 import io.sluice.codegen.Proto;
+import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.stream.BatchPlan;
 import io.sluice.node.model.stream.GroupMember;
 import io.sluice.node.model.stream.LeaseState;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.ShardPosition;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Commands of consumer groups. They go to the catalog, which has the shards. */
 @Proto("consumer")
@@ -21,6 +25,13 @@ public sealed interface ConsumerCommand extends Command {
 
     /** Visitor with one method per command. */
     interface Rules<T, R> {
+        R putSchema(PutSchema command, T context);
+
+        R planBatch(PlanBatch command, T context);
+
+        R updateResource(UpdateResource command, T context);
+
+        R createResource(CreateResource command, T context);
 
         R create(Create command, T context);
 
@@ -254,6 +265,78 @@ public sealed interface ConsumerCommand extends Command {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.restart(this, context);
+        }
+    }
+
+    /**
+     * Creates the resource that a pipe names as its owner, with that pipe.
+     *
+     * @param ownShards if positive, the source is a reserved stream, which is defined with so many shards
+     */
+    record CreateResource(
+            Pipe pipe, List<ShardPosition> positions, Bytes settings, SortedMap<String, String> tags, int ownShards)
+            implements ConsumerCommand {
+        public CreateResource {
+            positions = List.copyOf(positions);
+            tags = new TreeMap<>(tags);
+        }
+
+        @Override
+        public boolean addsData() {
+            return true;
+        }
+
+        @Override
+        public int formatMin() {
+            return Format.PIPE_RESOURCES;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.createResource(this, context);
+        }
+    }
+
+    /** Replaces the settings of a pipe's resource, if they still have this version. */
+    record UpdateResource(ResourceId source, String group, long version, Bytes settings) implements ConsumerCommand {
+
+        @Override
+        public int formatMin() {
+            return Format.PIPE_RESOURCES;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.updateResource(this, context);
+        }
+    }
+
+    /** Fixes the next batch of a shard, if the lease holds, has no plan, and the settings are the current ones. */
+    record PlanBatch(ResourceId stream, String group, long member, long fencingNumber, int shard, BatchPlan plan)
+            implements ConsumerCommand {
+
+        @Override
+        public int formatMin() {
+            return Format.PIPE_RESOURCES;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.planBatch(this, context);
+        }
+    }
+
+    /** Stores the columns of a schema; none delete it. */
+    record PutSchema(String account, String name, String columns) implements ConsumerCommand {
+
+        @Override
+        public int formatMin() {
+            return Format.PIPE_RESOURCES;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.putSchema(this, context);
         }
     }
 }

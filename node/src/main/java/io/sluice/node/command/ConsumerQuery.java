@@ -3,6 +3,7 @@ package io.sluice.node.command;
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
 
 /** Queries of consumer groups. They go to the catalog, which has the shards. */
 @Proto("consumer")
@@ -16,6 +17,9 @@ public sealed interface ConsumerQuery extends Query {
 
     /** Visitor with one method per query. */
     interface Rules<T, R> {
+        R listSchemas(ListSchemas query, T context);
+
+        R findResources(FindResources query, T context);
 
         R describe(Describe query, T context);
 
@@ -69,6 +73,34 @@ public sealed interface ConsumerQuery extends Query {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.listStreams(this, context);
+        }
+    }
+
+    /** Reads one resource of a pipe. An empty id lists all, without settings, tags and policies. */
+    record FindResources(ResourceKind kind, String account, String id) implements ConsumerQuery {
+
+        @Override
+        public int formatMin() {
+            return Format.PIPE_RESOURCES;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.findResources(this, context);
+        }
+    }
+
+    /** Lists the schemas of an account. */
+    record ListSchemas(String account) implements ConsumerQuery {
+
+        @Override
+        public int formatMin() {
+            return Format.PIPE_RESOURCES;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.listSchemas(this, context);
         }
     }
 }

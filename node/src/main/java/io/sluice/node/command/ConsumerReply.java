@@ -3,9 +3,12 @@ package io.sluice.node.command;
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.stream.ConsumerGroup;
+import io.sluice.node.model.stream.OwnedPipe;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.ShardLease;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Replies of consumer groups. */
 @Proto("consumer")
@@ -51,6 +54,20 @@ public sealed interface ConsumerReply extends Reply {
     record Streams(List<ResourceId> streams) implements ConsumerReply {
         public Streams {
             streams = List.copyOf(streams);
+        }
+    }
+
+    /** Resources with their pipes, ordered by id. */
+    record Resources(List<OwnedPipe> found) implements ConsumerReply {
+        public Resources {
+            found = List.copyOf(found);
+        }
+    }
+
+    /** The columns of schemas, by name. */
+    record Schemas(SortedMap<String, String> schemas) implements ConsumerReply {
+        public Schemas {
+            schemas = new TreeMap<>(schemas);
         }
     }
 }

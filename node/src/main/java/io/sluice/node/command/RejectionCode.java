@@ -130,7 +130,13 @@ public enum RejectionCode {
     /** The tablet cannot remember another request id. */
     REQUEST_IDS_FULL(148),
     /** An earlier message of the same send and message group was rejected. */
-    EARLIER_MESSAGE_FAILED(149);
+    EARLIER_MESSAGE_FAILED(149),
+    /** The stream has queues or channels. */
+    STREAM_IN_USE(150),
+    /** Queues and channels need an on-demand stream. */
+    NOT_ON_DEMAND(151),
+    /** The settings no longer have the expected version. */
+    VERSION_CHANGED(152);
 
     private final int number;
 

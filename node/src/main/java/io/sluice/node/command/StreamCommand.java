@@ -27,6 +27,8 @@ public sealed interface StreamCommand extends Command {
 
     /** Visitor with one method per command. */
     interface Rules<T, R> {
+        R trimDelivered(TrimDelivered command, T context);
+
         R uploadAgain(UploadAgain command, T context);
 
         R updateBlocks(UpdateBlocks command, T context);
@@ -393,6 +395,20 @@ public sealed interface StreamCommand extends Command {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.uploadAgain(this, context);
+        }
+    }
+
+    /** Deletes some direct puts that precede a checkpoint and are an hour old. Replies with the first one left. */
+    record TrimDelivered(ResourceId stream, int shard, long before) implements StreamCommand {
+
+        @Override
+        public int formatMin() {
+            return Format.PIPE_RESOURCES;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.trimDelivered(this, context);
         }
     }
 }

@@ -89,6 +89,9 @@ public final class Format {
     /** Pipes can call handlers, read queues, and be changed and paused. */
     public static final int HANDLER_PIPES = TENTH;
 
+    /** Delivery streams, channels and queues on streams, with their kinds, plans and schemas. */
+    public static final int PIPE_RESOURCES = TENTH;
+
     /** The newest version that this release supports. */
     public static final int NEWEST = TENTH;
 

@@ -287,6 +287,12 @@ public final class Limits {
     /** Pipes of a cluster. */
     public static final int PIPES_MAX = 200;
 
+    /** Versions of a delivery's settings that open plans may need at a time, with the current one. */
+    public static final int SETTINGS_VERSIONS_MAX = 16;
+
+    /** Of an account. */
+    public static final int SCHEMAS_MAX = 200;
+
     /** Item tables of an account. */
     public static final int ITEM_TABLES_MAX = 1_000;
 

@@ -45,6 +45,9 @@ public enum QueueAttribute {
     /** Requests all attributes. */
     public static final String ALL = "All";
 
+    /** Only queues on streams have this attribute. A sweep then moves their dead letters, as a receive would. */
+    public static final String SWEEPS_DEAD_LETTERS = "SweepsDeadLetters";
+
     private final String awsName;
 
     @SuppressWarnings("ImmutableEnumChecker") // its list is immutable

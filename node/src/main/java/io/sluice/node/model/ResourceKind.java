@@ -11,7 +11,13 @@ public enum ResourceKind {
     /** A hidden topic for each account, which holds its devices and sends its direct messages. */
     TOPIC_ACCOUNT(4, "sns"),
     /** A table of items. It has an ARN, but no row in the catalog. */
-    ITEMS(5, "dynamodb");
+    ITEMS(5, "dynamodb"),
+    /** As in Amazon Data Firehose. One that takes direct puts has a stream of this kind, which no listing shows. */
+    DELIVERY_STREAM(6, "firehose"),
+    /** A queue of Kinesis. Its references and its dead letters are two queues of this kind. */
+    STREAM_QUEUE(7, "kinesis"),
+    /** A channel of Kinesis. It stores no data. */
+    CHANNEL(8, "kinesis");
 
     private final int number;
     private final String service;
@@ -32,12 +38,16 @@ public enum ResourceKind {
 
     /** Lowest format version that knows this kind. */
     public int formatMin() {
-        return this == QUEUE ? Format.FIRST : Format.THIRD;
+        return switch (this) {
+            case QUEUE -> Format.FIRST;
+            case TOPIC, STREAM, TOPIC_ACCOUNT, ITEMS -> Format.THIRD;
+            case DELIVERY_STREAM, STREAM_QUEUE, CHANNEL -> Format.PIPE_RESOURCES;
+        };
     }
 
     /** Whether a resource may have rows on every tablet, the catalog included. */
     public boolean spansTablets() {
-        return this == STREAM;
+        return this == STREAM || this == DELIVERY_STREAM;
     }
 
     /** What stands before the name in an ARN. */
@@ -45,6 +55,9 @@ public enum ResourceKind {
         return switch (this) {
             case STREAM -> "stream/";
             case ITEMS -> "table/";
+            case DELIVERY_STREAM -> "deliverystream/";
+            case STREAM_QUEUE -> "queue/";
+            case CHANNEL -> "channel/";
             case QUEUE, TOPIC, TOPIC_ACCOUNT -> "";
         };
     }

@@ -153,6 +153,8 @@ public enum TableId {
     CONSUMER_GROUPS(119, false),
     SHARD_LEASES(120, false),
     PIPES(121, false),
+    PIPE_RESOURCES(122, false),
+    SCHEMAS(123, false),
     TIERED_SHARDS(160, false),
     TIER_BLOCKS(161, false),
     TIER_GARBAGE(162, false),

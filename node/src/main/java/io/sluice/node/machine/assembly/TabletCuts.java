@@ -16,6 +16,7 @@ import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.model.catalog.ReplicaSet;
 import io.sluice.node.model.stream.ArchivedShard;
+import io.sluice.node.model.stream.BatchPlan;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.ShardLease;
 import io.sluice.node.model.stream.StreamDefinition;
@@ -141,7 +142,7 @@ public final class TabletCuts {
         }
         resources(catalog(), CatalogTables.RESOURCES).forEach(this::checkRows);
         tablets.forEach(TabletCuts::skipRevisions);
-        pauseHandlers();
+        pauseOutsidePipes();
         ClusterRow old = cluster();
         catalog().write(tx -> {
             tx.put(
@@ -173,15 +174,15 @@ public final class TabletCuts {
         tablets.forEach(tablet -> maskNewMessages(tablet, cluster));
     }
 
-    /** The old cluster may still run, and call the same handlers with the same messages. */
-    private void pauseHandlers() {
+    /** The old cluster may still run, and deliver the same items to the same handlers and buckets. */
+    private void pauseOutsidePipes() {
         for (Keys.TextIn key : keys(
                 catalog(),
                 StreamTables.PIPES,
                 new Keys.TextIn(Keys.OfResource.FIRST.resource(), ""),
                 new Keys.TextIn(Keys.OfResource.END.resource(), ""))) {
             get(catalog(), StreamTables.PIPES, key)
-                    .filter(pipe -> pipe.handler().isPresent())
+                    .filter(Pipe::leavesCluster)
                     .ifPresent(pipe -> catalog()
                             .write(tx -> tx.put(StreamTables.PIPES, key, pipe.withState(true, "paused by a restore"))));
         }
@@ -292,14 +293,18 @@ public final class TabletCuts {
         }
     }
 
-    /** A checkpoint beyond the end of its shard would skip new records. */
+    /** A checkpoint or a plan beyond the end of its shard would skip new records. */
     private void rewindCheckpoints(ResourceId stream) {
         for (Keys.InLine key :
                 keys(catalog(), StreamTables.LEASES, new Keys.InLine(stream, 0, 0), new Keys.InLine(stream, -1L, 0))) {
             ShardLease lease = get(catalog(), StreamTables.LEASES, key).orElseThrow();
             long end = shardEnd(stream, lease.shard());
-            if (lease.next() > end) {
-                catalog().write(tx -> tx.put(StreamTables.LEASES, key, lease.withNext(end)));
+            if (lease.plan().map(BatchPlan::end).orElse(lease.next()) > end) {
+                catalog()
+                        .write(tx -> tx.put(
+                                StreamTables.LEASES,
+                                key,
+                                lease.withNext(Math.min(lease.next(), end)).withPlan(Optional.empty())));
             }
         }
     }

@@ -30,6 +30,7 @@ import io.sluice.node.state.catalog.NodeRow;
 import io.sluice.node.state.catalog.ResourceRow;
 import io.sluice.node.state.catalog.ResourceRow.State;
 import io.sluice.node.state.catalog.TabletRow;
+import io.sluice.node.state.stream.StreamTables;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -173,11 +174,15 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
         if (row.isEmpty() || row.get().state() == State.RETIRED) {
             return new Reply.Rejected(RejectionCode.RESOURCE_MISSING, "");
         }
+        if (row.get().name().kind() == ResourceKind.STREAM
+                && StreamTables.hasQueuesOrChannels(context.tx(), command.resource())) {
+            return new Reply.Rejected(RejectionCode.STREAM_IN_USE);
+        }
         BlockedNames.add(CatalogTables.nameKey(row.get().name()), context);
         context.tx().put(CatalogTables.RETIRED, new Keys.OfResource(command.resource()), EmptyRow.MARK);
         CatalogInbox.unlink(context.tx(), command.resource());
         ActiveMoves.forget(row.get().name(), context);
-        if (row.get().name().kind() == ResourceKind.QUEUE) {
+        if (row.get().name().kind() == ResourceKind.QUEUE || row.get().name().kind() == ResourceKind.DELIVERY_STREAM) {
             groups.drop(command.resource(), context);
         }
         return change(command.resource(), row.get().state(), State.RETIRED, context);

@@ -29,6 +29,7 @@ import io.sluice.node.machine.queue.standard.TenantChanges;
 import io.sluice.node.model.DeliveryItem;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
+import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.model.queue.Receipt;
@@ -261,6 +262,9 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
         QueueRuleRunner.run(resource, context, inFifo, (ledger, held) -> {
             QueueRuleRunner.expire(ledger, held, context);
             held.settle();
+            if (ledger.settings().row().attributes().containsKey(QueueAttribute.SWEEPS_DEAD_LETTERS)) {
+                new Deliveries(ledger, held, context).collectDeadLetters();
+            }
             forgetKeys(ledger, context);
             return Reply.Done.DONE;
         });

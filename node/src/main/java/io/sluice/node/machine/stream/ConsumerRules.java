@@ -8,6 +8,7 @@ import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.part.NamedValues;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.stream.RegisteredConsumer;
 import io.sluice.node.model.stream.StreamSetting;
 import io.sluice.node.state.Keys;
@@ -34,6 +35,12 @@ final class ConsumerRules {
         return consumers;
     }
 
+    /** A queue takes the place of a consumer. */
+    static boolean isFull(View view, ResourceId stream) {
+        return all(view, stream).size() + StreamTables.readers(view, stream, ResourceKind.STREAM_QUEUE)
+                >= Limits.CONSUMERS_MAX;
+    }
+
     static Reply register(StreamCommand.Register command, ApplyContext context) {
         Tx tx = context.tx();
         return DefinitionRules.with(tx, command.stream(), definition -> {
@@ -41,7 +48,7 @@ final class ConsumerRules {
             if (tx.get(StreamTables.CONSUMERS, key).isPresent()) {
                 return new Reply.Rejected(RejectionCode.RESOURCE_EXISTS);
             }
-            if (all(tx, command.stream()).size() >= Limits.CONSUMERS_MAX) {
+            if (isFull(tx, command.stream())) {
                 return new Reply.Rejected(RejectionCode.TOO_MANY);
             }
             RegisteredConsumer consumer =

@@ -11,6 +11,7 @@ import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.PipeOwner;
 import io.sluice.node.model.stream.StreamDefinition;
 import io.sluice.node.model.stream.StreamRevision;
 import io.sluice.node.model.stream.StreamSetting;
@@ -59,7 +60,8 @@ final class DefinitionRules {
         return revise(
                 command.stream(),
                 new StreamDefinition(
-                        reserved.get().name().name(),
+                        PipeOwner.prefix(reserved.get().name().kind())
+                                + reserved.get().name().name(),
                         context.nowMillis(),
                         0,
                         command.shardCount(),
@@ -108,6 +110,10 @@ final class DefinitionRules {
             StreamDefinition changed = definition.withSettings(settings);
             if (changed.has(StreamSetting.AUTO_DISTRIBUTION) && !changed.has(StreamSetting.ON_DEMAND)) {
                 return new Reply.Rejected(RejectionCode.ATTRIBUTE_INVALID);
+            }
+            if (!changed.has(StreamSetting.ON_DEMAND)
+                    && StreamTables.hasQueuesOrChannels(context.tx(), command.stream())) {
+                return new Reply.Rejected(RejectionCode.STREAM_IN_USE);
             }
             save(command.stream(), changed, context);
             return new StreamReply.Configured(definition.settings());

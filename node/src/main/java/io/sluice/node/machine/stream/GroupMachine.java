@@ -99,6 +99,29 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
     }
 
     @Override
+    public Reply createResource(ConsumerCommand.CreateResource command, ApplyContext context) {
+        return PipeResourceRules.create(
+                command,
+                context,
+                () -> createPipe(new ConsumerCommand.CreatePipe(command.pipe(), command.positions()), context));
+    }
+
+    @Override
+    public Reply updateResource(ConsumerCommand.UpdateResource command, ApplyContext context) {
+        return PipeResourceRules.update(command, context);
+    }
+
+    @Override
+    public Reply planBatch(ConsumerCommand.PlanBatch command, ApplyContext context) {
+        return PipeResourceRules.planBatch(command, context.tx());
+    }
+
+    @Override
+    public Reply putSchema(ConsumerCommand.PutSchema command, ApplyContext context) {
+        return SchemaRules.put(command, context.tx());
+    }
+
+    @Override
     public Reply updatePipe(ConsumerCommand.UpdatePipe command, ApplyContext context) {
         Pipe wanted = command.pipe();
         Keys.TextIn key = new Keys.TextIn(wanted.source(), wanted.group());
@@ -297,6 +320,11 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
         Keys.TextIn key = new Keys.TextIn(stream, group.name());
         context.tx().delete(StreamTables.GROUPS, key);
         if (group.name().startsWith(Pipe.GROUP_PREFIX)) {
+            context.tx()
+                    .get(StreamTables.PIPES, key)
+                    .flatMap(Pipe::ownerName)
+                    .ifPresent(
+                            owner -> context.tx().delete(StreamTables.PIPE_RESOURCES, StreamTables.resourceKey(owner)));
             context.tx().delete(StreamTables.PIPES, key);
         }
         context.groupChanged(stream, new ConsumerGroup(group.name(), group.id(), group.version() + 1, List.of()));

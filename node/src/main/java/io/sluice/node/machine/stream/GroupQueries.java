@@ -4,8 +4,11 @@ import io.sluice.node.command.ConsumerQuery;
 import io.sluice.node.command.ConsumerReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.stream.ConsumerGroup;
+import io.sluice.node.model.stream.OwnedPipe;
 import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.model.stream.PipeResource;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
 import io.sluice.node.state.stream.StreamTables;
@@ -80,5 +83,31 @@ final class GroupQueries implements ConsumerQuery.Rules<View, Reply> {
             return true;
         });
         return new ConsumerReply.Streams(List.copyOf(streams));
+    }
+
+    @Override
+    public Reply findResources(ConsumerQuery.FindResources query, View view) {
+        Keys.Text key = StreamTables.resourceKey(new ResourceName(query.kind(), query.account(), query.id()));
+        List<PipeResource> found = new ArrayList<>();
+        if (query.id().isEmpty()) {
+            view.scan(
+                    StreamTables.PIPE_RESOURCES,
+                    key,
+                    new Keys.Text(key.value() + "~"),
+                    (any, row) -> found.add(row.summary()));
+        } else {
+            view.get(StreamTables.PIPE_RESOURCES, key).ifPresent(found::add);
+        }
+        return new ConsumerReply.Resources(found.stream()
+                .map(row -> new OwnedPipe(
+                        view.get(StreamTables.PIPES, new Keys.TextIn(row.source(), row.group()))
+                                .orElseThrow(),
+                        row))
+                .toList());
+    }
+
+    @Override
+    public Reply listSchemas(ConsumerQuery.ListSchemas query, View view) {
+        return new ConsumerReply.Schemas(SchemaRules.all(view, query.account()));
     }
 }

@@ -32,6 +32,9 @@ final class ShardRules {
     /** Expired records are unreadable at once and removed this much later, so that one sweep removes many. */
     private static final long TRIM_DELAY_MILLIS = 60_000;
 
+    /** A restore may take the checkpoint back a little, and should then find the records. */
+    private static final long DELIVERED_KEPT_MILLIS = 3_600_000;
+
     private ShardRules() {}
 
     static Optional<HostedShardsRow> find(View view, ResourceId stream) {
@@ -143,6 +146,15 @@ final class ShardRules {
                 hosted.withOldestMillis(
                         journals.stream().mapToLong(Journal::oldestMillis).reduce(archivedMillis, Math::min)),
                 context);
+    }
+
+    static Reply trimDelivered(StreamCommand.TrimDelivered command, ApplyContext context) {
+        Journal journal = new Journal(context.tx(), command.stream(), command.shard());
+        journal.trim(
+                context.tx(),
+                batch -> batch.next() <= command.before()
+                        && batch.millis() < context.nowMillis() - DELIVERED_KEPT_MILLIS);
+        return new StreamReply.Position(journal.first(), context.nowMillis());
     }
 
     static long dueMillis(HostedShardsRow hosted) {

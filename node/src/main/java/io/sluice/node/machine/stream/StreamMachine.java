@@ -15,6 +15,7 @@ import io.sluice.node.machine.part.Journal;
 import io.sluice.node.model.DeliveryItem;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.RateLimit;
+import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.ShardBatch;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
@@ -50,6 +51,9 @@ public final class StreamMachine implements KindRules, StreamCommand.Rules<Apply
 
     @Override
     public Reply changeTags(StreamCommand.ChangeTags command, ApplyContext context) {
+        if (command.consumer().startsWith(Pipe.GROUP_PREFIX)) {
+            return PipeResourceRules.changeTags(command, context.tx());
+        }
         return command.consumer().isEmpty()
                 ? DefinitionRules.changeTags(command, context)
                 : ConsumerRules.changeTags(command, context.tx());
@@ -77,6 +81,9 @@ public final class StreamMachine implements KindRules, StreamCommand.Rules<Apply
 
     @Override
     public Reply configure(StreamCommand.Configure command, ApplyContext context) {
+        if (command.consumer().startsWith(Pipe.GROUP_PREFIX)) {
+            return PipeResourceRules.setPolicy(command, context.tx());
+        }
         return command.consumer().isEmpty()
                 ? DefinitionRules.configure(command, context)
                 : ConsumerRules.setPolicy(command, context.tx());
@@ -126,6 +133,11 @@ public final class StreamMachine implements KindRules, StreamCommand.Rules<Apply
     @Override
     public Reply trimTiered(StreamCommand.TrimTiered command, ApplyContext context) {
         return TierRules.trim(command, context);
+    }
+
+    @Override
+    public Reply trimDelivered(StreamCommand.TrimDelivered command, ApplyContext context) {
+        return ShardRules.trimDelivered(command, context);
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.sluice.node.machine.part.Journal;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.JournalSummary;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.stream.ShardPosition;
 import io.sluice.node.model.stream.StreamSetting;
 import io.sluice.node.model.stream.TierBlock;
@@ -102,7 +103,8 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
             if (query.account().isEmpty()
                     || context.view()
                             .get(CatalogTables.RESOURCES, key)
-                            .filter(row -> row.name().account().equals(query.account()))
+                            .filter(row -> row.name().kind() == ResourceKind.STREAM
+                                    && row.name().account().equals(query.account()))
                             .isPresent()) {
                 shards[0] += definition.shardCount();
                 if (definition.has(StreamSetting.ON_DEMAND)) {

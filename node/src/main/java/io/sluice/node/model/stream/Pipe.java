@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param filterPolicy empty for all records
  * @param secret signs the calls of a handler; in base64
  * @param lastError why the last delivery has failed; empty if it has not
+ * @param owner the resource that it works for, which has its target
  */
 public record Pipe(
         @Proto("stream") ResourceId source,
@@ -26,7 +27,8 @@ public record Pipe(
         Optional<PipeHandler> handler,
         String secret,
         boolean paused,
-        String lastError) {
+        String lastError,
+        Optional<PipeOwner> owner) {
 
     /** No group of users has such a name. */
     public static final String GROUP_PREFIX = "pipe:";
@@ -34,7 +36,70 @@ public record Pipe(
     /** A pipe from a stream to a queue. */
     public Pipe(
             ResourceId stream, String account, String streamName, String name, String queueName, String filterPolicy) {
-        this(stream, account, streamName, name, queueName, filterPolicy, false, Optional.empty(), "", false, "");
+        this(
+                stream,
+                account,
+                streamName,
+                name,
+                queueName,
+                filterPolicy,
+                false,
+                Optional.empty(),
+                "",
+                false,
+                "",
+                Optional.empty());
+    }
+
+    /** The pipe of a new resource. {@code id} is what its ARN ends with, and {@code name} what its creator calls it. */
+    public static Pipe of(ResourceName id, String name, ResourceId stream, String streamName) {
+        return new Pipe(
+                stream,
+                id.account(),
+                streamName,
+                PipeOwner.prefix(id.kind()) + name,
+                "",
+                "",
+                false,
+                Optional.empty(),
+                "",
+                false,
+                "",
+                Optional.of(new PipeOwner(id.kind(), id.name(), 1)));
+    }
+
+    public Optional<ResourceName> ownerName() {
+        return owner.map(resource -> new ResourceName(resource.kind(), account, resource.id()));
+    }
+
+    public boolean isOf(ResourceKind kind) {
+        return owner.filter(resource -> resource.kind() == kind).isPresent();
+    }
+
+    /** Whether it reads the direct puts of a delivery stream. That stream is named like the pipe. */
+    public boolean ownsSource() {
+        return owner.isPresent() && sourceName.equals(name);
+    }
+
+    /** Whether its target is a handler, a bucket or an HTTP endpoint. */
+    public boolean leavesCluster() {
+        return handler.isPresent() || isOf(ResourceKind.DELIVERY_STREAM) || isOf(ResourceKind.CHANNEL);
+    }
+
+    public Pipe withVersion(long version) {
+        return new Pipe(
+                source,
+                account,
+                sourceName,
+                name,
+                queueName,
+                filterPolicy,
+                fromQueue,
+                handler,
+                secret,
+                paused,
+                lastError,
+                owner.map(resource -> new PipeOwner(resource.kind(), resource.id(), version)));
     }
 
     public ResourceName sourceResource() {
@@ -53,7 +118,8 @@ public record Pipe(
                 handler,
                 secret,
                 isPaused,
-                error);
+                error,
+                owner);
     }
 
     /** This pipe with the target and the filter of another. */
@@ -69,7 +135,8 @@ public record Pipe(
                 other.handler,
                 secret,
                 paused,
-                lastError);
+                lastError,
+                owner);
     }
 
     /** Whether the two differ at most in their pause and their last error. */

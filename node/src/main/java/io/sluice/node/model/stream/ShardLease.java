@@ -1,5 +1,7 @@
 package io.sluice.node.model.stream;
 
+import java.util.Optional;
+
 /**
  * The owner and the checkpoint of a shard in a consumer group.
  *
@@ -8,20 +10,28 @@ package io.sluice.node.model.stream;
  * @param fencingNumber rises with each assignment
  * @param next number of the first record after the checkpoint; 0 for the oldest
  * @param weight its load, from 1
+ * @param plan the batch that a delivery has begun; it outlasts its owner, until a checkpoint passes it
  */
 public record ShardLease(
-        int shard, LeaseState state, long owner, long wantedOwner, long fencingNumber, long next, int weight) {
+        int shard,
+        LeaseState state,
+        long owner,
+        long wantedOwner,
+        long fencingNumber,
+        long next,
+        int weight,
+        Optional<BatchPlan> plan) {
 
     public static ShardLease unread(int shard) {
-        return new ShardLease(shard, LeaseState.FREE, 0, 0, 0, 0, 1);
+        return new ShardLease(shard, LeaseState.FREE, 0, 0, 0, 0, 1, Optional.empty());
     }
 
     public ShardLease unowned(LeaseState changed) {
-        return new ShardLease(shard, changed, 0, 0, fencingNumber, next, weight);
+        return new ShardLease(shard, changed, 0, 0, fencingNumber, next, weight, plan);
     }
 
     public ShardLease assignedTo(long member, long number) {
-        return new ShardLease(shard, LeaseState.OWNED, member, member, number, next, weight);
+        return new ShardLease(shard, LeaseState.OWNED, member, member, number, next, weight, plan);
     }
 
     public boolean isReadable() {
@@ -29,18 +39,30 @@ public record ShardLease(
     }
 
     public ShardLease withState(LeaseState changed) {
-        return new ShardLease(shard, changed, owner, wantedOwner, fencingNumber, next, weight);
+        return new ShardLease(shard, changed, owner, wantedOwner, fencingNumber, next, weight, plan);
     }
 
     public ShardLease withWantedOwner(long changed) {
-        return new ShardLease(shard, state, owner, changed, fencingNumber, next, weight);
+        return new ShardLease(shard, state, owner, changed, fencingNumber, next, weight, plan);
     }
 
     public ShardLease withNext(long changed) {
-        return new ShardLease(shard, state, owner, wantedOwner, fencingNumber, changed, weight);
+        return new ShardLease(
+                shard,
+                state,
+                owner,
+                wantedOwner,
+                fencingNumber,
+                changed,
+                weight,
+                plan.filter(open -> changed < open.end()));
     }
 
     public ShardLease withWeight(int changed) {
-        return new ShardLease(shard, state, owner, wantedOwner, fencingNumber, next, changed);
+        return new ShardLease(shard, state, owner, wantedOwner, fencingNumber, next, changed, plan);
+    }
+
+    public ShardLease withPlan(Optional<BatchPlan> changed) {
+        return new ShardLease(shard, state, owner, wantedOwner, fencingNumber, next, weight, changed);
     }
 }

@@ -13,10 +13,16 @@ public record Subscriber(String owner, String principal, String protocol, String
 
     public static final String QUEUE = "sqs";
     public static final String STREAM = "kinesis";
+    public static final String FIREHOSE = "firehose";
 
     /** Whether messages leave the cluster. */
     public boolean isOutside() {
-        return !protocol.equals(QUEUE) && !protocol.equals(STREAM);
+        return !protocol.equals(QUEUE) && !isStream();
+    }
+
+    /** Whether messages become records: of a stream, or of a delivery stream. */
+    public boolean isStream() {
+        return protocol.equals(STREAM) || protocol.equals(FIREHOSE);
     }
 
     public boolean isHttp() {

@@ -6,6 +6,7 @@ import io.sluice.node.command.codec.ValueCodec;
 import io.sluice.node.model.stream.ArchivedShard;
 import io.sluice.node.model.stream.ConsumerGroup;
 import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.model.stream.PipeResource;
 import io.sluice.node.model.stream.RegisteredConsumer;
 import io.sluice.node.model.stream.ShardLease;
 import io.sluice.node.model.stream.ShardPlacement;
@@ -16,6 +17,7 @@ import io.sluice.record.v1.ArchivedShardRecord;
 import io.sluice.record.v1.ConsumerGroupRecord;
 import io.sluice.record.v1.HostedShardsRowRecord;
 import io.sluice.record.v1.PipeRecord;
+import io.sluice.record.v1.PipeResourceRecord;
 import io.sluice.record.v1.RegisteredConsumerRecord;
 import io.sluice.record.v1.ShardLeaseRecord;
 import io.sluice.record.v1.ShardPlacementRecord;
@@ -43,6 +45,8 @@ interface StreamRowsCodec extends ValueCodec {
     MessageCodec<ShardLease, ShardLeaseRecord> shardLease();
 
     MessageCodec<Pipe, PipeRecord> pipe();
+
+    MessageCodec<PipeResource, PipeResourceRecord> pipeResource();
 
     MessageCodec<TieredShardRow, TieredShardRowRecord> tieredShard();
 

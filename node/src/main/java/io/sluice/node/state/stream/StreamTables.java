@@ -1,9 +1,13 @@
 package io.sluice.node.state.stream;
 
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.stream.ArchivedShard;
 import io.sluice.node.model.stream.ConsumerGroup;
 import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.model.stream.PipeResource;
 import io.sluice.node.model.stream.RegisteredConsumer;
 import io.sluice.node.model.stream.ShardLease;
 import io.sluice.node.model.stream.ShardPlacement;
@@ -16,6 +20,7 @@ import io.sluice.node.state.ProtobufRowCodec;
 import io.sluice.node.state.RowCodec;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
+import io.sluice.node.state.View;
 import java.util.List;
 
 /** The tables of streams. */
@@ -101,6 +106,22 @@ public final class StreamTables {
     public static final Table<Keys.InLine, EmptyRow> ARCHIVED_BY_AGE =
             new Table<>(TableId.ARCHIVED_JOURNALS_BY_AGE, Keys.IN_LINE, EmptyRow.CODEC);
 
+    /** In the catalog, by {@link #resourceKey}. They are apart from the pipes, which every node reads each second. */
+    public static final Table<Keys.Text, PipeResource> PIPE_RESOURCES = new Table<>(
+            TableId.PIPE_RESOURCES,
+            Keys.TEXT,
+            ProtobufRowCodec.of(
+                    CODEC.pipeResource(),
+                    row -> 512
+                            + row.policy().length()
+                            + ProtobufRowCodec.weight(row.tags())
+                            + row.versions().stream()
+                                    .mapToInt(one -> one.settings().size())
+                                    .sum()));
+
+    /** Columns in UTF-8; in the catalog, by account and name. */
+    public static final Table<Keys.Text, Bytes> SCHEMAS = new Table<>(TableId.SCHEMAS, Keys.TEXT, RowCodec.BYTES);
+
     public static final List<Table<?, ?>> ALL = List.of(
             DEFINITIONS,
             SHARDS,
@@ -116,7 +137,32 @@ public final class StreamTables {
             GARBAGE,
             ARCHIVED,
             ARCHIVED_HERE,
-            ARCHIVED_BY_AGE);
+            ARCHIVED_BY_AGE,
+            PIPE_RESOURCES,
+            SCHEMAS);
 
     private StreamTables() {}
+
+    public static Keys.Text resourceKey(ResourceName name) {
+        return new Keys.Text(name.kind().number() + "/" + name);
+    }
+
+    /** How many resources of a kind read a stream. */
+    public static int readers(View view, ResourceId stream, ResourceKind kind) {
+        int[] count = {0};
+        view.scan(
+                PIPES,
+                new Keys.TextIn(stream, ""),
+                new Keys.TextIn(new ResourceId(stream.value() + 1), ""),
+                (key, pipe) -> {
+                    count[0] += pipe.isOf(kind) ? 1 : 0;
+                    return true;
+                });
+        return count[0];
+    }
+
+    /** AWS neither deletes such a stream nor makes it provisioned. */
+    public static boolean hasQueuesOrChannels(View view, ResourceId stream) {
+        return readers(view, stream, ResourceKind.STREAM_QUEUE) + readers(view, stream, ResourceKind.CHANNEL) > 0;
+    }
 }

@@ -36,8 +36,10 @@ import io.sluice.node.model.catalog.NodeAddress;
 import io.sluice.node.model.queue.MessageOrigin;
 import io.sluice.node.model.queue.MessageSnapshot;
 import io.sluice.node.model.queue.Outgoing;
+import io.sluice.node.model.stream.BatchPlan;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.PipeHandler;
+import io.sluice.node.model.stream.ShardLease;
 import io.sluice.node.model.stream.ShardPosition;
 import io.sluice.node.model.topic.TopicSettings;
 import io.sluice.node.state.Keys;
@@ -164,6 +166,25 @@ final class TabletCutsTest {
     }
 
     @Test
+    void aDeliveryIsPausedAndForgetsAPlanBeyondItsShard() {
+        ResourceId stream = createStream();
+        long group = catalog.row(StreamTables.DEFINITIONS, stream).orElseThrow().version();
+        Pipe pipe = Pipe.of(new ResourceName(ResourceKind.DELIVERY_STREAM, "0", "d"), "d", stream, "s");
+        catalog.apply(new ConsumerCommand.CreateResource(pipe, List.of(), Bytes.EMPTY, new TreeMap<>(), 0));
+        Keys.InLine key = new Keys.InLine(stream, group, 1);
+        catalog.write(tx -> tx.put(
+                StreamTables.LEASES,
+                key,
+                ShardLease.unread(1).withPlan(Optional.of(new BatchPlan(1, 9, 0, 0, 1, "id")))));
+
+        refound();
+
+        assertThat(pipes()).extracting(Pipe::paused).containsExactly(true);
+        assertThat(catalog.<Optional<ShardLease>>read(view -> view.get(StreamTables.LEASES, key)))
+                .contains(ShardLease.unread(1));
+    }
+
+    @Test
     void theHandlerOfAQueueWhoseRowsAreGoneIsDeletedWithIt() {
         catalog.apply(new ConsumerCommand.CreatePipe(handlerOfTheQueue(), List.of()));
         receiver.apply(new TabletCommand.DropResource(QUEUE));
@@ -176,7 +197,7 @@ final class TabletCutsTest {
 
     private static Pipe handlerOfTheQueue() {
         var handler = new PipeHandler(List.of("http://handler"), "", "", 0, 0, 0, 0, 0, "");
-        return new Pipe(QUEUE, "0", "q", "h", "", "", true, Optional.of(handler), "", false, "");
+        return new Pipe(QUEUE, "0", "q", "h", "", "", true, Optional.of(handler), "", false, "", Optional.empty());
     }
 
     private List<Pipe> pipes() {

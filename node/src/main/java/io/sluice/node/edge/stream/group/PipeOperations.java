@@ -202,7 +202,8 @@ record PipeOperations(GroupServices services, PipeServices shared) {
                 handler(given),
                 Base64.getEncoder().encodeToString(secret),
                 given.getPaused(),
-                "");
+                "",
+                Optional.empty());
     }
 
     private static Optional<PipeHandler> handler(StreamPipe pipe) {

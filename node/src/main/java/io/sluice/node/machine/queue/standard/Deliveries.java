@@ -10,6 +10,7 @@ import io.sluice.node.machine.queue.ledger.DeliveryQuota;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.ReceiveBatch;
 import io.sluice.node.model.Invariant;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.DeadLetterInfo;
 import io.sluice.node.model.queue.ThrottleReason;
 import io.sluice.node.state.Keys;
@@ -150,6 +151,19 @@ public final class Deliveries implements FairDeliveries.Leases {
                     deadLetters.move(departures.take(sequence, row), DeadLetterInfo.Cause.RECEIVES);
                 }
                 ledger.setReturnFloor(row.returnNumber() + 1);
+            }
+        }
+    }
+
+    /** Of the messages that were returned first, moves those without attempts left. Leases nothing. */
+    public void collectDeadLetters() {
+        if (ledger.returned() == 0 || !deadLetters.isPossible()) {
+            return;
+        }
+        for (long sequence : returned(Limits.SETTLED_PER_ENTRY_MAX)) {
+            MessageStateRow row = held.get(sequence).orElseThrow();
+            if (!deadLetters.isFull() && isDead(sequence, row)) {
+                deadLetters.move(departures.take(sequence, row), DeadLetterInfo.Cause.RECEIVES);
             }
         }
     }
