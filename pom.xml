@@ -74,6 +74,8 @@
     <greenmail.version>2.1.13</greenmail.version>
     <awssdk.version>2.42.28</awssdk.version>
     <nimbus.jose.version>10.10</nimbus.jose.version>
+    <parquet.version>1.18.2</parquet.version>
+    <parquet.floor.version>2.3</parquet.floor.version>
     <tink.version>1.24.0</tink.version>
     <rabbitmq.version>5.37.1</rabbitmq.version>
     <nats.version>2.26.2</nats.version>
@@ -174,6 +176,32 @@
         <groupId>io.sluice</groupId>
         <artifactId>sluice-proto-internal</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.parquet</groupId>
+        <artifactId>parquet-hadoop</artifactId>
+        <version>${parquet.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.xerial.snappy</groupId>
+            <artifactId>snappy-java</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.github.luben</groupId>
+            <artifactId>zstd-jni</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>blue.strategic.parquet</groupId>
+        <artifactId>parquet-floor</artifactId>
+        <version>${parquet.floor.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.nimbusds</groupId>
