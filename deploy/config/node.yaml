@@ -392,6 +392,19 @@ tier:
   # It must name the cluster that this one was restored from. A cluster that still runs keeps its objects.
   adoptedClusters: []
 
+firehose:
+  # The buckets of delivery streams and channels, the same on every node. None may overlap dataDir or the tier.
+  #   - name: lake                    # as in arn:aws:s3:::lake
+  #     location: s3://company/lake   # or the absolute path of a directory that exists, and that all nodes share
+  #     s3Endpoint: ""                # URL of a server that is compatible with S3
+  #     region: ""                    # empty: from AWS's default chain
+  #     profile: ""                   # in AWS's credentials file; empty: AWS's default chain
+  #     accounts: ["111122223333"]    # who may write; by default only the cluster's own account
+  buckets: []
+
+  # For a single machine: any other bucket of the cluster's own account is a folder in this directory.
+  directory: ""
+
 logging:
   # text: one readable line per event. json: one JSON object per line, for log collectors. Logs go to standard output.
   format: text

@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.exception.ApiCallAttemptTimeoutException;
 import software.amazon.awssdk.core.exception.RetryableException;
@@ -43,6 +44,11 @@ public final class S3Store implements ObjectStore {
     private final S3Client s3;
 
     public S3Store(String location, Optional<URI> endpoint) {
+        this(location, endpoint, "", "");
+    }
+
+    /** An empty region or profile stands for AWS's default chain. */
+    public S3Store(String location, Optional<URI> endpoint, String region, String profile) {
         Matcher parts = LOCATION.matcher(location);
         if (!parts.matches()) {
             throw new IllegalArgumentException("a location in S3 is s3://BUCKET or s3://BUCKET/PREFIX");
@@ -51,12 +57,15 @@ public final class S3Store implements ObjectStore {
         this.prefix = parts.group(2).isEmpty() ? "" : parts.group(2) + "/";
         S3ClientBuilder builder = S3Client.builder()
                 .httpClientBuilder(UrlConnectionHttpClient.builder())
-                .region(region())
+                .region(region.isEmpty() ? region() : Region.of(region))
                 // A server that takes no bytes would hold an upload for ever.
                 .overrideConfiguration(limits -> limits.apiCallAttemptTimeout(Duration.ofMinutes(5)))
                 // Many compatible servers lack AWS's newer checksums; every object carries its own.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED);
         endpoint.ifPresent(url -> builder.endpointOverride(url).forcePathStyle(true));
+        if (!profile.isEmpty()) {
+            builder.credentialsProvider(ProfileCredentialsProvider.create(profile));
+        }
         this.s3 = builder.build();
     }
 

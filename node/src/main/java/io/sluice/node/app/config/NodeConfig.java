@@ -32,6 +32,7 @@ public record NodeConfig(
         TlsSettings tls,
         EncryptionSettings encryption,
         TierSettings tier,
+        FirehoseSettings firehose,
         LoggingSettings logging)
         implements Section {
     private static final String LOOPBACK = "localhost|::1|127\\..*";
@@ -39,6 +40,8 @@ public record NodeConfig(
     public NodeConfig {
         RangeCheck.text("bindAddress", bindAddress, "[A-Za-z0-9._:-]{1,253}", "a local address or host name");
         RangeCheck.holds(!dataDir.toString().isBlank(), "dataDir", "must not be empty");
+        firehose.requireApartFrom("dataDir", dataDir.toString());
+        firehose.requireApartFrom("tier.location", tier.location());
         RangeCheck.range("stopTimeout", stopTimeout, "1s", "10m");
         RangeCheck.range("warmUpMax", warmUpMax, "0s", "10m");
         RangeCheck.holds(
@@ -67,6 +70,7 @@ public record NodeConfig(
                 TlsSettings.defaults(),
                 EncryptionSettings.defaults(),
                 TierSettings.defaults(),
+                FirehoseSettings.defaults(),
                 LoggingSettings.defaults());
     }
 

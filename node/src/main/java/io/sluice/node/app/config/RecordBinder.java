@@ -45,7 +45,9 @@ final class RecordBinder {
         if (tree == null) {
             Default annotated = component.getAnnotation(Default.class);
             if (annotated != null) {
-                return ValueParser.parse(component.getType(), annotated.value());
+                return component.getType() == List.class
+                        ? List.of()
+                        : ValueParser.parse(component.getType(), annotated.value());
             }
             if (defaults == null) {
                 throw new ConfigException(key, "is required");

@@ -16,11 +16,13 @@ import java.util.Optional;
  */
 public record TierSettings(String location, String s3Endpoint, Duration deleteDelay, List<String> adoptedClusters)
         implements Section {
+    static final String LOCATION = "s3://[^/]+.*|/.*";
+    static final String ENDPOINT = "|https?://[\\w.:\\[\\]-]+[\\w./-]*";
+
     public TierSettings {
         adoptedClusters = List.copyOf(adoptedClusters);
-        RangeCheck.text("location", location, "|s3://[^/]+.*|/.*", "s3://BUCKET/PREFIX or an absolute path");
-        RangeCheck.text(
-                "s3Endpoint", s3Endpoint, "|https?://[\\w.:\\[\\]-]+[\\w./-]*", "a URL such as https://s3.example.com");
+        RangeCheck.text("location", location, "|" + LOCATION, "s3://BUCKET/PREFIX or an absolute path");
+        RangeCheck.text("s3Endpoint", s3Endpoint, ENDPOINT, "a URL such as https://s3.example.com");
         RangeCheck.range("deleteDelay", deleteDelay, "1s", "3650d");
     }
 
