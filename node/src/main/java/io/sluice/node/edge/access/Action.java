@@ -65,15 +65,23 @@ public record Action(String name, String comparable) {
             "kinesis:listtagsforstream",
             "kinesis:putrecord",
             "kinesis:putrecords",
-            "kinesis:subscribetoshard");
+            "kinesis:subscribetoshard",
+            "kinesis:describequeue",
+            "kinesis:receivequeuerecords",
+            "kinesis:acknowledgequeuerecords",
+            "kinesis:updatequeuerecordsvisibility",
+            "kinesis:receivedeadletterqueuerecords",
+            "kinesis:acknowledgedeadletterqueuerecords",
+            "kinesis:updatedeadletterqueuerecordsvisibility",
+            "kinesis:restoredeadletterqueuerecords");
 
     Action(String name) {
         this(name, name.toLowerCase(Locale.ROOT));
     }
 
-    /** The action of an operation on a resource. A batch operation has the action of the single one, as on AWS. */
+    /** The action of an operation on a resource. In SQS and SNS a batch has the action of the single one. */
     public static Action of(ResourceKind kind, String operation) {
-        boolean batch = operation.endsWith(BATCH);
+        boolean batch = operation.endsWith(BATCH) && kind != ResourceKind.DELIVERY_STREAM;
         return new Action(kind.service() + ":"
                 + (batch ? operation.substring(0, operation.length() - BATCH.length()) : operation));
     }

@@ -72,7 +72,12 @@ public enum ApiOperation {
     CREATE_ROLE(67),
     DELETE_ROLE(68),
     UPDATE_PIPE(69),
-    SET_PIPE_PAUSED(70);
+    SET_PIPE_PAUSED(70),
+    CREATE_PIPE_RESOURCE(71),
+    UPDATE_PIPE_RESOURCE(72),
+    DELETE_PIPE_RESOURCE(73),
+    PUT_SCHEMA(74),
+    RESTORE_QUEUE_RECORDS(75);
 
     /** The operation takes seven bits of a request id. */
     static final int NUMBER_MAX = 127;

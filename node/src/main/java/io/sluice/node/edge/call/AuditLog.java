@@ -32,6 +32,7 @@ public final class AuditLog {
     private static final Pattern ROUTINE =
             Pattern.compile("\\w+:((Get|List|Describe|Read|Check|Browse|Search|Trace|Compare|Diagnose|Test).*"
                     + "|(Send|Receive|Delete|Schedule|Reschedule)Message|ChangeMessageVisibility|CancelSchedule"
+                    + "|PutRecordBatch|(Receive|Acknowledge|Update).*QueueRecords.*"
                     + "|ReleaseMessageGroup|Publish|PutRecords?|SubscribeToShard|.*Items?|Query|Scan|CloseSnapshot)");
 
     /** The fields of a request that name what it is about. */

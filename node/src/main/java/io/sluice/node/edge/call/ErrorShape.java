@@ -94,6 +94,8 @@ public enum ErrorShape {
     THROUGHPUT_EXCEEDED("ProvisionedThroughputExceededException", "ProvisionedThroughputExceeded", true),
     /** Kinesis: a dry run would have succeeded. */
     DRY_RUN_OPERATION("DryRunOperationException", "DryRunOperation", true),
+    /** Firehose: the version of a delivery stream is not the current one. */
+    CONCURRENT_MODIFICATION("ConcurrentModificationException", "ConcurrentModification", true),
     INVALID_STATE("InvalidStateException", "InvalidState", true),
     REPLAY_LIMIT_EXCEEDED("ReplayLimitExceededException", "ReplayLimitExceeded", true),
     ENDPOINT_DISABLED("EndpointDisabledException", "EndpointDisabled", true),

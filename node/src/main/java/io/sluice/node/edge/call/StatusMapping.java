@@ -67,6 +67,7 @@ public final class StatusMapping {
                     MESSAGE_UNREADABLE,
                     REQUEST_ID_EXPIRED,
                     INVALID_STATE,
+                    CONCURRENT_MODIFICATION,
                     REPLAY_LIMIT_EXCEEDED,
                     ENDPOINT_DISABLED,
                     PLATFORM_APPLICATION_DISABLED,

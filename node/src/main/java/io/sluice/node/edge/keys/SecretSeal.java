@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -128,6 +129,25 @@ public final class SecretSeal {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java has AES-GCM", e);
         }
+    }
+
+    /** For a secret within other settings: the method and the sealed bytes as one text. */
+    public String sealText(String id, String account, String secret) {
+        return sealing().number() + " "
+                + Base64.getEncoder()
+                        .encodeToString(seal(id, account, secret.getBytes(StandardCharsets.UTF_8))
+                                .array());
+    }
+
+    /** The inverse of {@link #sealText}. */
+    public Optional<String> openText(String id, String account, String stored) {
+        String[] parts = stored.split(" ", 2);
+        return open(
+                        id,
+                        account,
+                        Sealing.of(Integer.parseInt(parts[0])),
+                        Base64.getDecoder().decode(parts[1]))
+                .map(clear -> new String(clear, StandardCharsets.UTF_8));
     }
 
     /** The same seal in a cluster that may encrypt its data. */

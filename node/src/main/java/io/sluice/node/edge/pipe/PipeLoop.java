@@ -42,6 +42,7 @@ public final class PipeLoop<T> {
     public void tick() {
         if (!closed) {
             source.tick();
+            sink.tick();
             proceed();
         }
     }
@@ -49,6 +50,7 @@ public final class PipeLoop<T> {
     /** Takes no more batches. Completes when the others are settled. */
     public CompletableFuture<Void> drain() {
         draining = true;
+        sink.drain();
         proceed();
         return drained;
     }

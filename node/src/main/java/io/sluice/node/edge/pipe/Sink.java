@@ -15,6 +15,12 @@ public interface Sink<T> {
      */
     CompletableFuture<Outcome> deliver(List<T> items, Runnable sent);
 
+    /** Called four times a second. */
+    default void tick() {}
+
+    /** No further batch will come. Can be repeated. */
+    default void drain() {}
+
     /** Ends the running deliveries early, if it can. */
     default void abort() {}
 }

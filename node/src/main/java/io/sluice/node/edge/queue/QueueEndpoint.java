@@ -78,6 +78,7 @@ public final class QueueEndpoint implements ServiceEndpoint {
     private final ConsumeServices consuming;
     private final ConsumerStreams sessions;
     private final QueueRouting routing;
+    private final Receipts receipts;
 
     /**
      * The dependencies of the endpoint.
@@ -112,6 +113,7 @@ public final class QueueEndpoint implements ServiceEndpoint {
         MessageView.Maker views = new MessageView.Maker(
                 parts.receipts(), digests, parts.addresses(), routing.messageIds(), parts.cipher());
         this.callers = parts.callers();
+        this.receipts = parts.receipts();
         this.region = parts.addresses().region();
         this.times = parts.times();
         this.leaders = tablet -> parts.router().leaderOf(tablet).map(parts.grpcAddresses());
@@ -136,6 +138,14 @@ public final class QueueEndpoint implements ServiceEndpoint {
         this.consuming =
                 new ConsumeServices(parts.router(), routing, ids, views, parts.node(), parts.timer(), parts.memory());
         this.sessions = new ConsumerStreams(consuming);
+    }
+
+    public Receipts receipts() {
+        return receipts;
+    }
+
+    public QueueRouting routing() {
+        return routing;
     }
 
     public QueueSources pipeSources() {

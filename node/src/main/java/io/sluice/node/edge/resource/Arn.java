@@ -12,7 +12,7 @@ public record Arn(String service, String region, String account, String resource
 
     /** Finds the region in each ARN of one of our services. */
     public static final Pattern REGION =
-            Pattern.compile("(?<=arn:aws:(?:sqs|sns|kinesis|dynamodb):)([a-z0-9-]{1,32})(?=:)");
+            Pattern.compile("(?<=arn:aws:(?:sqs|sns|kinesis|firehose|dynamodb):)([a-z0-9-]{1,32})(?=:)");
 
     private static final int CHARS_MAX = 512;
     private static final Pattern ACCOUNT = Pattern.compile("[0-9]{12}");

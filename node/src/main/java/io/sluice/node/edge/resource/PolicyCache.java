@@ -7,7 +7,6 @@ import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.edge.access.Policy;
 import io.sluice.node.model.ResourceId;
-import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.StreamSetting;
 import java.util.Map;
@@ -75,7 +74,7 @@ public final class PolicyCache {
 
     private CompletableFuture<Read> ask(LocatedResource resource, @Nullable Kept before) {
         // A stream has no home tablet: its settings are in the catalog.
-        boolean stream = resource.name().kind() == ResourceKind.STREAM;
+        boolean stream = resource.name().kind().spansTablets();
         Source asked = stream ? STREAMS : source;
         return router.query(
                         stream ? TabletId.CATALOG : resource.tablet(),

@@ -13,19 +13,25 @@ import io.sluice.api.v1.StreamDescription;
 import io.sluice.api.v1.StreamDescriptionSummary;
 import io.sluice.api.v1.StreamModeDetails;
 import io.sluice.node.cluster.routing.Futures;
+import io.sluice.node.command.ConsumerQuery;
+import io.sluice.node.command.ConsumerReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.PageTokens;
 import io.sluice.node.edge.stream.put.RecordBatcher;
 import io.sluice.node.edge.stream.shard.ShardMap;
 import io.sluice.node.edge.stream.shard.ShardMaps;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamRouting;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.model.stream.PipeOwner;
 import io.sluice.node.model.stream.StreamDefinition;
 import io.sluice.node.model.stream.StreamSetting;
 import java.util.List;
@@ -91,10 +97,29 @@ final class StreamDirectory {
                         .thenCombine(
                                 routing.consumers(call, stream),
                                 (found, consumers) ->
-                                        summary(name, found.definition()).setConsumerCount(consumers.size())))
+                                        summary(name, found.definition()).setConsumerCount(consumers.size()))
+                        .thenCompose(summary -> withReaders(call, stream, summary)))
                 .thenApply(summary -> DescribeStreamSummaryResponse.newBuilder()
                         .setStreamDescriptionSummary(summary)
                         .build());
+    }
+
+    /** Counts queues and channels by the consumer groups of their pipes. */
+    private CompletableFuture<StreamDescriptionSummary.Builder> withReaders(
+            ApiCall call, LocatedResource stream, StreamDescriptionSummary.Builder summary) {
+        if (routing.catalogFormat() < Format.PIPE_RESOURCES) {
+            return CompletableFuture.completedFuture(summary);
+        }
+        return routing.query(call, TabletId.CATALOG, new ConsumerQuery.ListGroups(stream.id()))
+                .thenApply(reply -> ((ConsumerReply.Groups) reply).names())
+                .thenApply(groups -> summary.setQueueCount(count(groups, ResourceKind.STREAM_QUEUE))
+                        .setChannelCount(count(groups, ResourceKind.CHANNEL)));
+    }
+
+    private static int count(List<String> groups, ResourceKind kind) {
+        return (int) groups.stream()
+                .filter(group -> group.startsWith(Pipe.GROUP_PREFIX + PipeOwner.prefix(kind)))
+                .count();
     }
 
     private StreamDescriptionSummary.Builder summary(ResourceName name, StreamDefinition definition) {

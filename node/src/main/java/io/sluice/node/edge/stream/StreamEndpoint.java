@@ -19,6 +19,7 @@ import io.sluice.node.edge.stream.read.IteratorOperations;
 import io.sluice.node.edge.stream.read.ReadOperations;
 import io.sluice.node.edge.stream.read.ShardSubscriptions;
 import io.sluice.node.edge.stream.shard.LocalShards;
+import io.sluice.node.edge.stream.shard.PipeResources;
 import io.sluice.node.edge.stream.shard.ShardMaps;
 import io.sluice.node.edge.stream.shard.StreamMeters;
 import io.sluice.node.edge.stream.shard.StreamRouting;
@@ -44,7 +45,10 @@ public final class StreamEndpoint implements ServiceEndpoint {
         this.parts = parts;
         this.local = local;
         this.routing = new StreamRouting(parts, new ShardMaps(parts.router(), local, parts.clockMillis()));
-        this.targets = new Targets(routing, parts.authorizer(PolicyCache.STREAMS));
+        this.targets = new Targets(
+                routing,
+                parts.authorizer(PolicyCache.STREAMS),
+                new PipeResources(routing, local, parts.authorizer(PolicyCache.STREAMS)));
         this.puts = new PutOperations(routing, local, meters);
         this.iterators = new IteratorOperations(routing, local.tier(), parts.clockMillis());
         this.reads = new ReadOperations(routing, local, parts.clockMillis(), meters);
@@ -66,6 +70,10 @@ public final class StreamEndpoint implements ServiceEndpoint {
         subscriptions.stop();
     }
 
+    public PipeResources resources() {
+        return targets.resources();
+    }
+
     /** The service of consumer groups, which reads through this one. */
     public GroupEndpoint groups(NodeId node, PolicyCache.Source queuePolicies, PipeServices pipes) {
         ResourceRouting queues = new ResourceRouting(parts.router(), parts.authorizer(queuePolicies));
@@ -73,6 +81,10 @@ public final class StreamEndpoint implements ServiceEndpoint {
                 new GroupServices(parts, routing, local, iterators, reads, queues, GroupMeters.of(pipes.meters())),
                 pipes,
                 node);
+    }
+
+    public PutOperations puts() {
+        return puts;
     }
 
     private void bindStreams(ServiceBinder service) {

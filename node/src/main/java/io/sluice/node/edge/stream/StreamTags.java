@@ -30,7 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
 /** The tags of streams and consumers, through both sets of operations that Kinesis has for them. */
-final class StreamTags {
+public final class StreamTags {
     private static final Pattern TEXT = Pattern.compile("[\\p{L}\\p{N}\\p{Z}_.:/=+@-]*");
 
     private final StreamRouting routing;
@@ -42,7 +42,7 @@ final class StreamTags {
         this.routing = routing;
     }
 
-    static SortedMap<String, String> check(Map<String, String> given) {
+    public static SortedMap<String, String> check(Map<String, String> given) {
         ApiFailure malformed = StreamErrors.invalid(
                 "At most 50 tags are allowed, with keys of 1 to 128 characters and values of at most 256.");
         SortedMap<String, String> tags =
@@ -97,13 +97,17 @@ final class StreamTags {
     }
 
     private static CompletableFuture<List<StreamTag>> read(CompletableFuture<Targets.Target> target, String after) {
-        return target.thenApply(found -> found.tags().entrySet().stream()
-                .filter(tag -> tag.getKey().compareTo(after) > 0)
+        return target.thenApply(found -> after(after, found.tags()));
+    }
+
+    public static List<StreamTag> after(String key, SortedMap<String, String> tags) {
+        return tags.entrySet().stream()
+                .filter(tag -> tag.getKey().compareTo(key) > 0)
                 .map(tag -> StreamTag.newBuilder()
                         .setKey(tag.getKey())
                         .setValue(tag.getValue())
                         .build())
-                .toList());
+                .toList();
     }
 
     private CompletableFuture<Reply> change(

@@ -5,6 +5,7 @@ import io.sluice.node.edge.out.HandlerClient;
 import io.sluice.node.leader.topic.OutboundConnections;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,17 +45,17 @@ public final class HandlerCalls {
     }
 
     /** Empty if there is no memory or connection to spare. */
-    Optional<HandlerClient.Call> post(String account, URI url, RequestFormat.Request request, Duration timeout) {
+    public Optional<HandlerClient.Call> post(
+            String account, URI url, Map<String, String> headers, byte[] body, Duration timeout) {
         HandlerClient opened = client.get();
-        int bytes = request.body().length;
+        int bytes = body.length;
         if ((bytes > SMALL_BYTES && sharesHeld() >= 2) || !connections.tryAcquire(false)) {
             return Optional.empty();
         }
         requestBytes.addAndGet(bytes);
         calls.incrementAndGet();
         MemoryBudget.Reservation responseMemory = memory.open(account);
-        HandlerClient.Call call =
-                opened.post(url, request.headers(), request.body(), timeout, responseMemory::tryGrowTo);
+        HandlerClient.Call call = opened.post(url, headers, body, timeout, responseMemory::tryGrowTo);
         var unusedWritten = call.written().thenRun(() -> requestBytes.addAndGet(-bytes));
         var unused = call.response().thenRun(() -> {
             responseMemory.close();

@@ -82,17 +82,18 @@ public record HandlerSettings(PipeHandler given, ResourceName source) {
         List<String> urls = given.urls();
         require(!urls.isEmpty() && urls.size() <= URLS_MAX, "A handler has 1 to " + URLS_MAX + " URLs.");
         require(Set.copyOf(urls).size() == urls.size(), "A URL is given twice.");
-        for (String text : urls) {
-            Optional<URI> url =
-                    Urls.parse(text).filter(parsed -> parsed.getScheme().matches("https?"));
-            require(url.isPresent(), "A handler's URL begins with http:// or https://, and is in ASCII.");
-            require(
-                    !url.orElseThrow().getRawAuthority().contains("@"),
-                    "A handler's URL has no user or password. Check the signature of its calls instead.");
-            require(
-                    allowed.test(url.orElseThrow()),
-                    origin(text) + " is an internal address, which topics.allowedNetworks does not open.");
-        }
+        urls.forEach(url -> checkUrl(url, allowed));
+    }
+
+    public static void checkUrl(String text, Predicate<URI> allowed) {
+        Optional<URI> url = Urls.parse(text).filter(parsed -> parsed.getScheme().matches("https?"));
+        require(url.isPresent(), "A handler's URL begins with http:// or https://, and is in ASCII.");
+        require(
+                !url.orElseThrow().getRawAuthority().contains("@"),
+                "A handler's URL has no user or password. Check the signature of its calls instead.");
+        require(
+                allowed.test(url.orElseThrow()),
+                origin(text) + " is an internal address, which topics.allowedNetworks does not open.");
     }
 
     /** A valid URL without its path and query, which may hold a token. */

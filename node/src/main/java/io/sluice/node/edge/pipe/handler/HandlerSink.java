@@ -70,8 +70,12 @@ public final class HandlerSink<T> implements Sink<T> {
                     Outcome.failed(1, String.valueOf(unfit.getMessage()), "").paddedTo(keys.size()));
         }
         HandlerUrl url = nextUrl();
-        Optional<HandlerClient.Call> begun =
-                calls.post(settings.source().account(), url.url(), signed(request, keys.get(0)), settings.timeout());
+        Optional<HandlerClient.Call> begun = calls.post(
+                settings.source().account(),
+                url.url(),
+                signed(request, keys.get(0)),
+                request.body(),
+                settings.timeout());
         url.begin();
         if (begun.isEmpty()) {
             var unused = url.refused(System.nanoTime(), 0);
@@ -107,10 +111,10 @@ public final class HandlerSink<T> implements Sink<T> {
         return url;
     }
 
-    private RequestFormat.Request signed(RequestFormat.Request request, ItemKey first) {
+    private Map<String, String> signed(RequestFormat.Request request, ItemKey first) {
         Map<String, String> headers = new LinkedHashMap<>(request.headers());
         headers.putAll(signature.headers(first.id(), clockMillis.getAsLong(), request.body()));
-        return new RequestFormat.Request(headers, request.body(), request.items());
+        return headers;
     }
 
     private Outcome outcome(HandlerUrl url, HandlerClient.Response response, List<ItemKey> items) {

@@ -92,6 +92,11 @@ public final class QueueRouting extends ResourceRouting {
                 });
     }
 
+    /** Undoes a poll without counting it. Its retry then polls again, instead of getting the same reply. */
+    public void returnUnseen(LocatedResource queue, RequestId id, Command poll, Reply reply) {
+        router.undo(queue.tablet(), id, poll, reply, true);
+    }
+
     /** A move without a destination sends to any queue whose dead letters it finds. */
     private CompletableFuture<Void> refuseIfASourceDenies(ApiCall call, LocatedResource deadLetters, String after) {
         return query(call, TabletId.CATALOG, new CatalogQuery.ListSources(deadLetters.id(), after, Limits.PAGE_MAX))
@@ -112,6 +117,10 @@ public final class QueueRouting extends ResourceRouting {
     /** Answers all long polls because the node is shutting down. Blocks for a second at most. */
     public void endPolls() {
         polls.end();
+    }
+
+    public boolean hasEndedPolls() {
+        return polls.hasEnded();
     }
 
     /** Casts a reply to its expected type; throws an {@link ApiFailure} if it is a rejection. */

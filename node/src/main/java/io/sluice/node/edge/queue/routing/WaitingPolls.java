@@ -54,6 +54,10 @@ final class WaitingPolls {
         });
     }
 
+    boolean hasEnded() {
+        return ended;
+    }
+
     /** Ends all polls. Those that their leader does not answer in time fail. */
     void end() {
         ended = true;

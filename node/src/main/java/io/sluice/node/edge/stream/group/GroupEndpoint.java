@@ -44,6 +44,10 @@ public final class GroupEndpoint implements ServiceEndpoint {
         this.workers = new PipeWorkers(services, shared, sessions, node);
     }
 
+    public GroupServices services() {
+        return services;
+    }
+
     public void start() {
         var unused = services.parts()
                 .timer()

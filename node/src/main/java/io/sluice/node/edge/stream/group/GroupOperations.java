@@ -49,7 +49,8 @@ record GroupOperations(GroupServices services) {
     }
 
     CompletableFuture<DescribeConsumerGroupResponse> describe(ApiCall call, DescribeConsumerGroupRequest request) {
-        GroupServices.checked("groupName", request.getGroupName().replaceFirst("^" + Pipe.GROUP_PREFIX, ""));
+        GroupServices.checked(
+                "groupName", request.getGroupName().replaceFirst("^" + Pipe.GROUP_PREFIX + "([a-z]{1,8}:)?", ""));
         BiFunction<ResourceId, String, String> failures =
                 services.local().cipher().failures().reasons();
         return withGroup(

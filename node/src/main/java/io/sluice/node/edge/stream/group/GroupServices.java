@@ -7,6 +7,8 @@ import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.ConsumerCommand;
 import io.sluice.node.command.ConsumerQuery;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.TabletReply;
 import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.ApiCall;
@@ -25,6 +27,8 @@ import io.sluice.node.edge.stream.shard.ShardMap;
 import io.sluice.node.edge.stream.shard.ShardMaps;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamRouting;
+import io.sluice.node.model.DeliveryBatch;
+import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
@@ -82,7 +86,7 @@ public record GroupServices(
     }
 
     /** A step that needs no permission, or has it already. */
-    ApiCall step() {
+    public ApiCall step() {
         return step(Caller.development(""));
     }
 
@@ -108,6 +112,17 @@ public record GroupServices(
                 .thenApply(found -> found.orElseThrow(() -> missingQueue(name)));
     }
 
+    /** Fails if the queue is gone. */
+    public CompletableFuture<Void> deliver(LocatedResource queue, DeliveryBatch batch) {
+        return queues.execute(step(), queue, RequestId.NONE, new TabletCommand.Deliver(batch))
+                .thenAccept(reply -> {
+                    if (!((TabletReply.Accepted) reply).refused().isEmpty()) {
+                        throw missingQueue(queue.name().name());
+                    }
+                    meters.piped().increment(batch.items().size());
+                });
+    }
+
     static ApiFailure missingQueue(String name) {
         return new ApiFailure(ErrorShape.RESOURCE_NOT_FOUND, "Queue " + name + " not found.");
     }
@@ -127,7 +142,8 @@ public record GroupServices(
     }
 
     /** Where a new group begins in each shard. */
-    CompletableFuture<List<ShardPosition>> beginning(ApiCall call, LocatedResource stream, StartingPosition start) {
+    public CompletableFuture<List<ShardPosition>> beginning(
+            ApiCall call, LocatedResource stream, StartingPosition start) {
         return start.equals(StartingPosition.getDefaultInstance())
                 ? CompletableFuture.completedFuture(List.of())
                 : routing.maps()

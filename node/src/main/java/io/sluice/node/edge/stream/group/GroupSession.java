@@ -14,6 +14,7 @@ import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.BatchPlan;
 import io.sluice.node.model.stream.LeaseState;
 import io.sluice.node.model.stream.ShardLease;
 import java.util.HashMap;
@@ -108,6 +109,35 @@ final class GroupSession {
     /** Number of the record with which the next poll begins; 0 for the oldest, or if the shard is lost. */
     long next(Lease lease) {
         return held(lease).map(shard -> shard.position().next()).orElse(0L);
+    }
+
+    /** The plan that was open when the shard was assigned. */
+    Optional<BatchPlan> inheritedPlan(Lease lease) {
+        return held(lease).flatMap(OwnedShard::inheritedPlan);
+    }
+
+    /**
+     * Logs a plan, and tells whether it was accepted. Without a reply the plan may exist or not, so the session ends,
+     * and the next owner reads the lease.
+     */
+    void plan(Lease lease, BatchPlan plan, Consumer<Boolean> accepted) {
+        held(lease)
+                .ifPresentOrElse(
+                        shard -> when(
+                                services.execute(new ConsumerCommand.PlanBatch(
+                                        stream.id(),
+                                        join.group(),
+                                        memberId(),
+                                        lease.getFencingNumber(),
+                                        shard.position().shard(),
+                                        plan)),
+                                reply -> accepted.accept(reply instanceof Reply.Done)),
+                        () -> accepted.accept(false));
+    }
+
+    /** Gives up a shard at its last checkpoint. */
+    void release(Lease lease) {
+        checkpoint(ShardCheckpoint.newBuilder().setLease(lease).setRelease(true).build(), CompletableFuture::allOf);
     }
 
     void resume() {

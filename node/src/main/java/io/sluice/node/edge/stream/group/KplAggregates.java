@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads the records in which the Kinesis Producer Library packs many: a magic number, a protobuf, and its MD5. */
-final class KplAggregates {
+public final class KplAggregates {
     private static final ByteString MAGIC = ByteString.fromHex("f3899ac2");
     private static final int DIGEST_BYTES = 16;
     private static final int KEY_CHARS_MAX = 256;
@@ -20,7 +20,7 @@ final class KplAggregates {
     private KplAggregates() {}
 
     /** The user records, with the sequence number of the whole. None unless it is a valid aggregate. */
-    static List<ShardRecord> unpack(ShardRecord record) {
+    public static List<ShardRecord> unpack(ShardRecord record) {
         KplAggregate aggregate =
                 parse(record.getData()).filter(KplAggregates::hasValidKeys).orElse(KplAggregate.getDefaultInstance());
         return Lists.transform(

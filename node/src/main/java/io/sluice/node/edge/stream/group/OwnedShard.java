@@ -8,8 +8,10 @@ import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.edge.stream.shard.ShardIds;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.stream.BatchPlan;
 import io.sluice.node.model.stream.ShardLease;
 import io.sluice.node.model.stream.ShardPosition;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -20,6 +22,7 @@ final class OwnedShard {
     private final int index;
     private final Lease lease;
     private final long first;
+    private final Optional<BatchPlan> inheritedPlan;
     private long next;
     private boolean polled;
     private boolean endSent;
@@ -33,6 +36,7 @@ final class OwnedShard {
         this.lease = leaseOf(stored);
         this.first = stored.next();
         this.next = stored.next();
+        this.inheritedPlan = stored.plan();
     }
 
     static Lease leaseOf(ShardLease stored) {
@@ -44,6 +48,10 @@ final class OwnedShard {
 
     Lease lease() {
         return lease;
+    }
+
+    Optional<BatchPlan> inheritedPlan() {
+        return inheritedPlan;
     }
 
     ShardPosition position() {

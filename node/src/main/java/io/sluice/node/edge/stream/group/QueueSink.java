@@ -2,15 +2,11 @@ package io.sluice.node.edge.stream.group;
 
 import io.sluice.api.v1.ShardRecord;
 import io.sluice.node.cluster.routing.Futures;
-import io.sluice.node.command.TabletCommand;
-import io.sluice.node.command.TabletReply;
 import io.sluice.node.edge.pipe.Outcome;
 import io.sluice.node.edge.pipe.Sink;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
-import io.sluice.node.model.DeliveryBatch;
 import io.sluice.node.model.Format;
-import io.sluice.node.model.RequestId;
 import io.sluice.node.model.stream.Pipe;
 import java.util.List;
 import java.util.OptionalLong;
@@ -79,19 +75,8 @@ final class QueueSink implements Sink<ShardRecord> {
     }
 
     private CompletableFuture<Void> appendRest(LocatedResource queue, Pipe.Cursor cursor, PipedRecords records) {
-        CompletableFuture<Void> step =
-                Futures.inOrder(records.next(pipe.source(), queue.id(), cursor), batch -> execute(queue, batch));
+        CompletableFuture<Void> step = Futures.inOrder(
+                records.next(pipe.source(), queue.id(), cursor), batch -> services.deliver(queue, batch));
         return records.hasMore() ? step.thenComposeAsync(done -> appendRest(queue, cursor, records), serial) : step;
-    }
-
-    private CompletableFuture<Void> execute(LocatedResource queue, DeliveryBatch batch) {
-        return services.queues()
-                .execute(services.step(), queue, RequestId.NONE, new TabletCommand.Deliver(batch))
-                .thenAccept(reply -> {
-                    if (!((TabletReply.Accepted) reply).refused().isEmpty()) {
-                        throw GroupServices.missingQueue(pipe.queueName());
-                    }
-                    services.meters().piped().increment(batch.items().size());
-                });
     }
 }

@@ -150,13 +150,7 @@ final class StreamSource implements Source<ShardRecord>, PipeShare {
             case RECORDS -> read(response.getRecords());
             case REVOKING -> {
                 forget(response.getRevoking());
-                session.get()
-                        .checkpoint(
-                                ShardCheckpoint.newBuilder()
-                                        .setLease(response.getRevoking())
-                                        .setRelease(true)
-                                        .build(),
-                                CompletableFuture::allOf);
+                session.get().release(response.getRevoking());
             }
             case LOST -> forget(response.getLost());
             case CHECKPOINTED ->

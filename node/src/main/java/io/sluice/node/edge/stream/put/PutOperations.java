@@ -64,7 +64,8 @@ public record PutOperations(StreamRouting routing, LocalShards local, StreamMete
         return append(call, routing.name(call, request.getStreamName(), request.getStreamArn()), request, false);
     }
 
-    private CompletableFuture<PutRecordsResponse> append(
+    /** Puts records into the stream of this name, whatever the request names. */
+    public CompletableFuture<PutRecordsResponse> append(
             ApiCall call, ResourceName name, PutRecordsRequest request, boolean single) {
         CallId id = routing.id(
                 call, request.getRequestId(), single ? ApiOperation.PUT_RECORD : ApiOperation.PUT_RECORDS, name);

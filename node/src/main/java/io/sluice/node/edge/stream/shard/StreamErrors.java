@@ -51,8 +51,17 @@ public final class StreamErrors {
         return stream.name() + " under account " + stream.account();
     }
 
-    static ApiFailure missing(ResourceName stream) {
-        return new ApiFailure(ErrorShape.RESOURCE_NOT_FOUND, "Stream " + named(stream) + " not found.");
+    private static String noun(ResourceName resource) {
+        return switch (resource.kind()) {
+            case DELIVERY_STREAM -> "Firehose ";
+            case STREAM_QUEUE -> "Queue ";
+            case CHANNEL -> "Channel ";
+            default -> "Stream ";
+        };
+    }
+
+    public static ApiFailure missing(ResourceName stream) {
+        return new ApiFailure(ErrorShape.RESOURCE_NOT_FOUND, noun(stream) + named(stream) + " not found.");
     }
 
     public static ApiFailure missingShard(ResourceName stream, int shard) {
@@ -111,7 +120,7 @@ public final class StreamErrors {
     }
 
     public static ApiFailure exists(ResourceName stream) {
-        return new ApiFailure(ErrorShape.RESOURCE_IN_USE, "Stream " + named(stream) + " already exists.");
+        return new ApiFailure(ErrorShape.RESOURCE_IN_USE, noun(stream) + named(stream) + " already exists.");
     }
 
     public static void stopIfDryRun(boolean dryRun, String operation) {
@@ -136,7 +145,7 @@ public final class StreamErrors {
                         ErrorShape.RESOURCE_IN_USE,
                         "Stream " + named(stream) + " not ACTIVE, instead in state UPDATING");
             case TOO_MANY_TAGS ->
-                invalid("Stream " + named(stream) + " cannot have more than " + Limits.TAGS_MAX + " tags.");
+                invalid(noun(stream) + named(stream) + " cannot have more than " + Limits.TAGS_MAX + " tags.");
             case TOO_MANY -> new ApiFailure(ErrorShape.LIMIT_EXCEEDED, "The cluster has no room for more streams.");
             case TOO_MANY_SHARDS ->
                 new ApiFailure(
@@ -154,6 +163,15 @@ public final class StreamErrors {
                 new ApiFailure(ErrorShape.RESOURCE_IN_USE, group(rejected, stream) + " already exists.");
             case CONSUMER_GROUP_IN_USE ->
                 new ApiFailure(ErrorShape.RESOURCE_IN_USE, group(rejected, stream) + " has members. Stop them first.");
+            case STREAM_IN_USE ->
+                new ApiFailure(
+                        ErrorShape.RESOURCE_IN_USE,
+                        "Stream " + named(stream) + " has queues or channels. Delete them first.");
+            case NOT_ON_DEMAND -> invalid("Queues and channels need a stream in the On-Demand StreamMode.");
+            case VERSION_CHANGED ->
+                new ApiFailure(
+                        ErrorShape.CONCURRENT_MODIFICATION,
+                        "The settings have been changed meanwhile. Their version is " + rejected.detail() + ".");
             case LIMIT_REACHED -> new ApiFailure(ErrorShape.LIMIT_EXCEEDED, rejected.detail());
             case ATTRIBUTE_INVALID -> invalid(AUTO_NEEDS_ON_DEMAND);
             case UPLOAD_REFUSED ->

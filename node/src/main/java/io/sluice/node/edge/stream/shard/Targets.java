@@ -5,9 +5,12 @@ import io.sluice.node.edge.access.Policy;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.ResourceAuthorizer;
+import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.RegisteredConsumer;
 import io.sluice.node.model.stream.StreamSetting;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -15,12 +18,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds the stream or the registered consumer that a call names, and checks access by its policy. */
-public record Targets(StreamRouting routing, ResourceAuthorizer authorizer) {
+public record Targets(StreamRouting routing, ResourceAuthorizer authorizer, PipeResources resources) {
     private static final String CONSUMER = "/consumer/";
     private static final Pattern CONSUMER_ARN =
             Pattern.compile("([^/]+/[^/]+)" + CONSUMER + "([\\w.-]{1,128}):\\d{1,15}");
 
-    /** A consumer, or the stream itself if the consumer's name is empty. */
+    /** A consumer; the stream itself if that name is empty; or a queue or a channel, by its pipe's group. */
     public record Target(
             LocatedResource stream,
             String consumer,
@@ -34,6 +37,19 @@ public record Targets(StreamRouting routing, ResourceAuthorizer authorizer) {
     }
 
     public CompletableFuture<Target> byArn(ApiCall call, String arn) {
+        for (ResourceKind kind : List.of(ResourceKind.STREAM_QUEUE, ResourceKind.CHANNEL)) {
+            if (arn.contains(":" + kind.arnPrefix())) {
+                return resources
+                        .find(call, resources.name(kind, arn))
+                        .thenApply(found -> new Target(
+                                new LocatedResource(found.id(), found.pipe().source(), TabletId.CATALOG),
+                                found.pipe().group(),
+                                arn,
+                                found.resource().createdMillis(),
+                                found.resource().policy(),
+                                found.resource().tags()));
+            }
+        }
         return arn.contains(CONSUMER) ? consumer(call, arn) : stream(call, "", arn);
     }
 

@@ -28,8 +28,8 @@ final class HandlerCallsTest {
             HandlerCalls calls =
                     new HandlerCalls(clients::handlers, new OutboundConnections(100), new MemoryBudget(64 << 20));
             URI url = URI.create("http://127.0.0.1:" + busy.getLocalPort());
-            IntFunction<Optional<HandlerClient.Call>> post = bytes -> calls.post(
-                    "0", url, new RequestFormat.Request(Map.of(), new byte[bytes], 1), Duration.ofMinutes(1));
+            IntFunction<Optional<HandlerClient.Call>> post =
+                    bytes -> calls.post("0", url, Map.of(), new byte[bytes], Duration.ofMinutes(1));
 
             HandlerClient.Call unread = post.apply(32 << 20).orElseThrow();
 

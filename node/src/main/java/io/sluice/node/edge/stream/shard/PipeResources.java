@@ -1,0 +1,223 @@
+package io.sluice.node.edge.stream.shard;
+
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import io.sluice.api.v1.StreamIdentifier;
+import io.sluice.node.command.Command;
+import io.sluice.node.command.ConsumerCommand;
+import io.sluice.node.command.ConsumerQuery;
+import io.sluice.node.command.ConsumerReply;
+import io.sluice.node.command.Query;
+import io.sluice.node.command.Reply;
+import io.sluice.node.command.codec.BytesCodec;
+import io.sluice.node.edge.access.Action;
+import io.sluice.node.edge.access.Policy;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.ApiOperation;
+import io.sluice.node.edge.call.CallId;
+import io.sluice.node.edge.resource.Arn;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.resource.PageTokens;
+import io.sluice.node.edge.resource.ResourceAuthorizer;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Format;
+import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.OwnedPipe;
+import io.sluice.node.model.stream.PipeResource;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/** Finds and changes delivery streams, channels and queues on streams, for callers who may. */
+public record PipeResources(StreamRouting routing, LocalShards local, ResourceAuthorizer authorizer) {
+    private static final int SETTINGS_BYTES_MAX = 64 << 10;
+    private static final int PAGE_MAX = 100;
+    private static final Action READ = Action.of(ResourceKind.STREAM, "GetRecords");
+
+    /** A page of a listing. The token is empty on the last. */
+    public record Page(List<OwnedPipe> resources, String nextToken) {}
+
+    /** Settings are stored as the resource's description in the API, whose fields never change. */
+    public static Bytes encode(Message description) {
+        StreamErrors.require(
+                description.getSerializedSize() <= SETTINGS_BYTES_MAX, "The settings are larger than 64 KiB.");
+        return new Bytes(description.toByteArray());
+    }
+
+    public static <M> M decode(Parser<M> parser, PipeResource.Version version) {
+        try {
+            return BytesCodec.parse(parser, version.settings());
+        } catch (IOException e) {
+            throw new UncheckedIOException("stored settings are damaged", e);
+        }
+    }
+
+    /** The same in each retry of the call that creates a queue or a channel. */
+    public static ResourceName newId(ResourceName name, CallId call) {
+        String seed = name + " " + call.client() + " " + call.call();
+        return new ResourceName(
+                name.kind(),
+                name.account(),
+                UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8))
+                        .toString()
+                        .replace("-", ""));
+    }
+
+    public ResourceName name(ResourceKind kind, String arnText) {
+        String prefix = kind.arnPrefix();
+        ResourceName name = Arn.parse(arnText)
+                .filter(arn -> arn.isOf(kind) && arn.resource().startsWith(prefix))
+                .map(arn -> new ResourceName(kind, arn.account(), arn.resource().substring(prefix.length())))
+                .filter(parsed -> StreamRouting.NAME.matcher(parsed.name()).matches())
+                .orElseThrow(() -> StreamErrors.invalid("That is not the ARN of a " + prefix.replace('/', '.')));
+        if (!routing.arn(name).equals(arnText)) {
+            throw StreamErrors.missing(name);
+        }
+        return name;
+    }
+
+    /** The stream that a new resource will read. Its creator must be allowed to; that is not checked again. */
+    public CompletableFuture<LocatedResource> source(ApiCall call, String streamArn) {
+        ResourceName name = routing.name(call, "", streamArn);
+        StreamErrors.require(name.account().equals(call.account()), "The stream must belong to the caller's account.");
+        return routing.locate(call.as(READ), name);
+    }
+
+    public CompletableFuture<OwnedPipe> find(ApiCall call, ResourceName id) {
+        return authorized(call, id, read(call, id));
+    }
+
+    /** For calls that move records: asks the catalog's leader only if this node's replica lacks the resource. */
+    public CompletableFuture<OwnedPipe> findNearby(ApiCall call, ResourceName id) {
+        return authorized(
+                call,
+                id,
+                local.read(TabletId.CATALOG, query(id), ConsumerReply.Resources.class)
+                        .map(ConsumerReply.Resources::found)
+                        .filter(found -> !found.isEmpty())
+                        .map(CompletableFuture::completedFuture)
+                        .orElseGet(() -> read(call, id)));
+    }
+
+    /** Without a check of access, for a call that was permitted as a whole. */
+    public CompletableFuture<OwnedPipe> findPermitted(ApiCall call, ResourceName id) {
+        return read(call, id).thenApply(found -> only(found, id));
+    }
+
+    public CompletableFuture<Boolean> exists(ApiCall call, ResourceName id) {
+        return read(call, id).thenApply(found -> !found.isEmpty());
+    }
+
+    private CompletableFuture<OwnedPipe> authorized(
+            ApiCall call, ResourceName id, CompletableFuture<List<OwnedPipe>> lookup) {
+        return authorizer
+                .authorizePart(
+                        call,
+                        id.account(),
+                        lookup,
+                        any -> routing.arn(id),
+                        found -> found.stream()
+                                .map(one -> one.resource().policy())
+                                .filter(text -> !text.isEmpty())
+                                .findFirst()
+                                .map(Policy::parse))
+                .thenApply(found -> only(found, id));
+    }
+
+    /** The caller's resources of a kind, ordered by name and without their settings. */
+    public CompletableFuture<List<OwnedPipe>> list(ApiCall call, ResourceKind kind) {
+        return routing.permit(call, new ResourceName(kind, call.account(), "*"))
+                .thenCompose(allowed -> read(call, new ResourceName(kind, call.account(), "")))
+                .thenApply(all -> all.stream()
+                        .sorted(Comparator.comparing(OwnedPipe::name))
+                        .toList());
+    }
+
+    /** A listing of Kinesis. {@code limit} is 0 if none was given. */
+    public CompletableFuture<Page> page(
+            ApiCall call, ResourceKind kind, List<StreamIdentifier> streams, int limit, String token) {
+        int size = StreamErrors.limit(limit != 0, limit, PAGE_MAX);
+        String after = StreamErrors.position(token);
+        return list(call, kind)
+                .thenApply(all -> all.stream()
+                        .filter(one -> one.name().compareTo(after) > 0
+                                && (streams.isEmpty() || isAmong(streamOf(one), streams)))
+                        .toList())
+                .thenApply(left -> left.size() <= size
+                        ? new Page(left, "")
+                        : new Page(
+                                left.subList(0, size),
+                                PageTokens.of(left.get(size - 1).name())));
+    }
+
+    public StreamIdentifier streamOf(OwnedPipe found) {
+        return StreamIdentifier.newBuilder()
+                .setStreamArn(routing.arn(found.pipe().sourceResource()))
+                .setStreamCreationTimestamp(found.resource().sourceCreatedMillis())
+                .build();
+    }
+
+    /** Some SDKs send whole seconds. */
+    private static boolean isAmong(StreamIdentifier stream, List<StreamIdentifier> filters) {
+        return filters.stream()
+                .anyMatch(filter -> filter.getStreamArn().equals(stream.getStreamArn())
+                        && (!filter.hasStreamCreationTimestamp()
+                                || filter.getStreamCreationTimestamp() / 1000
+                                        == stream.getStreamCreationTimestamp() / 1000));
+    }
+
+    /** Has the catalog apply a command, and throws its rejection under the given name. */
+    public CompletableFuture<Reply> execute(ApiCall call, ResourceName name, RequestId id, Command command) {
+        return routing.execute(call, TabletId.CATALOG, id, command)
+                .thenApply(reply -> StreamErrors.expect(Reply.class, reply, name));
+    }
+
+    /** Replaces the settings, if they still have this version. */
+    public CompletableFuture<Reply> update(
+            ApiCall call, OwnedPipe found, String requestId, long version, Message description) {
+        CallId id = routing.id(call, requestId, ApiOperation.UPDATE_PIPE_RESOURCE, found.id());
+        return execute(
+                call,
+                found.id(),
+                id.only(),
+                new ConsumerCommand.UpdateResource(
+                        found.pipe().source(), found.pipe().group(), version, encode(description)));
+    }
+
+    /** Deletes a resource with its pipe. */
+    public CompletableFuture<Reply> delete(ApiCall call, OwnedPipe found, String requestId) {
+        CallId id = routing.id(call, requestId, ApiOperation.DELETE_PIPE_RESOURCE, found.id());
+        return execute(
+                call,
+                found.pipe().sourceResource(),
+                id.only(),
+                new ConsumerCommand.Delete(found.pipe().source(), found.pipe().group()));
+    }
+
+    /** Whether all nodes know these resources. Until then there are none. */
+    public boolean areSupported() {
+        return routing.catalogFormat() >= Format.PIPE_RESOURCES;
+    }
+
+    private CompletableFuture<List<OwnedPipe>> read(ApiCall call, ResourceName id) {
+        return areSupported()
+                ? routing.query(call, TabletId.CATALOG, query(id))
+                        .thenApply(reply -> ((ConsumerReply.Resources) reply).found())
+                : CompletableFuture.completedFuture(List.of());
+    }
+
+    private static Query query(ResourceName id) {
+        return new ConsumerQuery.FindResources(id.kind(), id.account(), id.name());
+    }
+
+    private static OwnedPipe only(List<OwnedPipe> found, ResourceName id) {
+        return found.stream().findFirst().orElseThrow(() -> StreamErrors.missing(id));
+    }
+}
