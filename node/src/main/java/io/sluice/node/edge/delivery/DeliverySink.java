@@ -1,0 +1,143 @@
+package io.sluice.node.edge.delivery;
+
+import io.sluice.node.cluster.memory.MemoryBudget;
+import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.out.HandlerClient;
+import io.sluice.node.edge.pipe.Outcome;
+import io.sluice.node.edge.stream.group.PlanSink;
+import io.sluice.node.edge.stream.group.ResourceSinks;
+import io.sluice.node.model.stream.PipeResource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Delivers the plans of one pipe on this node, one at a time. Confined to the pipe's executor. */
+public final class DeliverySink implements PlanSink {
+    /** Any node can repeat a plan, so a change or a stop does not wait long for one. */
+    private static final long DRAIN_SECONDS = 3;
+
+    /** A store that hangs fails no call, but must raise the alert too. */
+    private static final long SLOW_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private static final int TOO_LARGE = 413;
+    private static final Outcome ABORTED = Outcome.postponed(1, "", 0);
+
+    private final DeliveryServices shared;
+    private final ResourceSinks.Context context;
+    private final Map<Long, Destination> versions = new HashMap<>();
+    private final Destination current;
+    private CompletableFuture<Outcome> running = CompletableFuture.completedFuture(ABORTED);
+    private long slowNanos;
+
+    /** By shard: since when the endpoint has taken none of its batches. */
+    private final Map<Integer, Long> failingSinceNanos = new HashMap<>();
+
+    public DeliverySink(
+            DeliveryServices shared,
+            ResourceSinks.Context context,
+            Function<PipeResource.Version, Destination> compile) {
+        this.shared = shared;
+        this.context = context;
+        PipeResource resource = context.owned().resource();
+        resource.versions().forEach(one -> versions.put(one.version(), compile.apply(one)));
+        this.current = Objects.requireNonNull(versions.get(resource.current().version()));
+    }
+
+    @Override
+    public BatchCounter newBatch() {
+        return new BatchLimits(current, shared.batchBytesMax());
+    }
+
+    @Override
+    public int room() {
+        return running.isDone() ? 1 : 0;
+    }
+
+    @Override
+    public CompletableFuture<Outcome> deliver(List<PlannedBatch> plans, Runnable sent) {
+        PlannedBatch batch = plans.get(0);
+        Destination planned = versions.get(batch.plan().version());
+        if (planned == null) {
+            // The settings are newer than this worker, whose successor will have them.
+            return CompletableFuture.completedFuture(ABORTED);
+        }
+        Destination destination = isBinding(planned) ? planned : current;
+        CompletableFuture<Outcome> result = new CompletableFuture<>();
+        PlanAttempt attempt = new PlanAttempt(shared, context, destination, batch, result);
+        var unused = destination
+                .endpoint()
+                .map(target -> post(attempt, batch.shard(), target))
+                .orElseGet(() -> attempt.write(Optional.empty()))
+                .whenComplete((outcome, thrown) -> {
+                    if (thrown != null) {
+                        result.completeExceptionally(thrown);
+                    } else if (result.complete(outcome)) {
+                        context.health().expired(attempt.expired());
+                    }
+                });
+        running = result;
+        slowNanos = System.nanoTime() + SLOW_NANOS;
+        return result;
+    }
+
+    /**
+     * A plan keeps its settings, or its records would be in two objects. But an endpoint is promised only at least
+     * once, and a corrected URL should help at once. Nor does a plan wait for a bucket that the operator has removed.
+     */
+    private boolean isBinding(Destination planned) {
+        return planned.endpoint().isEmpty()
+                && shared.buckets()
+                        .find(context.owned().id().account(), planned.objects().bucket())
+                        .isPresent();
+    }
+
+    private CompletableFuture<Outcome> post(PlanAttempt attempt, int shard, HttpTarget target) {
+        CompletableFuture<?> backup = target.backsUpAll() ? attempt.write(Optional.empty()) : CompletableFuture.allOf();
+        return backup.thenCompose(done -> attempt.post(target))
+                .thenComposeAsync(posted -> answered(attempt, shard, target, posted), context.serial());
+    }
+
+    /** Once the retries have run out, each further batch gets one call, or the backlog would expire unstored. */
+    private CompletableFuture<Outcome> answered(
+            PlanAttempt attempt, int shard, HttpTarget target, PlanAttempt.Posted posted) {
+        Optional<String> failure = posted.response().flatMap(response -> target.failure(attempt.plan(), response));
+        if (failure.isEmpty()) {
+            failingSinceNanos.remove(shard);
+            return CompletableFuture.completedFuture(posted.ifTaken());
+        }
+        HandlerClient.Response response = posted.response().orElseThrow();
+        if (response.end() == HandlerClient.End.ABANDONED) {
+            throw MemoryBudget.exhausted();
+        }
+        long sinceNanos = failingSinceNanos.computeIfAbsent(shard, any -> System.nanoTime());
+        if (response.status() != TOO_LARGE
+                && System.nanoTime() - sinceNanos < target.retryFor().toNanos()) {
+            throw new ApiFailure(ErrorShape.SERVICE_UNAVAILABLE, failure.get());
+        }
+        return attempt.write(failure);
+    }
+
+    @Override
+    public void tick() {
+        if (!running.isDone() && System.nanoTime() - slowNanos > 0) {
+            slowNanos = System.nanoTime() + SLOW_NANOS;
+            context.health().failed("a batch has waited for its destination for more than a minute");
+        }
+    }
+
+    @Override
+    public void drain() {
+        var unused = running.completeOnTimeout(ABORTED, DRAIN_SECONDS, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public void abort() {
+        running.complete(ABORTED);
+    }
+}
