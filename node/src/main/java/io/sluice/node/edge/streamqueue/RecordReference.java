@@ -1,0 +1,33 @@
+package io.sluice.node.edge.streamqueue;
+
+import io.sluice.api.v1.ShardRecord;
+import io.sluice.node.edge.encryption.PayloadCipher;
+import io.sluice.node.edge.resource.Payloads;
+import io.sluice.node.edge.stream.shard.SequenceNumber;
+import io.sluice.node.model.Bytes;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/** What a queue holds of a record. Its size lets a receive bound the response before it reads anything. */
+record RecordReference(int shard, long number, int dataBytes) {
+    static RecordReference to(ShardRecord record) {
+        SequenceNumber sequence = SequenceNumber.of(record);
+        return new RecordReference(
+                sequence.shard(), sequence.number(), record.getData().size());
+    }
+
+    static RecordReference parse(Bytes payload, PayloadCipher cipher) {
+        ByteBuffer body = Payloads.parse(payload, cipher).getBody().asReadOnlyByteBuffer();
+        return new RecordReference(body.getInt(), body.getLong(), body.getInt());
+    }
+
+    /** A message like any other, so that surveys of encryption keys need not know it. */
+    Bytes payload(PayloadCipher cipher) {
+        byte[] body = ByteBuffer.allocate(16)
+                .putInt(shard)
+                .putLong(number)
+                .putInt(dataBytes)
+                .array();
+        return cipher.encrypt(Payloads.encode(body, new byte[0], List.of(), "", "", "", ""));
+    }
+}
