@@ -1,8 +1,7 @@
 package io.sluice.node.app;
 
-import com.google.common.collect.Streams;
+import com.google.common.collect.Lists;
 import io.grpc.BindableService;
-import io.grpc.ServerServiceDefinition;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sluice.api.v1.RestoreNeeds;
@@ -39,7 +38,6 @@ import io.sluice.node.edge.keys.RoleOperations;
 import io.sluice.node.edge.out.ProviderClients;
 import io.sluice.node.edge.out.Providers;
 import io.sluice.node.edge.overview.OverviewEndpoint;
-import io.sluice.node.edge.pipe.handler.HandlerCalls;
 import io.sluice.node.edge.queue.Pauses;
 import io.sluice.node.edge.queue.QueueEndpoint;
 import io.sluice.node.edge.queue.message.Receipts;
@@ -49,8 +47,6 @@ import io.sluice.node.edge.resource.ServiceEndpoint;
 import io.sluice.node.edge.resource.ServiceParts;
 import io.sluice.node.edge.stream.ShardScaler;
 import io.sluice.node.edge.stream.StreamEndpoint;
-import io.sluice.node.edge.stream.group.GroupEndpoint;
-import io.sluice.node.edge.stream.group.PipeServices;
 import io.sluice.node.edge.stream.shard.BacklogPacer;
 import io.sluice.node.edge.stream.shard.LocalShards;
 import io.sluice.node.edge.topic.TopicEndpoint;
@@ -61,7 +57,7 @@ import io.sluice.node.edge.wire.AllowedOrigins;
 import io.sluice.node.edge.wire.JsonApi;
 import io.sluice.node.edge.wire.Proxies;
 import io.sluice.node.edge.wire.WireEndpoint;
-import io.sluice.node.edge.wire.shape.Models;
+import io.sluice.node.edge.wire.shape.AwsModels;
 import io.sluice.node.edge.wire.shape.ServiceModel;
 import io.sluice.node.leader.stream.tier.TierReader;
 import io.sluice.node.model.TabletId;
@@ -74,7 +70,6 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -104,9 +99,7 @@ final class ApiServers {
             HttpApiServer http)
             throws StartException {
         EdgeConfig edge = NodeSettings.edge(config, http.bindAddresses(), ConnectionBudget.ofProcess());
-        CompletableFuture<List<ServiceModel>> models = CompletableFuture.supplyAsync(
-                () -> List.of(Models.sqs(), Models.sns(), Models.kinesis(), Models.dynamodb(), Models.sts()));
-
+        AwsModels models = new AwsModels();
         SecureRandom random = new SecureRandom();
         PeriodicTasks tasks = new PeriodicTasks(LOG);
         shutdown.add("edge-rounds", tasks::close);
@@ -129,38 +122,35 @@ final class ApiServers {
                 new TopicEndpoint(parts, deliveries, config.edge().showAddedAttributes());
         TierSetup tier = TierSetup.start(config.tier(), dataDir, running, meters, shutdown);
         StreamEndpoint streams = streams(parts, running, tier.reader(), meters, tasks, shutdown);
-        GroupEndpoint groups = streams.groups(
-                running.members().self(), QueueRouting.POLICIES, pipes(queues, providers, edge, running, meters));
+        PipeSetup pipes = PipeSetup.of(
+                new PipeSetup.Parts(config, running, access, providers, queues, streams, models), meters, shutdown);
         ItemEndpoint items = new ItemEndpoint(parts);
         IdentityEndpoint identity = new IdentityEndpoint(parts, access.login());
         ApiMetrics metrics = new ApiMetrics(meters);
-        List<ServiceEndpoint> services = List.of(
-                queues,
-                topics,
-                streams,
-                groups,
-                items,
-                identity,
-                new DefinitionEndpoint(parts, queues, groups, providers),
-                overview(parts, running, tasks, shutdown));
+        List<ServiceEndpoint> services = Lists.newArrayList(queues, topics, streams, pipes.groups(), items, identity);
+        services.addAll(List.of(pipes.firehose(), pipes.channels(), pipes.streamQueues()));
+        services.add(new DefinitionEndpoint(parts, queues, pipes.groups(), providers));
+        services.add(overview(parts, running, tasks, shutdown));
         List<BindableService> administration = administration(config, parts, running, access, tier, shutdown);
         EdgeServer server = new EdgeServer(edge, tls, services, administration, metrics, running.memory());
         listen(server, edge, shutdown);
-        groups.start();
-        Stream<ServerServiceDefinition> ofAws =
-                Stream.of(queues, topics, streams, items, identity).map(ServiceEndpoint::bindService);
-        List<WireEndpoint.Served> aws = Streams.zip(models.join().stream(), ofAws, WireEndpoint.Served::new)
-                .toList();
-        serveHttp(
-                config,
-                access,
-                metrics,
-                running.memory(),
-                http,
-                aws,
-                Stream.concat(services.stream(), administration.stream()));
+        pipes.groups().start();
+        List<WireEndpoint.Served> aws = List.of(
+                served(models.named("sqs"), queues),
+                served(models.named("sns"), topics),
+                served(models.named("kinesis"), streams, pipes.channels(), pipes.streamQueues()),
+                served(models.named("firehose"), pipes.firehose()),
+                served(models.named("dynamodb"), items),
+                served(models.named("sts"), identity));
+        Stream<BindableService> grpc = Stream.concat(services.stream(), administration.stream());
+        serveHttp(config, access, metrics, running.memory(), http, aws, grpc);
         shutdown.add("aws", http::stopServingAws);
         return server;
+    }
+
+    private static WireEndpoint.Served served(ServiceModel model, ServiceEndpoint... by) {
+        return new WireEndpoint.Served(
+                model, Stream.of(by).map(ServiceEndpoint::bindService).toList());
     }
 
     private static ServiceParts parts(
@@ -180,16 +170,6 @@ final class ApiServers {
                 running.clock()::millis,
                 running.memory(),
                 running.cipher());
-    }
-
-    private static PipeServices pipes(
-            QueueEndpoint queues,
-            ProviderClients providers,
-            EdgeConfig edge,
-            ReplicationServices.Running running,
-            MeterRegistry meters) {
-        HandlerCalls calls = new HandlerCalls(providers::handlers, running.outbound(), running.memory());
-        return new PipeServices(queues.pipeSources(), calls, providers::mayPost, edge.account(), meters);
     }
 
     private static OverviewEndpoint overview(

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 public final class EmulatorHealth {
     public static final String PATHS = "regex:^/(?:health|_localstack/(?:health|init|init/ready))$";
 
-    private static final List<String> SERVICES = List.of("dynamodb", "kinesis", "sns", "sqs", "sts");
+    private static final List<String> SERVICES = List.of("dynamodb", "firehose", "kinesis", "sns", "sqs", "sts");
 
     private EmulatorHealth() {}
 

@@ -6,7 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServiceDescriptor;
+import io.sluice.api.v1.ChannelServiceGrpc;
+import io.sluice.api.v1.FirehoseServiceGrpc;
 import io.sluice.api.v1.QueueServiceGrpc;
+import io.sluice.api.v1.StreamQueueServiceGrpc;
 import io.sluice.api.v1.StreamServiceGrpc;
 import io.sluice.api.v1.TopicServiceGrpc;
 import io.sluice.node.edge.call.ErrorShape;
@@ -27,6 +30,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The page that says what of AWS is here is made from the models and the bindings, never written by hand. */
@@ -73,14 +77,24 @@ final class SupportPageTest {
                         .collect(Collectors.joining(", ")))
                 .append(".\n");
 
-        page.append(section(Models.sns(), TopicServiceGrpc.getServiceDescriptor(), "awsQuery", "topics"))
+        page.append(section(Models.sns(), "awsQuery", "topics", TopicServiceGrpc.getServiceDescriptor()))
                 .append(section(
-                        Models.kinesis(), StreamServiceGrpc.getServiceDescriptor(), "awsJson 1.1 and CBOR", "streams"));
+                        Models.kinesis(),
+                        "awsJson 1.1 and CBOR",
+                        "streams",
+                        StreamServiceGrpc.getServiceDescriptor(),
+                        StreamQueueServiceGrpc.getServiceDescriptor(),
+                        ChannelServiceGrpc.getServiceDescriptor()))
+                .append("\n[Queues](stream-queues.md), [channels](firehose.md#channels) and Firehose follow AWS's")
+                .append(" documentation alone: they were not compared with recorded responses of AWS.\n")
+                .append(section(
+                        Models.firehose(), "awsJson 1.1", "firehose", FirehoseServiceGrpc.getServiceDescriptor()));
         Golden.check(root.resolve("node/docs/aws.md"), page.toString());
     }
 
-    private static String section(ServiceModel model, ServiceDescriptor service, String protocols, String manual) {
-        List<String> bound = service.getMethods().stream()
+    private static String section(ServiceModel model, String protocols, String manual, ServiceDescriptor... services) {
+        List<String> bound = Stream.of(services)
+                .flatMap(service -> service.getMethods().stream())
                 .map(MethodDescriptor::getBareMethodName)
                 .toList();
         StringBuilder section = new StringBuilder("\n## Amazon " + model.name() + ", " + model.version() + "\n\n");

@@ -18,7 +18,6 @@ import io.sluice.node.command.ConsumerReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.access.Action;
-import io.sluice.node.edge.call.Access;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.filter.FilterPolicy;
@@ -31,6 +30,7 @@ import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.PipeHandler;
+import io.sluice.node.model.stream.PipeOwner;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Optional;
@@ -44,9 +44,6 @@ record PipeOperations(GroupServices services, PipeServices shared) {
     private static final Action READ = Action.of(ResourceKind.STREAM, "GetRecords");
     private static final Action RECEIVE = Action.of(ResourceKind.QUEUE, "ReceiveMessage");
     private static final Action DELETE = Action.of(ResourceKind.QUEUE, "DeleteMessage");
-
-    /** Unlike a web hook, a handler never confirms that it wants to be called. */
-    private static final Action CREATE_HANDLER = Action.ofAdministration("CreateHandler");
 
     CompletableFuture<CreatePipeResponse> create(ApiCall call, CreatePipeRequest request) {
         StreamErrors.require(
@@ -75,7 +72,10 @@ record PipeOperations(GroupServices services, PipeServices shared) {
     }
 
     CompletableFuture<SetPipePausedResponse> setPaused(ApiCall call, SetPipePausedRequest request) {
-        String group = Pipe.GROUP_PREFIX + GroupServices.checked("pipeName", request.getPipeName());
+        // AWS has no operation that would resume a channel after a restore.
+        GroupServices.checked(
+                "pipeName", request.getPipeName().replaceFirst("^" + PipeOwner.prefix(ResourceKind.CHANNEL), ""));
+        String group = Pipe.GROUP_PREFIX + request.getPipeName();
         return source(call, request.getStreamName(), request.getSourceQueueName())
                 .thenCompose(source -> change(
                         call,
@@ -88,14 +88,15 @@ record PipeOperations(GroupServices services, PipeServices shared) {
 
     CompletableFuture<ListPipesResponse> list(ApiCall call, ListPipesRequest request) {
         if (request.getWithSecrets()) {
-            requireHandlerPermission(call);
+            shared.requireHandlerPermission(call);
         }
         return source(call, request.getStreamName(), request.getSourceQueueName())
                 .thenCompose(source -> services.query(
                                 call, source, new ConsumerQuery.ListPipes(), ConsumerReply.Pipes.class)
                         .thenApply(all -> ListPipesResponse.newBuilder()
                                 .addAllPipes(all.pipes().stream()
-                                        .filter(pipe -> pipe.source().equals(source.id()))
+                                        .filter(pipe -> pipe.source().equals(source.id())
+                                                && pipe.owner().isEmpty())
                                         .map(pipe -> shown(pipe, request.getWithSecrets()))
                                         .toList())
                                 .build()));
@@ -147,7 +148,7 @@ record PipeOperations(GroupServices services, PipeServices shared) {
     /** Finds the source, if the pipe is valid and the caller may do all that the pipe will. */
     private CompletableFuture<LocatedResource> permitted(ApiCall call, String stream, String queue, StreamPipe pipe) {
         if (pipe.hasHandler()) {
-            requireHandlerPermission(call);
+            shared.requireHandlerPermission(call);
         }
         check(
                 queue.isEmpty()
@@ -162,11 +163,6 @@ record PipeOperations(GroupServices services, PipeServices shared) {
                 .thenCompose(source -> pipe.hasHandler() && target.isEmpty()
                         ? CompletableFuture.completedFuture(source)
                         : services.queue(call, target).thenApply(may -> source));
-    }
-
-    private void requireHandlerPermission(ApiCall call) {
-        var unused = Access.ofCluster(call.caller(), CREATE_HANDLER, shared.clusterAccount())
-                .orThrow();
     }
 
     private CompletableFuture<Reply> change(

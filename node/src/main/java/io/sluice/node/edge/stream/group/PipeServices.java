@@ -1,6 +1,9 @@
 package io.sluice.node.edge.stream.group;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.node.edge.access.Action;
+import io.sluice.node.edge.call.Access;
+import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.pipe.QueueSources;
 import io.sluice.node.edge.pipe.handler.HandlerCalls;
 import java.net.URI;
@@ -17,4 +20,13 @@ public record PipeServices(
         HandlerCalls calls,
         Predicate<URI> allowedUrl,
         String clusterAccount,
-        MeterRegistry meters) {}
+        MeterRegistry meters,
+        ResourceSinks sinks) {
+    private static final Action CREATE_HANDLER = Action.ofAdministration("CreateHandler");
+
+    /** Unlike a web hook, a handler never confirms that it wants to be called. */
+    public void requireHandlerPermission(ApiCall call) {
+        var unused =
+                Access.ofCluster(call.caller(), CREATE_HANDLER, clusterAccount).orThrow();
+    }
+}

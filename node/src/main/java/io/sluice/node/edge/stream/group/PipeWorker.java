@@ -19,15 +19,19 @@ import io.sluice.node.edge.pipe.handler.MessageFormat;
 import io.sluice.node.edge.pipe.handler.RequestFormat;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.NodeId;
+import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.OwnedPipe;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.PipeHandler;
+import io.sluice.node.model.stream.PipeOwner;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * This node as a member of a pipe's group, for one version of the pipe's settings. It runs the pipe's loop on the
@@ -44,6 +48,7 @@ final class PipeWorker implements SessionPeer {
     // Confined to serial, and present once it has joined.
     private Optional<GroupSession> session = Optional.empty();
     private Optional<PipeLoop<?>> loop = Optional.empty();
+    private Optional<OwnedPipe> owned = Optional.empty();
     private PipeShare share = new PipeShare.OfQueue();
     private boolean paused;
     private boolean draining;
@@ -66,11 +71,10 @@ final class PipeWorker implements SessionPeer {
                 ? services.listedQueue(pipe.account(), pipe.sourceName())
                 : CompletableFuture.completedFuture(inCatalog);
         var unused = located.thenCompose(found -> services.execute(join))
-                .thenCompose(joined -> services.query(
-                        services.step(), inCatalog, new ConsumerQuery.ListPipes(), ConsumerReply.Pipes.class))
+                .thenCompose(joined -> isCurrent(inCatalog))
                 .thenAcceptAsync(
                         current -> {
-                            if (!draining && current.pipes().stream().anyMatch(this::isUnchanged)) {
+                            if (!draining && current) {
                                 session = Optional.of(sessions.open(inCatalog, join, this, serial));
                                 run(located.join());
                             }
@@ -81,6 +85,28 @@ final class PipeWorker implements SessionPeer {
                             if (loop.isEmpty()) {
                                 drained.complete(null);
                             }
+                        },
+                        serial);
+    }
+
+    /** Also reads the settings of the pipe's resource. */
+    private CompletableFuture<Boolean> isCurrent(LocatedResource source) {
+        if (pipe.owner().isEmpty()) {
+            return services.query(services.step(), source, new ConsumerQuery.ListPipes(), ConsumerReply.Pipes.class)
+                    .thenApply(all -> all.pipes().stream().anyMatch(this::isUnchanged));
+        }
+        PipeOwner owner = pipe.owner().get();
+        return services.query(
+                        services.step(),
+                        source,
+                        new ConsumerQuery.FindResources(owner.kind(), pipe.account(), owner.id()),
+                        ConsumerReply.Resources.class)
+                .thenApplyAsync(
+                        reply -> {
+                            owned = reply.found().stream()
+                                    .filter(one -> isUnchanged(one.pipe()))
+                                    .findFirst();
+                            return owned.isPresent();
                         },
                         serial);
     }
@@ -172,20 +198,33 @@ final class PipeWorker implements SessionPeer {
     }
 
     private void run(LocatedResource source) {
-        loop = Optional.of(
-                pipe.handler().isEmpty()
-                        ? toQueue()
-                        : toHandler(source, pipe.handler().get()));
+        loop = Optional.of(newLoop(source));
         loop.ifPresent(PipeLoop::start);
         activate();
     }
 
-    private PipeLoop<?> toQueue() {
+    private PipeLoop<?> newLoop(LocatedResource source) {
+        if (pipe.handler().isPresent()) {
+            return toHandler(source, pipe.handler().get());
+        }
+        LongSupplier groupId = () -> session.orElseThrow().groupId();
+        if (owned.isEmpty()) {
+            return toQueue(new QueueSink(services, pipe, groupId, serial));
+        }
+        var context = new ResourceSinks.Context(services, owned.get(), source, groupId, health, serial);
+        if (pipe.isOf(ResourceKind.STREAM_QUEUE)) {
+            return toQueue(shared.sinks().references().apply(context));
+        }
+        PlanSink sink = shared.sinks().deliveries().apply(context);
+        PlanSource plans = new PlanSource(context, session.orElseThrow(), sink::newBatch);
+        share = plans;
+        return new PipeLoop<>(plans, sink, health, serial);
+    }
+
+    private PipeLoop<?> toQueue(Sink<ShardRecord> sink) {
         var reading = new StreamSource.Settings(
                 pipe.sourceResource(), QueueSink.RECORDS_MAX, Duration.ZERO, any -> true, 0, "");
-        return ofStream(
-                reading,
-                new QueueSink(services, pipe, () -> session.orElseThrow().groupId(), serial));
+        return ofStream(reading, sink);
     }
 
     private PipeLoop<?> toHandler(LocatedResource source, PipeHandler handler) {

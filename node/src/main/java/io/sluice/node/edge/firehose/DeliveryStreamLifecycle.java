@@ -1,0 +1,182 @@
+package io.sluice.node.edge.firehose;
+
+import com.google.common.primitives.Longs;
+import com.google.protobuf.Message;
+import io.sluice.api.v1.CreateDeliveryStreamRequest;
+import io.sluice.api.v1.CreateDeliveryStreamResponse;
+import io.sluice.api.v1.DeleteDeliveryStreamRequest;
+import io.sluice.api.v1.DeleteDeliveryStreamResponse;
+import io.sluice.api.v1.DeliveryDestination;
+import io.sluice.api.v1.DeliveryStreamDescription;
+import io.sluice.api.v1.HttpDestination;
+import io.sluice.api.v1.UpdateDestinationRequest;
+import io.sluice.api.v1.UpdateDestinationResponse;
+import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.Reply;
+import io.sluice.node.edge.call.ApiCall;
+import io.sluice.node.edge.call.ApiOperation;
+import io.sluice.node.edge.call.CallId;
+import io.sluice.node.edge.delivery.bucket.Buckets;
+import io.sluice.node.edge.pipe.handler.HandlerSettings;
+import io.sluice.node.edge.stream.PipeCreation;
+import io.sluice.node.edge.stream.group.GroupServices;
+import io.sluice.node.edge.stream.group.PipeServices;
+import io.sluice.node.edge.stream.shard.PipeResources;
+import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.stream.OwnedPipe;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+/** Creates, updates and deletes delivery streams. Each change is complete when its call returns. */
+record DeliveryStreamLifecycle(
+        GroupServices services,
+        PipeServices pipes,
+        PipeResources resources,
+        FirehoseDestinations destinations,
+        Buckets buckets) {
+    private static final int MEGABYTES_PER_SHARD = 10;
+
+    CompletableFuture<CreateDeliveryStreamResponse> create(ApiCall call, CreateDeliveryStreamRequest request) {
+        ResourceName name = DeliveryStreams.name(call, request.getDeliveryStreamName());
+        DeliveryStreamDescription source = withoutDestination(request);
+        DeliveryDestination none = DeliveryDestination.getDefaultInstance();
+        return services.routing()
+                .permit(call, name)
+                .thenApply(allowed -> DestinationUpdates.apply(none, given(request, name, none)))
+                .thenCompose(destination -> new SchemaOperations(resources).withColumns(call, destination))
+                .thenApply(destination -> checked(
+                        call,
+                        name,
+                        source.toBuilder().addDestinations(destination).build()))
+                .thenCompose(settings -> store(call, name, request, PipeResources.encode(settings)))
+                .thenApply(done -> CreateDeliveryStreamResponse.newBuilder()
+                        .setDeliveryStreamArn(services.routing().arn(name))
+                        .build());
+    }
+
+    private static DeliveryStreamDescription withoutDestination(CreateDeliveryStreamRequest request) {
+        String type = request.getDeliveryStreamType();
+        boolean fromStream = type.equals(DeliveryStreams.FROM_STREAM);
+        StreamErrors.require(
+                fromStream || type.isEmpty() || type.equals(DeliveryStreams.DIRECT_PUT),
+                "Sluice does not support " + type + ".");
+        StreamErrors.require(
+                fromStream == request.hasKinesisStreamSourceConfiguration(),
+                "KinesisSourceStreamConfig and the type KinesisStreamAsSource need each other.");
+        StreamErrors.require(
+                !fromStream || !request.hasDeliveryStreamEncryptionConfigurationInput(),
+                "A delivery stream that reads a stream has the encryption of that stream.");
+        StreamErrors.require(fromStream || !request.hasStartingPosition(), "Direct puts have no starting position.");
+        DeliveryStreamDescription.Builder settings = DeliveryStreamDescription.newBuilder()
+                .setDeliveryStreamEncryptionConfiguration(
+                        request.hasDeliveryStreamEncryptionConfigurationInput()
+                                ? DeliveryStreams.enabled(request.getDeliveryStreamEncryptionConfigurationInput())
+                                : DeliveryStreams.UNENCRYPTED);
+        if (fromStream) {
+            settings.getSourceBuilder()
+                    .setKinesisStreamSourceDescription(request.getKinesisStreamSourceConfiguration());
+        } else if (request.hasDirectPutSourceConfiguration()) {
+            settings.getSourceBuilder().setDirectPutSourceDescription(request.getDirectPutSourceConfiguration());
+        }
+        return settings.build();
+    }
+
+    private CompletableFuture<?> store(
+            ApiCall call, ResourceName name, CreateDeliveryStreamRequest request, Bytes settings) {
+        if (request.getDryRun()) {
+            return CompletableFuture.allOf();
+        }
+        CallId id = services.routing().id(call, request.getRequestId(), ApiOperation.CREATE_PIPE_RESOURCE, name);
+        var creation = new PipeCreation(
+                services, call, id, name, name.name(), settings, DeliveryStreams.tags(request.getTagsList()));
+        if (!request.hasKinesisStreamSourceConfiguration()) {
+            return creation.onOwnStream(
+                    1 + (request.getDirectPutSourceConfiguration().getThroughputHintInMBs() - 1) / MEGABYTES_PER_SHARD);
+        }
+        return resources
+                .source(call, request.getKinesisStreamSourceConfiguration().getKinesisStreamArn())
+                .thenCompose(stream -> creation.on(
+                        stream, request.hasStartingPosition() ? request.getStartingPosition() : PipeCreation.LATEST));
+    }
+
+    CompletableFuture<UpdateDestinationResponse> update(ApiCall call, UpdateDestinationRequest request) {
+        return resources
+                .find(call, DeliveryStreams.name(call, request.getDeliveryStreamName()))
+                .thenCompose(found -> mayRead(call, found).thenCompose(allowed -> update(call, found, request)))
+                .thenApply(done -> UpdateDestinationResponse.getDefaultInstance());
+    }
+
+    private CompletableFuture<Reply> update(ApiCall call, OwnedPipe found, UpdateDestinationRequest request) {
+        StreamErrors.require(
+                request.getDestinationId().equals(DestinationUpdates.ID),
+                "Destination Id " + request.getDestinationId() + " not found");
+        DeliveryStreamDescription before = DeliveryStreams.settings(found);
+        DeliveryDestination stored = before.getDestinations(0);
+        DeliveryDestination changed = DestinationUpdates.apply(
+                request.getReplace() ? DeliveryDestination.getDefaultInstance() : stored,
+                given(request, found.id(), stored));
+        // The rules compare the version, so that the retry of an update gets its first reply.
+        long version = Objects.requireNonNullElse(Longs.tryParse(request.getCurrentDeliveryStreamVersionId()), 0L);
+        return new SchemaOperations(resources)
+                .withColumns(call, changed)
+                .thenApply(destination -> checked(
+                        call,
+                        found.id(),
+                        before.toBuilder().setDestinations(0, destination).build()))
+                .thenCompose(settings -> resources.update(call, found, request.getRequestId(), version, settings));
+    }
+
+    /** Whoever chooses where a stream's records go can read them. */
+    private CompletableFuture<?> mayRead(ApiCall call, OwnedPipe found) {
+        return found.pipe().ownsSource()
+                ? CompletableFuture.allOf()
+                : resources.source(call, resources.streamOf(found).getStreamArn());
+    }
+
+    private Message given(Message request, ResourceName name, DeliveryDestination stored) {
+        Message given = DestinationUpdates.givenIn(request);
+        return given instanceof HttpDestination http
+                ? new EndpointKeys(destinations.seal(), name)
+                        .sealed(
+                                http,
+                                stored.getHttpEndpointDestinationDescription().getEndpointConfiguration())
+                : given;
+    }
+
+    private DeliveryStreamDescription checked(ApiCall call, ResourceName name, DeliveryStreamDescription settings) {
+        DeliveryDestination destination = settings.getDestinations(0);
+        if (destination.hasHttpEndpointDestinationDescription()) {
+            pipes.requireHandlerPermission(call);
+            HandlerSettings.checkUrl(
+                    destination
+                            .getHttpEndpointDestinationDescription()
+                            .getEndpointConfiguration()
+                            .getUrl(),
+                    pipes.allowedUrl());
+        }
+        // Keys must have room for any later version.
+        destinations.compile(name, settings, Integer.MAX_VALUE).requireBuckets(buckets, name.account());
+        return settings;
+    }
+
+    CompletableFuture<DeleteDeliveryStreamResponse> delete(ApiCall call, DeleteDeliveryStreamRequest request) {
+        return resources
+                .find(call, DeliveryStreams.name(call, request.getDeliveryStreamName()))
+                .thenCompose(found -> found.pipe().ownsSource()
+                        ? deleteOwnStream(call, found, request.getRequestId())
+                        : resources.delete(call, found, request.getRequestId()))
+                .thenApply(done -> DeleteDeliveryStreamResponse.getDefaultInstance());
+    }
+
+    /** The pipe is deleted in the same entry. The catalog's leader then deletes the records. */
+    private CompletableFuture<Reply> deleteOwnStream(ApiCall call, OwnedPipe found, String requestId) {
+        CallId id = services.routing().id(call, requestId, ApiOperation.DELETE_PIPE_RESOURCE, found.id());
+        return resources.execute(
+                call,
+                found.id(),
+                id.only(),
+                new CatalogCommand.Retire(found.pipe().source()));
+    }
+}
