@@ -29,6 +29,7 @@ import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.LeaseState;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.PipeHandler;
+import io.sluice.node.model.stream.PipeOwner;
 import io.sluice.node.model.stream.ShardLease;
 import io.sluice.node.model.stream.ShardPlacement;
 import io.sluice.node.model.topic.DeliveryAttempt;
@@ -136,8 +137,7 @@ final class RowReader {
     private void addSubscription(
             LocatedResource topic, SubscriptionVersion subscription, ResourceSummary.Builder summary) {
         Subscriber subscriber = subscription.subscriber();
-        Optional<ResourceName> target = TopicArns.queue(subscriber.endpoint())
-                .or(() -> TopicArns.stream(subscriber.endpoint()))
+        Optional<ResourceName> target = TopicArns.subscribed(subscriber.endpoint())
                 .filter(name -> name.account().equals(topic.name().account()));
         Optional<TopicReply.SubscriptionStatus> status = replicas.read(
                 topic.tablet(),
@@ -156,7 +156,8 @@ final class RowReader {
                 ResourceLink.newBuilder()
                         .setType("subscription")
                         .setFailing(failing)
-                        .setKind(target.map(name -> name.kind() == ResourceKind.QUEUE ? "queue" : "stream")
+                        .setKind(target.filter(name -> name.kind() != ResourceKind.DELIVERY_STREAM)
+                                .map(name -> name.kind() == ResourceKind.QUEUE ? "queue" : "stream")
                                 .orElse(subscriber.protocol()))
                         .setName(target.map(ResourceName::name).orElse(SubscriptionEndpoints.shown(subscriber))));
         SubscriptionAttributes.deadLetterQueue(subscription)
@@ -228,6 +229,15 @@ final class RowReader {
             pipe.handler()
                     .ifPresent(handler -> link.setKind("handler")
                             .setName(HandlerSettings.origin(handler.urls().get(0))));
+            pipe.owner()
+                    .ifPresent(owner -> link.setKind(
+                                    switch (owner.kind()) {
+                                        case DELIVERY_STREAM -> "firehose";
+                                        case CHANNEL -> "channel";
+                                        default -> "stream queue";
+                                    })
+                            .setName(pipe.name()
+                                    .substring(PipeOwner.prefix(owner.kind()).length())));
             link(summary, link);
             pipe.handler()
                     .map(PipeHandler::deadLetterQueue)

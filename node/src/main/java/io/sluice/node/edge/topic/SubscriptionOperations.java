@@ -37,6 +37,7 @@ import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
 import io.sluice.node.model.topic.Subscriber;
 import io.sluice.node.model.topic.SubscriptionVersion;
 import io.sluice.node.model.topic.WrittenPolicies;
@@ -67,6 +68,10 @@ record SubscriptionOperations(
 
     private CompletableFuture<String> subscribeTo(ApiCall call, LocatedResource topic, SubscribeRequest request) {
         Subscriber subscriber = endpoints.subscriber(call, request, topic.isFifo());
+        TopicErrors.require(
+                !subscriber.protocol().equals(Subscriber.FIREHOSE)
+                        || routing.format(TabletId.CATALOG) >= Format.PIPE_RESOURCES,
+                "Protocol Reason: firehose needs all nodes upgraded, and `sluice cluster finalize`");
         var attributes =
                 new SubscriptionAttributes(routing.arns(), subscriber).forSubscribe(call, request.getAttributesMap());
         endpoints

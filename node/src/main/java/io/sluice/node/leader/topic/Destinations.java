@@ -13,7 +13,6 @@ import io.sluice.node.model.DeliveryBatch;
 import io.sluice.node.model.DeliveryTarget;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
-import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.api.ProposeFailure;
@@ -88,9 +87,7 @@ record Destinations(
     }
 
     static boolean isToStream(Fanout.Route route) {
-        return route.resource()
-                .filter(name -> name.kind() == ResourceKind.STREAM)
-                .isPresent();
+        return route.resource().filter(name -> name.kind().spansTablets()).isPresent();
     }
 
     private static List<List<Transfer>> chunks(List<Transfer> transfers) {
@@ -143,11 +140,11 @@ record Destinations(
 
     private CompletableFuture<Resolved> resolve(Transfer transfer, CatalogReply.Placed placed) {
         ResourceName name = transfer.resource().orElseThrow();
-        if (name.kind() != ResourceKind.STREAM) {
+        if (!name.kind().spansTablets()) {
             lagging.require(transfer.route(), List.of(placed.tablet()));
         }
         return fanout.isAllowed(transfer.route(), name, placed).thenCompose(allowed -> {
-            if (!allowed || name.kind() != ResourceKind.STREAM) {
+            if (!allowed || !name.kind().spansTablets()) {
                 return CompletableFuture.completedFuture(new Resolved(
                         transfer, allowed ? Optional.of(placed) : Optional.empty(), Optional.empty(), allowed));
             }

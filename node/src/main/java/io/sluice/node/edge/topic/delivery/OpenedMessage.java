@@ -4,8 +4,10 @@ import com.google.protobuf.ByteString;
 import io.sluice.node.edge.filter.Field;
 import io.sluice.node.edge.filter.FilterPolicy;
 import io.sluice.node.edge.resource.Digests;
+import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.resource.Notifications;
 import io.sluice.node.edge.resource.Payloads;
+import io.sluice.node.edge.topic.settings.SubscriptionAttributes;
 import io.sluice.node.leader.topic.Fanout;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.DeliveryItem;
@@ -91,8 +93,7 @@ final class OpenedMessage implements Fanout.Message {
         if (options.get(route.index()).bare() && payload.getAttributesCount() > RAW_ATTRIBUTES_MAX) {
             return Optional.of("a raw message for a queue has more than " + RAW_ATTRIBUTES_MAX + " attributes");
         }
-        return route.subscription().subscriber().protocol().equals(Subscriber.STREAM)
-                        && data(route).size() > RECORD_BYTES_MAX
+        return route.subscription().subscriber().isStream() && data(route).size() > RECORD_BYTES_MAX
                 ? Optional.of("with its envelope the message is larger than a record may be")
                 : Optional.empty();
     }
@@ -130,10 +131,13 @@ final class OpenedMessage implements Fanout.Message {
     }
 
     private ByteString data(Fanout.Route route) {
-        return Payloads.open(
+        ByteString body = Payloads.open(
                         item(route).payload().concat(route.suffix()),
                         topic.parts().cipher())
                 .getBody();
+        boolean oneLine = route.subscription().subscriber().protocol().equals(Subscriber.FIREHOSE)
+                && route.subscription().attribute(SubscriptionAttributes.RAW).isEmpty();
+        return oneLine ? ByteString.copyFromUtf8(JsonObjects.parseValue(body.toStringUtf8()) + "\n") : body;
     }
 
     private String key(Options wanted) {

@@ -35,12 +35,12 @@ final class TopicFanout implements Fanout {
 
     private void addRoute(SubscriptionVersion version) {
         Subscriber subscriber = version.subscriber();
-        Optional<ResourceName> resource = subscriber.isOutside()
-                ? Optional.empty()
-                : TopicArns.queue(subscriber.endpoint()).or(() -> TopicArns.stream(subscriber.endpoint()));
+        Optional<ResourceName> resource =
+                subscriber.isOutside() ? Optional.empty() : TopicArns.subscribed(subscriber.endpoint());
         boolean raw = !version.attribute(SubscriptionAttributes.RAW).isEmpty();
         boolean grouped = !topic.settings().isFifo() || Names.isFifo(subscriber.endpoint());
         boolean signed = !raw
+                && !subscriber.protocol().equals(Subscriber.FIREHOSE)
                 && !topic.settings().isFifo()
                 && (subscriber.isOutside()
                         ? subscriber.isHttp() || subscriber.protocol().equals("email-json")

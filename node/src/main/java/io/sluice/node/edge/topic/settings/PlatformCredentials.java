@@ -2,10 +2,7 @@ package io.sluice.node.edge.topic.settings;
 
 import io.sluice.node.edge.keys.SecretSeal;
 import io.sluice.node.edge.out.Push;
-import io.sluice.node.model.catalog.AccessKey;
 import io.sluice.node.model.topic.AccountEntry;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -14,29 +11,18 @@ import java.util.TreeMap;
 public record PlatformCredentials(SecretSeal seal) {
     public Map<String, String> sealed(String account, String key, Map<String, String> attributes) {
         Map<String, String> stored = new TreeMap<>(attributes);
-        stored.computeIfPresent(
-                Push.CREDENTIAL,
-                (name, clear) -> seal.sealing().number() + " "
-                        + Base64.getEncoder()
-                                .encodeToString(seal.seal(key, account, clear.getBytes(StandardCharsets.UTF_8))
-                                        .array()));
+        stored.computeIfPresent(Push.CREDENTIAL, (name, clear) -> seal.sealText(key, account, clear));
         return stored;
     }
 
     /** The attributes with the credential in the clear; empty if this node cannot read it. */
     public Optional<Map<String, String>> opened(String account, AccountEntry application) {
-        String[] stored = application.attribute(Push.CREDENTIAL).split(" ", 2);
-        if (stored.length < 2) {
+        String stored = application.attribute(Push.CREDENTIAL);
+        if (!stored.contains(" ")) {
             return Optional.of(application.attributes());
         }
-        return seal.open(
-                        application.key(),
-                        account,
-                        AccessKey.Sealing.of(Integer.parseInt(stored[0])),
-                        Base64.getDecoder().decode(stored[1]))
-                .map(clear -> application
-                        .with(Map.of(Push.CREDENTIAL, new String(clear, StandardCharsets.UTF_8)))
-                        .attributes());
+        return seal.openText(application.key(), account, stored)
+                .map(clear -> application.with(Map.of(Push.CREDENTIAL, clear)).attributes());
     }
 
     public static Map<String, String> shown(AccountEntry application) {

@@ -146,7 +146,9 @@ public record SubscriptionAttributes(TopicArns arns, Subscriber subscriber) {
             case DeliveryPolicies.ATTRIBUTE -> DeliveryPolicies.ofSubscription(value);
             case SubscriptionVersion.REPLAY_POLICY -> ArchivePolicies.storedReplay(value);
             case "SubscriptionRoleArn" ->
-                TopicAttributes.matching(value, "", name + ": Sluice does not support this attribute");
+                subscriber.protocol().equals(Subscriber.FIREHOSE)
+                        ? TopicAttributes.matching(value, "|arn:[!-~]{1,508}", name + ": must be an ARN")
+                        : TopicAttributes.matching(value, "", name + ": only the protocol firehose has this attribute");
             default -> throw TopicErrors.invalid(unknown);
         };
     }

@@ -63,6 +63,7 @@ public record SubscriptionEndpoints(TopicArns arns, Providers providers) {
         return switch (protocol) {
             case Subscriber.QUEUE -> arns.complete(call, ResourceKind.QUEUE, endpoint);
             case Subscriber.STREAM -> arns.complete(call, ResourceKind.STREAM, endpoint);
+            case Subscriber.FIREHOSE -> arns.complete(call, ResourceKind.DELIVERY_STREAM, endpoint);
             default -> endpoint;
         };
     }
@@ -90,6 +91,9 @@ public record SubscriptionEndpoints(TopicArns arns, Providers providers) {
             case Subscriber.STREAM -> {
                 return resource(endpoint, TopicArns::stream, "Kinesis endpoint ARN");
             }
+            case Subscriber.FIREHOSE -> {
+                return resource(endpoint, TopicArns::deliveryStream, "Firehose endpoint ARN");
+            }
             case "http", "https" -> {
                 TopicErrors.require(
                         endpoint.startsWith(protocol + "://"), "Endpoint must match the specified protocol");
@@ -113,7 +117,7 @@ public record SubscriptionEndpoints(TopicArns arns, Providers providers) {
                     throw TopicErrors.invalid("Application endpoint arn invalid:" + endpoint);
                 }
             }
-            case "lambda", "firehose" ->
+            case "lambda" ->
                 throw TopicErrors.invalid(
                         "Protocol Reason: Sluice has no " + protocol + "; subscribe a URL, a queue or a stream");
             default -> throw TopicErrors.invalid("Amazon SNS does not support this protocol string: " + protocol);

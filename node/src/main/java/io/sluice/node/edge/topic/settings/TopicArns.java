@@ -47,11 +47,23 @@ public record TopicArns(String region) {
 
     /** The stream that an ARN names. */
     public static Optional<ResourceName> stream(String text) {
-        String prefix = ResourceKind.STREAM.arnPrefix();
+        return stream(ResourceKind.STREAM, text);
+    }
+
+    private static Optional<ResourceName> stream(ResourceKind kind, String text) {
+        String prefix = kind.arnPrefix();
         return Arn.parse(text)
-                .filter(arn -> arn.isOf(ResourceKind.STREAM) && arn.resource().matches(prefix + "[\\w.-]{1,128}"))
-                .map(arn -> new ResourceName(
-                        ResourceKind.STREAM, arn.account(), arn.resource().substring(prefix.length())));
+                .filter(arn -> arn.isOf(kind) && arn.resource().matches(prefix + "[\\w.-]{1,128}"))
+                .map(arn -> new ResourceName(kind, arn.account(), arn.resource().substring(prefix.length())));
+    }
+
+    static Optional<ResourceName> deliveryStream(String text) {
+        return stream(ResourceKind.DELIVERY_STREAM, text);
+    }
+
+    /** The queue, stream or delivery stream that an ARN names. */
+    public static Optional<ResourceName> subscribed(String text) {
+        return queue(text).or(() -> stream(text)).or(() -> deliveryStream(text));
     }
 
     /** Turns the name that a gRPC caller may give into an ARN; other texts stay. */
