@@ -29,6 +29,7 @@ public final class SluiceClient implements AutoCloseable {
     private final StreamClient streams;
     private final ConsumerGroupClient consumerGroups;
     private final PipeClient pipes;
+    private final FirehoseClient firehose;
     private final GroupClient groups;
     private final DeliveryClient delivery;
     private final DeadLetterClient deadLetters;
@@ -54,6 +55,7 @@ public final class SluiceClient implements AutoCloseable {
         this.streams = new StreamClient(calls, config.callbacks());
         this.consumerGroups = new ConsumerGroupClient(calls, transport);
         this.pipes = new PipeClient(calls);
+        this.firehose = new FirehoseClient(calls);
         this.groups = new GroupClient(calls);
         this.delivery = new DeliveryClient(calls);
         this.deadLetters = new DeadLetterClient(calls);
@@ -98,6 +100,11 @@ public final class SluiceClient implements AutoCloseable {
     /** Pipes from streams and queues to queues and HTTP handlers. */
     public PipeClient pipes() {
         return pipes;
+    }
+
+    /** Delivery streams, which write records to buckets. */
+    public FirehoseClient firehose() {
+        return firehose;
     }
 
     /** Returns the client for message groups of FIFO queues. */

@@ -17,6 +17,7 @@ import io.sluice.client.cli.admin.StatusCommand;
 import io.sluice.client.cli.admin.TierCommands;
 import io.sluice.client.cli.apply.ApplyCommand;
 import io.sluice.client.cli.apply.ExportCommand;
+import io.sluice.client.cli.firehose.FirehoseCommands;
 import io.sluice.client.cli.local.DevCommand;
 import io.sluice.client.cli.local.LocalDefaults;
 import io.sluice.client.cli.local.ProcessCommands;
@@ -93,6 +94,7 @@ public final class Main implements Runnable {
             QueueCommands.class,
             TopicCommands.class,
             StreamCommands.class,
+            FirehoseCommands.class,
             SendCommand.class,
             ReceiveCommand.class,
             ConsumeCommand.class,

@@ -47,6 +47,7 @@ record Export(SluiceClient client, Omissions omissions) {
                 Plan.list(client, "topic", omissions.warnings()),
                 name -> topic(name, Map.of("sqs", queueNames, "kinesis", streams.keySet())));
         Map<String, Object> file = withoutEmpty(Fields.of("queues", queues, "topics", topics, "streams", streams));
+        file.putAll(withoutEmpty(new FirehoseExport(client.firehose(), omissions).sections()));
         Home home = Home.of(client);
         if (file.toString().contains(home.account()) || file.toString().contains(home.region())) {
             file.put(Home.KEY, Fields.of("account", home.account(), "region", home.region()));

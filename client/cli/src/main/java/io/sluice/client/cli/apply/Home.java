@@ -13,7 +13,7 @@ record Home(String account, String region) {
 
     /** The beginning of an ARN of our services. In a policy each part may have wildcards, which may span the rest. */
     private static final Pattern ARN = Pattern.compile(
-            "(arn:[a-z*?]+:(?:sqs|sns|kinesis|[a-z]*[*?][a-z*?]*):)" + "([a-z0-9*?-]+)((?::([0-9*?]+))?:?)");
+            "(arn:[a-z*?]+:(?:sqs|sns|kinesis|firehose|[a-z]*[*?][a-z*?]*):)" + "([a-z0-9*?-]+)((?::([0-9*?]+))?:?)");
 
     private static final int REGION = 2;
     private static final int ACCOUNT = 4;

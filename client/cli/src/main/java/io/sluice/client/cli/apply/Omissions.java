@@ -84,6 +84,8 @@ record Omissions(Transport transport, Duration timeout, Consumer<String> warning
                 "its record distribution strategy, so puts will need partition keys");
 
         addIf(stream.getConsumerCount() > 0, owner, "its registered consumers");
+        addIf(stream.getQueueCount() > 0, owner, "its queues");
+        addIf(stream.getChannelCount() > 0, owner, "its channels");
         addIf(!stream.getKeyId().isEmpty(), owner, "its encryption settings");
         addIf(
                 stream.getEnhancedMonitoringList().stream()
@@ -122,7 +124,7 @@ record Omissions(Transport transport, Duration timeout, Consumer<String> warning
                         "its SMS attributes"));
     }
 
-    private void addIf(boolean present, String owner, String what) {
+    void addIf(boolean present, String owner, String what) {
         if (present) {
             add(owner, what);
         }

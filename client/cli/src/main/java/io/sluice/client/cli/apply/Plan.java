@@ -20,6 +20,7 @@ final class Plan {
     private final List<Change> changes = new ArrayList<>();
     private final Names queues;
     private final Names streams;
+    private final Names deliveryStreams;
     private final Consumer<String> warnings;
     private final Supplier<Home> home;
     private final Optional<Home> origin;
@@ -54,6 +55,7 @@ final class Plan {
         this.client = client;
         this.queues = new Names("queue", file.member("queues"), client);
         this.streams = new Names("stream", file.member("streams"), client);
+        this.deliveryStreams = new Names("firehose", file.member("firehose"), client);
     }
 
     /** The names of a kind; for a key that may not list them all, those within its scope. */
@@ -61,12 +63,13 @@ final class Plan {
         try {
             List<String> listed = switch (kind) {
                 case "queue" -> client.queues().listQueues("");
+                case "firehose" -> client.firehose().list();
                 case "topic" -> client.topics().listTopics();
                 default -> client.streams().listStreams();
             };
             return listed.stream().map(Plan::nameOf).toList();
         } catch (SluiceException.Rejected e) {
-            if (!e.code().startsWith("AccessDenied")) {
+            if (!e.code().startsWith("AccessDenied") || kind.equals("firehose")) {
                 throw e;
             }
             warnings.accept("left out: the " + kind + "s outside this key's scope");
@@ -112,6 +115,10 @@ final class Plan {
 
     Names streams() {
         return streams;
+    }
+
+    Names deliveryStreams() {
+        return deliveryStreams;
     }
 
     List<Change> changes() {

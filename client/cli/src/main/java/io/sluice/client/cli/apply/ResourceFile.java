@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** A YAML file of queues, topics, streams and access keys. */
+/** A YAML file of queues, topics, streams, delivery streams and access keys. */
 public final class ResourceFile {
     private final YamlValue root;
 
@@ -20,7 +20,7 @@ public final class ResourceFile {
 
     public static ResourceFile read(Path file) throws IOException {
         YamlValue root = YamlValue.read(file);
-        root.allowOnly("queues", "topics", "streams", "keys", Home.KEY);
+        root.allowOnly("queues", "topics", "streams", "firehose", "schemas", "keys", Home.KEY);
         return new ResourceFile(root);
     }
 
@@ -31,6 +31,7 @@ public final class ResourceFile {
         Plan plan = new Plan(client, root, warnings::add);
         new QueuePlanner(plan, client.queues()).addAll(root.member("queues"));
         root.member("streams").members().forEach(new StreamPlanner(plan, client.streams())::add);
+        new FirehosePlanner(plan, client.firehose(), root.member("schemas")).addAll(root.member("firehose"));
         new TopicPlanner(plan, client.topics()).addAll(root.member("topics"));
         new KeyPlanner(plan, client.keys(), System.getenv()).addAll(root.member("keys"));
         new PipePlanner(plan, client.pipes()).addAll(root);

@@ -95,15 +95,17 @@ record TopicPlanner(Plan plan, TopicClient topics) {
     }
 
     private Target target(YamlValue subscription) {
-        for (Plan.Names names : List.of(plan.queues(), plan.streams())) {
+        for (Plan.Names names : List.of(plan.queues(), plan.streams(), plan.deliveryStreams())) {
             YamlValue resource = subscription.member(names.kind());
             if (resource.isGiven()) {
                 subscription.allowOnly(names.kind(), "attributes");
                 names.requireKnown(resource, resource.text());
-                return new Target(names.kind().equals("queue") ? "sqs" : "kinesis", resource.text());
+                return new Target(
+                        Map.of("queue", "sqs", "stream", "kinesis").getOrDefault(names.kind(), "firehose"),
+                        resource.text());
             }
         }
-        subscription.allowOnly("queue", "stream", "protocol", "endpoint", "attributes");
+        subscription.allowOnly("queue", "stream", "firehose", "protocol", "endpoint", "attributes");
         YamlValue endpoint = subscription.member("endpoint");
         Target target = new Target(
                 subscription.member("protocol").text(),

@@ -38,6 +38,7 @@ import picocli.CommandLine.Spec;
             "It takes any credentials and any region. Its data is deleted when it stops, unless you give --data."
         })
 public final class DevCommand implements Callable<Integer> {
+    private static final String BUCKETS = "SLUICE_FIREHOSE_DIRECTORY";
     private static final String LOOPBACK = "127.0.0.0/8, '::1'";
     private static final String PRIVATE_NETWORKS = "10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16";
 
@@ -86,8 +87,9 @@ public final class DevCommand implements Callable<Integer> {
         Path data = temporary
                 ? Files.createTempDirectory("sluice-dev")
                 : options.data().orElseThrow().resolve("dev");
+        Map<String, String> settings = settings(options, address, ports, data);
         startNode(
-                settings(options, address, ports, data),
+                settings,
                 addresses,
                 credentials -> resources.ifPresent(given -> apply(given, grpc, credentials, options)),
                 temporary ? () -> delete(data) : () -> {});
@@ -105,6 +107,7 @@ public final class DevCommand implements Callable<Integer> {
                                 "AWS      " + url,
                                 "gRPC     " + grpc + (found ? "" : " (for --endpoints)"),
                                 "data     " + data + (temporary ? " (temporary)" : ""),
+                                "buckets  " + settings.get(BUCKETS),
                                 "Ready."));
         if (untilEof) {
             System.in.transferTo(OutputStream.nullOutputStream());
@@ -120,6 +123,7 @@ public final class DevCommand implements Callable<Integer> {
         settings.put("SLUICE_CLUSTER_DATA_TABLETS", "1");
         settings.put("SLUICE_EDGE_CONNECTIONS_MAX", "1000");
         settings.put("SLUICE_HTTP_CONNECTIONS_MAX", "4000");
+        settings.put(BUCKETS, LocalCluster.of(options).buckets().toString());
         settings.put("SLUICE_LOGGING_LEVEL", "warn");
         settings.put("SLUICE_STORAGE_BLOCK_CACHE_BYTES", "32MB");
         settings.put("SLUICE_STORAGE_WRITE_BUFFERS_BYTES_MAX", "16MB");

@@ -20,6 +20,8 @@ import java.util.stream.IntStream;
 
 /** The directory of a cluster on this machine, with a folder for each node. It need not exist. */
 record LocalCluster(Installation installation, Path data) {
+    private static final String BUCKETS = "buckets";
+
     static final int NODES_MAX = 9;
     static final int USUAL_PORT = 4565;
     static final int PORTS_PER_NODE = 10;
@@ -131,7 +133,8 @@ record LocalCluster(Installation installation, Path data) {
         List<String> lines = new ArrayList<>(List.of(
                 "# Written by sluice up; config/node.yaml explains every key.",
                 "nodeId: " + id,
-                "dataDir: " + quoted(id + "/data")));
+                "dataDir: " + quoted(id + "/data"),
+                "firehose: {directory: " + quoted(BUCKETS) + "}"));
         if (needsKeys()) {
             lines.add("access: {mode: keys, rootKeyFile: " + quoted("root.key") + "}");
         }
@@ -155,5 +158,10 @@ record LocalCluster(Installation installation, Path data) {
 
     private String quoted(String file) {
         return TextNode.valueOf(data.resolve(file).toString()).toString();
+    }
+
+    /** Has a folder for each bucket of Firehose. */
+    Path buckets() {
+        return data.resolve(BUCKETS);
     }
 }

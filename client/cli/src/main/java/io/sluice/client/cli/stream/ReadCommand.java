@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
             "With -o json, prints one object per line. Data that is not UTF-8 is shown in base64."
         })
 public class ReadCommand implements Callable<Integer> {
-    static final String POSITIONS = "oldest, latest, an age such as 10m, or a time such as 2027-01-31T08:00:00Z";
+    public static final String POSITIONS = "oldest, latest, an age such as 10m, or a time such as 2027-01-31T08:00:00Z";
 
     private static final int RECORDS_MAX = 10_000;
     private static final long POLL_MILLIS = 200;

@@ -1,0 +1,117 @@
+package io.sluice.client.cli.apply;
+
+import io.sluice.api.v1.DeliveryDestination;
+import io.sluice.api.v1.DeliveryStreamDescription;
+import io.sluice.client.FirehoseClient;
+import io.sluice.client.StartPosition;
+import io.sluice.client.cli.firehose.DestinationSettings;
+import io.sluice.client.cli.stream.ReadCommand;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Plans the sections {@code schemas} and {@code firehose}. A setting that the file leaves out gets its default. */
+record FirehosePlanner(Plan plan, FirehoseClient firehose, YamlValue schemas) {
+    void addAll(YamlValue section) {
+        Map<String, String> stored = schemas.isGiven() ? firehose.schemas() : Map.of();
+        for (YamlValue schema : schemas.members()) {
+            schema.require(!schema.text().isEmpty(), "needs columns, such as: id bigint, page string");
+            schema.blame(() -> firehose.putSchema(schema.name(), schema.text(), true));
+            if (!schema.text().equals(stored.get(schema.name()))) {
+                plan.add(
+                        schema,
+                        "store schema " + schema.name(),
+                        () -> firehose.putSchema(schema.name(), schema.text(), false));
+            }
+        }
+        section.members().forEach(this::add);
+    }
+
+    private void add(YamlValue given) {
+        given.allowOnly(Stream.concat(Stream.of("stream", "from", "tags"), DestinationSettings.KEYS.stream())
+                .toArray(String[]::new));
+        String name = given.name();
+        String stream = given.member("stream").ifGiven(YamlValue::text).orElse("");
+        given.member("from").require(!stream.isEmpty() || !given.member("from").isGiven(), "needs a stream");
+        DestinationSettings wanted = read(given);
+        var request = wanted.creation(name, stream.isEmpty() ? "" : streamArn(given.member("stream")));
+        plan.tags(given)
+                .forEach((key, value) -> request.addTagsBuilder().setKey(key).setValue(value));
+        given.blame(() -> firehose.create(request.clone().setDryRun(true).build()));
+        if (plan.deliveryStreams().exists(name)) {
+            DeliveryStreamDescription found = firehose.describe(name);
+            given.require(
+                    DestinationSettings.streamOf(found).equals(stream), "its source cannot change; delete it first");
+            addChanges(given, found, wanted);
+            return;
+        }
+        YamlValue from = given.member("from");
+        StartPosition start = from.blame(
+                () -> ReadCommand.position(from.ifGiven(YamlValue::text).orElse("oldest"), ""));
+        plan.add(
+                given,
+                "create delivery stream " + name,
+                stream.isEmpty()
+                        ? () -> firehose.create(request.build())
+                        : () -> firehose.create(request.build(), start));
+    }
+
+    private void addChanges(YamlValue given, DeliveryStreamDescription found, DestinationSettings wanted) {
+        String name = given.name();
+        Map<String, Object> changes = wanted.values();
+        new DestinationSettings(found.getDestinations(0)).values().forEach(changes::remove);
+        if (!changes.isEmpty()) {
+            plan.add(
+                    given,
+                    "change delivery stream " + name + ": " + String.join(", ", changes.keySet()),
+                    () -> change(name, wanted, changes));
+        }
+        plan.addTags(
+                given, "delivery stream " + name, () -> firehose.tags(name), missing -> firehose.tag(name, missing));
+        if (found.getPaused()) {
+            plan.warn(given, "is paused, and stays so");
+        }
+    }
+
+    /** Keeps the settings that no file can hold. It reads them again, because a schema may just have changed. */
+    private void change(String name, DestinationSettings wanted, Map<String, Object> changes) {
+        DeliveryStreamDescription found = firehose.describe(name);
+        DeliveryDestination before = found.getDestinations(0);
+        if (before.hasHttpEndpointDestinationDescription() != wanted.build().hasHttpEndpointDestinationDescription()) {
+            firehose.replace(found, wanted.build());
+            return;
+        }
+        DestinationSettings changed = new DestinationSettings(before);
+        changes.forEach((key, value) -> changed.set(key, value.toString()));
+        if (changes.containsKey("schema")) {
+            changed.setSchema(
+                    String.valueOf(changes.get("schema")),
+                    String.valueOf(wanted.values().get("columns")));
+        }
+        firehose.replace(found, changed.build());
+    }
+
+    private DestinationSettings read(YamlValue given) {
+        YamlValue schema = given.member("schema");
+        given.member("bucket").require(given.member("bucket").isGiven(), "is missing");
+        schema.require(!schema.isGiven() || !given.member("columns").isGiven(), "give a schema or columns, not both");
+        DestinationSettings settings =
+                DestinationSettings.defaults(given.name(), given.member("url").isGiven());
+        DestinationSettings.KEYS.stream()
+                .map(given::member)
+                .filter(YamlValue::isGiven)
+                .forEach(value -> value.blame(() -> settings.set(value.name(), value.text())));
+        // The cluster does not have the file's schemas yet.
+        schema.ifGiven(name -> schemas.member(name.text()))
+                .filter(YamlValue::isGiven)
+                .ifPresent(declared -> settings.setSchema(declared.name(), declared.text()));
+        return settings;
+    }
+
+    private String streamArn(YamlValue stream) {
+        plan.streams().requireKnown(stream, stream.text());
+        return plan.client()
+                .definitions()
+                .checkStream(stream.text(), 1, Map.of())
+                .identifier();
+    }
+}
