@@ -124,6 +124,13 @@ async function createChangeAndDeleteEachKind() {
   await check('pipes');
   await act('Delete', { effect: '2 messages will be deleted' });
 
+  await follow('Firehose');
+  await row(/archive.*direct puts.*unmounted.*failing.*cannot write/).waitFor();
+  await act('Pause', { effect: 'Records wait' });
+  await row(/archive.*paused/).waitFor();
+  await check('firehose');
+  await act('Delete', { effect: 'Its files stay' });
+
   await follow('Topics');
   await act('Create', { values: { name: 'brief' } });
   await act('Publish', { values: { body: 'hello' } });

@@ -5,6 +5,7 @@ import { call, hasCredentials, setCredentials } from './api.js';
 import { Dialogs, inputs, submitted } from './forms.js';
 import { useLoad } from './load.js';
 import { Cluster, health, otherConsoles, readCluster } from './pages/cluster.js';
+import { Firehose } from './pages/firehose.js';
 import { Home } from './pages/home.js';
 import { Inbox } from './pages/attempts.js';
 import { Keys } from './pages/keys.js';
@@ -21,6 +22,7 @@ const SECTIONS = [
   { id: 'queues', title: 'Queues', Page: List, Named: Queue },
   { id: 'topics', title: 'Topics', Page: List, Named: Topic },
   { id: 'streams', title: 'Streams', Page: List, Named: Stream },
+  { id: 'firehose', title: 'Firehose', Page: Firehose },
   { id: 'map', title: 'Map', Page: ResourceMap },
   { id: 'inbox', title: 'Mail, SMS, push', Page: Inbox },
   { id: 'cluster', title: 'Cluster', Page: Cluster },

@@ -85,5 +85,5 @@ const box = (kind, name) => ({
   id: `${kind} ${name}`,
   title: name,
   detail: kind,
-  href: KINDS.includes(kind) ? href([`${kind}s`, name]) : undefined,
+  href: KINDS.includes(kind) ? href([`${kind}s`, name]) : kind === 'firehose' ? href([kind]) : undefined,
 });

@@ -68,8 +68,8 @@ export function Pipes({ source }) {
   );
 }
 
-/** @param {Api.StreamPipe} pipe */
-function state({ paused, lastError }) {
+/** @param {{paused: boolean, lastError: string}} pipe */
+export function state({ paused, lastError }) {
   const word = paused ? badge('warn', 'paused') : lastError ? badge('bad', 'failing') : badge('good', 'running');
   return [word, lastError && clipped(lastError)];
 }

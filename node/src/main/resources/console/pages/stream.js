@@ -36,7 +36,7 @@ export function Stream(route) {
         effect: () =>
           summary('stream', streamName).then(
             (now) =>
-              `${some(now.records, 'record')} will be deleted, with all consumers and pipes. This cannot be undone.`,
+              `${some(now.records, 'record')} will be deleted, with all consumers, pipes and delivery streams. This cannot be undone.`,
           ),
         run: () => call('Stream/DeleteStream', { streamName, enforceConsumerDeletion: true }).then(() => go('streams')),
       }),

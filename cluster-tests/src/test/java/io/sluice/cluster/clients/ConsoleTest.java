@@ -8,6 +8,7 @@ import io.sluice.client.SluiceClient;
 import io.sluice.client.StreamConsumer;
 import io.sluice.client.StreamConsumerOptions;
 import io.sluice.client.StreamRecord;
+import io.sluice.client.cli.firehose.DestinationSettings;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.ClustersInTurn;
@@ -45,6 +46,13 @@ final class ConsoleTest {
                     .consume(StreamConsumerOptions.of("clicks", "analytics"), lease -> read::complete)) {
                 assertThat(read).succeedsWithin(Duration.ofMinutes(1));
             }
+            client.firehose()
+                    .create(DestinationSettings.defaults("archive", false)
+                            .set("bucket", "unmounted")
+                            .set("intervalSeconds", "0")
+                            .creation("archive", "")
+                            .build());
+            client.firehose().putAll("archive", List.of(new byte[1]));
         }
 
         Browser.run("tasks.js", cluster.httpAddress(cluster.node(1)), key, this::killOrStart);

@@ -21,6 +21,9 @@ public enum SharedCluster {
                 ClusterPlan.ofThree()
                         .withKeys(AccessKeys.rootKey())
                         .with("SLUICE_HTTP_METRICS_NEED_KEY", "true")
+                        .with(
+                                "SLUICE_FIREHOSE_BUCKETS",
+                                "[{name: unmounted, location: /nonexistent, accounts: [515151515151, 565656565656]}]")
                         .with("SLUICE_TOPICS_ALLOWED_NETWORKS", "[127.0.0.1/32]");
             case SHORT_LOGS ->
                 ClusterPlan.ofThree()
