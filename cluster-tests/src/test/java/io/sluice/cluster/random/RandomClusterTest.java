@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterPlan;
+import io.sluice.cluster.harness.DeliveryLoad;
 import io.sluice.cluster.harness.HandlerLoad;
 import io.sluice.cluster.harness.MixedLoad;
 import io.sluice.cluster.harness.Operator;
@@ -70,12 +71,15 @@ final class RandomClusterTest {
                         .until(() -> nodes.cluster().placement().getReplicas() == 3);
                 new Operator(nodes.cluster()).awaitSettled();
                 MajorityCheck check = new MajorityCheck(nodes, view);
-                try (HandlerLoad handlers = new HandlerLoad(nodes.cluster(), "random-handled")) {
+                try (HandlerLoad handlers = new HandlerLoad(nodes.cluster(), "random-handled");
+                        DeliveryLoad deliveries =
+                                new DeliveryLoad(nodes.cluster(), "random-delivered", directory.resolve("buckets"))) {
                     long[] seeds =
                             LongStream.range(firstSeed, firstSeed + rounds).toArray();
                     MixedLoad.run(nodes.cluster(), "random", load -> {
                         play(nodes, view, check, seeds);
                         handlers.finish();
+                        deliveries.finish();
                     });
                 }
                 assertThat(nodes.deaths()).as("nodes that ended by themselves").isEmpty();
@@ -142,6 +146,7 @@ final class RandomClusterTest {
                 .with("SLUICE_EDGE_STOP_TIME", "100ms")
                 .with(TestHandler.ALLOWED_NETWORKS, TestHandler.LOOPBACK)
                 .with("SLUICE_STOP_TIMEOUT", "5m")
+                .with("SLUICE_FIREHOSE_DIRECTORY", directory.resolve("buckets").toString())
                 .with(
                         "SLUICE_ENCRYPTION_KEY_FILE",
                         directory.resolve("test.keys").toString())
