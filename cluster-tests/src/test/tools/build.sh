@@ -18,7 +18,8 @@ GOBIN=$target go install \
     github.com/aws/aws-lambda-runtime-interface-emulator/cmd/aws-lambda-rie@v0.0.0-20261030222936-bef5c4ba774d
 python3 -m pip install --quiet --upgrade --target "$target/lambda" awslambdaric==4.2.3 aws-lambda-powertools==3.42.2 \
     pydantic==2.14.4
-npm install --silent --no-audit --no-fund --prefix "$target/node" lifion-kinesis@1.3.3 esbuild@0.28.2
+npm install --silent --no-audit --no-fund --prefix "$target/node" lifion-kinesis@1.3.3 esbuild@0.28.2 \
+    winston@3.19.0 winston-firehose@2.1.1
 
 ../../../../mvnw -B -q -f "$PWD/pom.xml" -DoutputDirectory="$target/binder" "$plugin:copy-dependencies"
 javac -proc:none -cp "$target/binder/*" -d "$target/binder" BinderConsumer.java

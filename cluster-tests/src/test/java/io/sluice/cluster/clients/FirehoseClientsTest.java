@@ -1,0 +1,154 @@
+package io.sluice.cluster.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.Lists;
+import io.sluice.cluster.harness.TestHandler;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.core.SdkBytes;
+import software.amazon.awssdk.services.firehose.FirehoseClient;
+import software.amazon.awssdk.services.firehose.model.Record;
+
+/** Delivery streams and channels as other people's clients, our command line and an HTTP endpoint see them. */
+@Tag("tools")
+@Timeout(600)
+final class FirehoseClientsTest extends DeliveryCluster {
+    private static final int RECORDS = 10_000;
+
+    @BeforeEach
+    void storeSchema() {
+        client.firehose()
+                .putSchema(
+                        "shop.orders",
+                        "n bigint, paid boolean, price decimal(10,2), at timestamp, day date, ratio double,"
+                                + " tags array<string>, buyer struct<name:string, age:tinyint>, counts map<string,int>",
+                        false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"direct_puts", "topic", "partitions", "parquet", "settings", "refusals", "channels"})
+    void boto(String check) {
+        assertThat(AwsClients.python("firehose_operations.py").output(endpoint, BUCKETS.toString(), check))
+                .contains("all held");
+    }
+
+    @Test
+    void theSdksForJavaAndJavaScriptAndALoggerPutEachRecordOnce() throws IOException {
+        List<String> names = List.of("java", "javascript", "winston");
+        names.forEach(name -> operator.run("firehose create " + name + " --bucket sdks --interval 1"));
+        try (FirehoseClient sdk = JavaSdk.sync(FirehoseClient.builder(), endpoint)) {
+            List<Record> records = IntStream.range(0, RECORDS)
+                    .mapToObj(number -> Record.builder()
+                            .data(SdkBytes.fromUtf8String(Integer.toString(number)))
+                            .build())
+                    .toList();
+            Lists.partition(records, 500)
+                    .forEach(batch -> sdk.putRecordBatch(
+                            put -> put.deliveryStreamName("java").records(batch)));
+        }
+        Tools.output(Tools.command(
+                endpoint,
+                Map.of("NODE_PATH", Tools.path("node/node_modules").toString()),
+                "node",
+                ForeignClient.root().resolve("src/test/node/firehose_client.js"),
+                endpoint,
+                RECORDS));
+        for (String name : names) {
+            files("sdks/" + name).awaitNumbers(RECORDS);
+        }
+    }
+
+    @Test
+    void openTofuAppliesPlansNothingUpdatesAndDestroys(@TempDir Path module) throws IOException {
+        Path scripts = ForeignClient.root().resolve("src/test/tools");
+        Files.copy(scripts.resolve("firehose.tf"), module.resolve("main.tf"));
+        assertThat(Tools.output(Tools.command(
+                        endpoint,
+                        Map.of(),
+                        scripts.resolve("terraform.sh"),
+                        Tools.path("conda"),
+                        module,
+                        "interval=120")))
+                .containsSubsequence("4 added", "No changes", "3 changed", "No changes", "4 destroyed");
+    }
+
+    @Test
+    void aResourceFileIsAppliedChangedAndExported(@TempDir Path folder) throws IOException {
+        Path example = Tools.EXAMPLES.resolve("firehose/resources.yaml");
+        assertThat(operator.run("apply " + example))
+                .contains("store schema web.visits", "create delivery stream audit", "subscribe audit");
+        assertThat(operator.run("apply " + example)).contains("nothing to change");
+        Path changed = Files.writeString(
+                folder.resolve("changed.yaml"),
+                Files.readString(example)
+                        .replace("page string", "page string, added int")
+                        .replace("intervalSeconds: 5", "intervalSeconds: 1"));
+        assertThat(operator.run("apply " + changed)).contains("store schema web.visits", "visits: intervalSeconds");
+
+        operator.run("stream put visits {\"page\":\"cart\",\"added\":7,\"time\":\"2027-03-04T05:06:07Z\"}");
+        eventually().until(() -> !files("lake/visits").files().isEmpty());
+        assertThat(duckDb("select page, added, day from '" + BUCKETS + "/lake/visits/**/*.parquet'"))
+                .isEqualTo("cart 7 2027-03-04");
+
+        Path exported = Files.write(
+                folder.resolve("exported.yaml"),
+                operator.run("export")
+                        .lines()
+                        .filter(line -> !line.startsWith("warning: "))
+                        .toList());
+        assertThat(operator.run("apply " + exported)).contains("nothing to change");
+        List.of("visits", "audit").forEach(client.firehose()::delete);
+        operator.run("apply " + exported);
+        assertThat(operator.run("apply " + changed)).contains("nothing to change");
+    }
+
+    @Test
+    void anEndpointGetsABatchUnderOneIdUntilItConfirmsThatId() throws IOException {
+        AtomicInteger calls = new AtomicInteger();
+        try (TestHandler handler = TestHandler.started(request -> switch (calls.incrementAndGet()) {
+            case 1 -> new TestHandler.Response(500, request.body());
+            case 2 -> TestHandler.Response.OK;
+            case 3 -> new TestHandler.Response(200, request.body());
+            default -> new TestHandler.Response(413, "");
+        })) {
+            operator.run("firehose create posted --bucket http --access-key secret --url " + handler.url());
+            operator.run("firehose set posted --interval 0");
+            operator.run("firehose put posted one two");
+            eventually().until(() -> calls.get() == 3);
+            assertThat(handler.requests().stream()
+                            .map(request -> request.headers().getFirst("X-Amz-Firehose-Request-Id"))
+                            .distinct())
+                    .hasSize(1);
+            assertThat(handler.requests().get(2).body()).contains("[{\"data\":\"b25l\"},{\"data\":\"dHdv\"}]");
+            assertThat(handler.requests().get(2).headers().getFirst("X-Amz-Firehose-Access-Key"))
+                    .isEqualTo("secret");
+            assertThat(client.firehose().describe("posted").toString()).doesNotContain("access_key");
+
+            operator.run("firehose put posted big");
+            eventually()
+                    .untilAsserted(() -> assertThat(files("http/posted-errors").lines())
+                            .singleElement()
+                            .asString()
+                            .contains("answered 413", "Ymln"));
+        }
+        operator.run("firehose set posted --retry 2");
+        operator.run("firehose put posted late");
+        eventually()
+                .untilAsserted(() -> assertThat(files("http/posted-errors").lines())
+                        .hasSize(2)
+                        .anyMatch(line -> line.contains("bGF0ZQ==")));
+    }
+}
