@@ -394,13 +394,19 @@ tier:
 
 firehose:
   # The buckets of delivery streams and channels, the same on every node. None may overlap dataDir or the tier.
-  #   - name: lake                    # as in arn:aws:s3:::lake
-  #     location: s3://company/lake   # or the absolute path of a directory that exists, and that all nodes share
-  #     s3Endpoint: ""                # URL of a server that is compatible with S3
-  #     region: ""                    # empty: from AWS's default chain
-  #     profile: ""                   # in AWS's credentials file; empty: AWS's default chain
-  #     accounts: ["111122223333"]    # who may write; by default only the cluster's own account
   buckets: []
+  #   # What users call it, as in arn:aws:s3:::lake.
+  #   - name: lake
+  #     # A URL of S3, or the absolute path of a directory that exists and that all nodes share.
+  #     location: s3://company/lake
+  #     # URL of a server that is compatible with S3. Empty for AWS.
+  #     s3Endpoint: ""
+  #     # If empty, it comes from AWS's default chain.
+  #     region: ""
+  #     # A profile in AWS's credentials file. If empty, credentials come from AWS's default chain.
+  #     profile: ""
+  #     # The accounts that may write to it. By default only the cluster's own.
+  #     accounts: ["111122223333"]
 
   # For a single machine: any other bucket of the cluster's own account is a folder in this directory.
   directory: ""

@@ -10,7 +10,7 @@ final class ModelsTest {
     void threeModelsHaveAllTheirOperations() {
         assertThat(Models.sqs().operations()).hasSize(23);
         assertThat(TestModels.sns().operations()).hasSize(42);
-        assertThat(TestModels.kinesis().operations()).hasSize(45);
+        assertThat(TestModels.kinesis().operations()).hasSize(57);
         assertThat(TestModels.kinesis().json()).isEqualTo(ServiceModel.Json.V1_1);
         assertThat(TestModels.sns().json()).isEqualTo(ServiceModel.Json.NONE);
     }
