@@ -43,7 +43,9 @@ record PipeSetup(
         String account = parts.access().developmentCaller().account();
         HandlerCalls calls = new HandlerCalls(parts.providers()::handlers, running.outbound(), running.memory());
         Buckets buckets = parts.config().firehose().open(account);
-        DeliveryServices deliveries = new DeliveryServices(buckets, new DeliveryThreads(), calls, running.memory());
+        // With a share of their own, large requests to endpoints that hang leave room for handlers.
+        HandlerCalls posts = new HandlerCalls(parts.providers()::handlers, running.outbound(), running.memory());
+        DeliveryServices deliveries = new DeliveryServices(buckets, new DeliveryThreads(), posts, running.memory());
         shutdown.add("deliveries", deliveries.threads()::close);
         var destinations = new FirehoseDestinations(
                 parts.access().seal(), parts.config().edge().region());

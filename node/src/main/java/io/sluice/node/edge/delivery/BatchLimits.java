@@ -11,10 +11,13 @@ final class BatchLimits implements PlanSink.BatchCounter {
     static final int PARTITIONS_MAX = 1_000;
 
     /** What a user record takes beside its data, also as a line under the error prefix. */
-    private static final int RECORD_BYTES = 160;
+    private static final int RECORD_BYTES = 240;
 
     /** A backlog is cut by time too, so that old records get the prefix of their own hour. */
     private static final long SPAN_MILLIS_MIN = 60_000;
+
+    /** Each endpoint that hangs holds a request, and all deliveries of a node share the memory for those. */
+    private static final int ENDPOINT_SHARE = 8;
 
     private static final int PARTITION_BITS = 16 * PARTITIONS_MAX;
 
@@ -32,7 +35,7 @@ final class BatchLimits implements PlanSink.BatchCounter {
 
     BatchLimits(Destination destination, long bytesMax) {
         this.destination = destination;
-        this.bytesMax = bytesMax;
+        this.bytesMax = destination.endpoint().isPresent() ? bytesMax / ENDPOINT_SHARE : bytesMax;
     }
 
     @Override
@@ -48,7 +51,9 @@ final class BatchLimits implements PlanSink.BatchCounter {
         }
         int before = userRecords;
         destination.processing().run(record, (part, keys) -> count(keys), (part, reason) -> userRecords++);
-        long more = record.getSerializedSize() + (long) RECORD_BYTES * (userRecords - before);
+        long more = record.getSerializedSize()
+                + destination.format().growthMax(record.getData())
+                + (long) RECORD_BYTES * (userRecords - before);
         if (bytes > 0
                 && (bytes + more > bytesMax
                         || (destination.endpoint().isPresent() && userRecords > HttpTarget.RECORDS_MAX))) {

@@ -2,6 +2,7 @@ package io.sluice.node.edge.delivery;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.common.base.CharMatcher;
 import com.google.protobuf.ByteString;
 import io.sluice.api.v1.ShardRecord;
 import io.sluice.node.edge.delivery.format.UserRecord;
@@ -9,6 +10,9 @@ import io.sluice.node.edge.pipe.Outcome;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.stream.BatchPlan;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -21,6 +25,11 @@ import java.util.TreeMap;
 /** Sorts the records of one plan into objects, and encodes those one at a time. Each record ends up in exactly one. */
 final class BatchObjects {
     private static final JsonFactory JSON = new JsonFactory().setRootValueSeparator("");
+
+    /** A batch takes its first record whatever that needs. */
+    private static final long GROWTH_BYTES_MAX = 16 << 20;
+
+    private static final int REASON_BYTES_MAX = 128;
 
     private final Destination destination;
     private final BatchPlan plan;
@@ -47,6 +56,13 @@ final class BatchObjects {
     void add(List<ShardRecord> page) {
         read += page.size();
         for (ShardRecord record : page) {
+            if (destination.format().growthMax(record.getData()) > GROWTH_BYTES_MAX) {
+                reject(
+                        ErrorType.PROCESSING,
+                        UserRecord.of(record),
+                        "The record has too many values for these columns.");
+                continue;
+            }
             destination
                     .processing()
                     .run(record, this::accept, (part, reason) -> reject(ErrorType.PROCESSING, part, reason));
@@ -61,12 +77,20 @@ final class BatchObjects {
         accepted++;
     }
 
-    private void reject(ErrorType type, UserRecord record, String reason) {
+    private void reject(ErrorType type, UserRecord record, String given) {
+        String reason = shortened(given);
         bad.computeIfAbsent(type, any -> new ArrayList<>()).add(new Rejected(record, reason));
         accepted -= type == ErrorType.PROCESSING ? 0 : 1;
         if (rejected++ == 0) {
             firstReason = reason;
         }
+    }
+
+    /** A reason can quote settings, and is repeated for each record. */
+    private static String shortened(String reason) {
+        CharBuffer text = CharBuffer.wrap(CharMatcher.javaIsoControl().replaceFrom(reason, ' '));
+        StandardCharsets.UTF_8.newEncoder().encode(text, ByteBuffer.allocate(REASON_BYTES_MAX), true);
+        return text.flip().toString();
     }
 
     /** Removes the records that were accepted, for an HTTP endpoint. */

@@ -7,8 +7,10 @@ import io.sluice.node.edge.delivery.format.RecordSplitter;
 import io.sluice.node.edge.delivery.format.UserRecord;
 import io.sluice.node.edge.stream.group.KplAggregates;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -26,12 +28,13 @@ public record Processing(
     void run(ShardRecord record, BiConsumer<UserRecord, Map<String, String>> good, BiConsumer<UserRecord, String> bad) {
         List<ShardRecord> packed = unpacks ? KplAggregates.unpack(record) : List.of();
         int room = PARTS_MAX;
+        Set<Map<String, String>> seen = new HashSet<>();
         for (ShardRecord one : packed.isEmpty() ? List.of(record) : packed) {
             for (UserRecord part : split(UserRecord.of(one), room, bad)) {
                 room--;
                 try {
                     check.accept(part.data());
-                    good.accept(part, partitions.keysOf(part.data()));
+                    good.accept(part, withinLimit(partitions.keysOf(part.data()), seen));
                 } catch (BadRecord e) {
                     bad.accept(part, e.reason());
                 }
@@ -39,11 +42,22 @@ public record Processing(
         }
     }
 
+    /** A batch cannot end within a record, and each partition costs a write for which other deliveries wait. */
+    private static Map<String, String> withinLimit(Map<String, String> keys, Set<Map<String, String>> seen) {
+        if (!keys.isEmpty() && seen.add(keys) && seen.size() > BatchLimits.PARTITIONS_MAX) {
+            seen.remove(keys);
+            throw new BadRecord(
+                    "The parts of the record have more than " + BatchLimits.PARTITIONS_MAX + " partitions.");
+        }
+        return keys;
+    }
+
     private List<UserRecord> split(UserRecord whole, int room, BiConsumer<UserRecord, String> bad) {
         List<UserRecord> parts = new ArrayList<>(1);
         try {
             splitter.split(whole, part -> {
-                if (parts.size() == room) {
+                // The first part is the record itself, for which there is always room.
+                if (parts.size() >= Math.max(1, room)) {
                     throw new BadRecord("The record has more than " + PARTS_MAX + " parts.");
                 }
                 parts.add(part);

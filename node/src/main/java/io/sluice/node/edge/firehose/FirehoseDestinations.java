@@ -62,7 +62,8 @@ public record FirehoseDestinations(SecretSeal seal, String region) {
                 Duration.ofSeconds(hints.getIntervalInSeconds()),
                 new Processing(
                         settings.getSource().hasKinesisStreamSourceDescription(),
-                        processors.splitter(),
+                        processors.splitter(
+                                bucket.getDataFormatConversionConfiguration().getEnabled()),
                         any -> {},
                         processors.partitions().only(prefixes.partitionKeys())),
                 format,

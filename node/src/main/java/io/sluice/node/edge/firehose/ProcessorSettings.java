@@ -49,9 +49,10 @@ final class ProcessorSettings {
                 : PartitionQuery.NONE;
     }
 
-    RecordSplitter splitter() {
+    /** As on AWS, a conversion takes several objects in one record without a processor. */
+    RecordSplitter splitter(boolean converts) {
         if (!byType.containsKey(SPLIT)) {
-            return RecordSplitter.NONE;
+            return converts ? RecordSplitter.JSON_IF_VALID : RecordSplitter.NONE;
         }
         if (StreamErrors.oneOf("SubRecordType", parameter(SPLIT, "SubRecordType"), "JSON", "DELIMITED")
                 .equals("JSON")) {

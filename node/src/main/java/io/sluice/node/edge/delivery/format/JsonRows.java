@@ -108,8 +108,8 @@ final class JsonRows {
                 write(
                         RecordConsumer::addLong,
                         meaning == null ? number(text).longValueExact() : micros(times.read(text)));
-            case FLOAT -> write(RecordConsumer::addFloat, number(text).floatValue());
-            case DOUBLE -> write(RecordConsumer::addDouble, number(text).doubleValue());
+            case FLOAT -> write(RecordConsumer::addFloat, finite(number(text).floatValue()));
+            case DOUBLE -> write(RecordConsumer::addDouble, finite(number(text).doubleValue()));
             default ->
                 write(
                         RecordConsumer::addBinary,
@@ -117,6 +117,11 @@ final class JsonRows {
                                 ? decimal(text, decimal)
                                 : Binary.fromString(text));
         };
+    }
+
+    private static <N extends Number> N finite(N number) {
+        Preconditions.checkArgument(Double.isFinite(number.doubleValue()));
+        return number;
     }
 
     private static boolean flag(String text) {

@@ -34,7 +34,8 @@ public record JsonTimes(List<DateTimeFormatter> formats, boolean millis) {
             .appendPattern("[X]]")
             .toFormatter(Locale.ROOT)
             .withResolverStyle(ResolverStyle.STRICT);
-    private static final Pattern NUMBER = Pattern.compile("-?\\d{1,14}(\\.\\d{1,20})?");
+    private static final Pattern NUMBER =
+            Pattern.compile("-?(\\d{1,14}(\\.\\d{1,20})?|\\d(\\.\\d{1,20})?[eE]\\+?(0?\\d|1[0-3]))");
 
     /** As seconds this is after the year 5000, and as milliseconds in 1973. */
     private static final double MILLIS_MIN = 1e11;

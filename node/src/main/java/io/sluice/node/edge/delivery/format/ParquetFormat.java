@@ -34,10 +34,29 @@ public final class ParquetFormat implements ObjectFormat {
     private final JsonRows rows;
     private final ParquetOptions options;
 
+    /** What one more value in an array or a map can add: a decimal, and nulls in all other columns of its struct. */
+    private final long elementBytes;
+
     public ParquetFormat(FormatConversion settings) {
         this.schema = HiveSchema.parse(settings.getSchemaConfiguration().getColumns());
         this.rows = new JsonRows(settings.getInputFormatConfiguration().getDeserializer());
         this.options = settings.getOutputFormatConfiguration().getSerializer().getParquetSerDe();
+        long repeated = schema.getColumns().stream()
+                .filter(column -> column.getMaxRepetitionLevel() > 0)
+                .count();
+        this.elementBytes = repeated == 0 ? 0 : HiveSchema.DECIMAL_BYTES + repeated / 2;
+    }
+
+    /** Counts commas, which needs no parser. */
+    @Override
+    public long growthMax(ByteString data) {
+        long commas = 0;
+        if (elementBytes > 0) {
+            for (ByteString.ByteIterator bytes = data.iterator(); bytes.hasNext(); ) {
+                commas += bytes.nextByte() == ',' ? 1 : 0;
+            }
+        }
+        return commas * elementBytes;
     }
 
     @Override

@@ -13,6 +13,9 @@ public interface RecordSplitter {
     /** For objects that follow each other, with or without white space. */
     RecordSplitter JSON = RecordSplitter::splitJson;
 
+    /** The same, but leaves other data whole, for a later step to reject. */
+    RecordSplitter JSON_IF_VALID = (record, parts) -> (isJson(record) ? JSON : NONE).split(record, parts);
+
     /** May throw {@link BadRecord}, also after some parts. */
     void split(UserRecord record, Consumer<UserRecord> parts);
 
@@ -33,16 +36,26 @@ public interface RecordSplitter {
         };
     }
 
+    private static boolean isJson(UserRecord record) {
+        try {
+            splitJson(record, part -> {});
+            return true;
+        } catch (BadRecord other) {
+            return false;
+        }
+    }
+
     private static void splitJson(UserRecord record, Consumer<UserRecord> parts) {
         try (JsonParser parser = RecordJson.tokens(record.data())) {
-            while (parser.nextToken() != null) {
+            parser.nextToken();
+            do {
                 if (!parser.isExpectedStartObjectToken()) {
                     throw new BadRecord("The record is not a series of JSON objects.");
                 }
                 int from = (int) parser.currentLocation().getByteOffset() - 1;
                 parts.accept(record.slice(
                         from, (int) parser.skipChildren().currentLocation().getByteOffset()));
-            }
+            } while (parser.nextToken() != null);
         } catch (IOException malformed) {
             throw RecordJson.invalid(malformed);
         }
