@@ -104,6 +104,7 @@ def parquet():
     row = {"Paid": True, "price": -1.505, "at": "2027-01-02 03:04:05.5", "day": "2027-01-02", "other": 1, "ratio": 0.5}
     row |= {"tags": ["a", None], "buyer": {"name": "Zoë", "age": "41"}, "counts": {"x": 1}}
     bad = ["text", "[]", '{"n": "one"}', '{"n": 1.5}', '{"tags": 1}', '{"buyer": {"age": 128}}', '{"price": 1e999999}']
+    bad += [" ", '{"ratio": 1e390}']
     for compression, version in (("SNAPPY", "V1"), ("GZIP", "V2"), ("UNCOMPRESSED", "V1")):
         options = {"Compression": compression, "WriterVersion": version, "EnableDictionaryCompression": version == "V2"}
         conversion = {
@@ -112,7 +113,8 @@ def parquet():
         }
         create(compression, DataFormatConversionConfiguration=conversion)
         empty = '{"n": 0, "tags": [], "buyer": {}, "counts": {}, "price": null}'
-        put(compression, [empty, *bad] + [json.dumps(row | {"n": n}) for n in range(1, 10_000)])
+        pair = '{"n": 9998, "at": 1.7987616E9}\n{"n": 9999}'
+        put(compression, [empty, pair, *bad] + [json.dumps(row | {"n": n}) for n in range(1, 9_998)])
         read_parquet(compression, bad)
 
 
@@ -148,7 +150,9 @@ def settings():
     stream = on_demand_stream(kinesis, "changed")
     put_records(kinesis, stream, ['{"n": 1}'])
     source = {"KinesisStreamSourceConfiguration": {"KinesisStreamARN": stream, "RoleARN": ROLE}}
-    create("changed", source=source | {"DeliveryStreamType": "KinesisStreamAsSource"}, Prefix="later/")
+    arn = create("changed", source=source | {"DeliveryStreamType": "KinesisStreamAsSource"}, Prefix="later/")
+    publisher = sns.create_topic(Name="changed")["TopicArn"]
+    refused("takes no puts", sns.subscribe, TopicArn=publisher, Protocol="firehose", Endpoint=arn)
     put_records(kinesis, stream, ['{"n": 2}'])
     eventually(lambda: query("list(n)", "changed/later"), ([2],))
     refused("not permitted on KinesisStreamAsSource", put, name="changed", data=["1"])

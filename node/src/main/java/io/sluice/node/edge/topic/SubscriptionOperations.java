@@ -12,6 +12,8 @@ import io.sluice.api.v1.UnsubscribeRequest;
 import io.sluice.api.v1.UnsubscribeResponse;
 import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.Command;
+import io.sluice.node.command.ConsumerQuery;
+import io.sluice.node.command.ConsumerReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicQuery;
@@ -84,6 +86,7 @@ record SubscriptionOperations(
                 .ifPresent(origin -> attributes.put(WrittenPolicies.LINK_ORIGIN, origin));
         attributes.replaceAll(routing::storable);
         return requireDevice(call, subscriber)
+                .thenCompose(exists -> requireDirectPuts(call, subscriber))
                 .thenCompose(exists -> routing.change(
                         call,
                         topic,
@@ -95,6 +98,22 @@ record SubscriptionOperations(
                 .thenApply(made -> made.isConfirmed() || request.getReturnSubscriptionArn()
                         ? TopicArns.ofSubscription(routing.arns().of(topic.name()), made)
                         : "pending confirmation");
+    }
+
+    /** Like a queue, a delivery stream may be created after its subscription. */
+    private CompletableFuture<Void> requireDirectPuts(ApiCall call, Subscriber subscriber) {
+        return TopicArns.deliveryStream(subscriber.endpoint())
+                .filter(name -> name.account().equals(call.account()))
+                .map(name -> routing.query(
+                                call,
+                                TabletId.CATALOG,
+                                new ConsumerQuery.FindResources(name.kind(), name.account(), name.name()))
+                        .thenAccept(reply -> TopicErrors.require(
+                                ((ConsumerReply.Resources) reply)
+                                        .found().stream()
+                                                .allMatch(found -> found.pipe().ownsSource()),
+                                "Endpoint Reason: the delivery stream reads a stream, and takes no puts")))
+                .orElseGet(CompletableFuture::allOf);
     }
 
     private CompletableFuture<Void> requireDevice(ApiCall call, Subscriber subscriber) {

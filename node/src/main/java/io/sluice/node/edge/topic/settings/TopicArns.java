@@ -57,7 +57,7 @@ public record TopicArns(String region) {
                 .map(arn -> new ResourceName(kind, arn.account(), arn.resource().substring(prefix.length())));
     }
 
-    static Optional<ResourceName> deliveryStream(String text) {
+    public static Optional<ResourceName> deliveryStream(String text) {
         return stream(ResourceKind.DELIVERY_STREAM, text);
     }
 
