@@ -38,6 +38,9 @@ public final class DeliverySink implements PlanSink {
     /** By shard: since when the endpoint has taken none of its batches. */
     private final Map<Integer, Long> failingSinceNanos = new HashMap<>();
 
+    private Optional<String> lastFailure = Optional.empty();
+    private long nextCallNanos;
+
     public DeliverySink(
             DeliveryServices shared,
             ResourceSinks.Context context,
@@ -77,8 +80,9 @@ public final class DeliverySink implements PlanSink {
                 .whenComplete((outcome, thrown) -> {
                     if (thrown != null) {
                         result.completeExceptionally(thrown);
-                    } else if (result.complete(outcome)) {
-                        context.health().expired(attempt.expired());
+                    } else {
+                        batch.expired().goneBefore(batch.plan().first() + attempt.expired());
+                        result.complete(outcome);
                     }
                 });
         running = result;
@@ -99,25 +103,38 @@ public final class DeliverySink implements PlanSink {
 
     private CompletableFuture<Outcome> post(PlanAttempt attempt, int shard, HttpTarget target) {
         CompletableFuture<?> backup = target.backsUpAll() ? attempt.write(Optional.empty()) : CompletableFuture.allOf();
+        if (lastFailure.isPresent() && System.nanoTime() - nextCallNanos < 0 && isOutOfRetries(shard, target)) {
+            Optional<String> failure = lastFailure;
+            return backup.thenCompose(done -> attempt.write(failure));
+        }
         return backup.thenCompose(done -> attempt.post(target))
                 .thenComposeAsync(posted -> answered(attempt, shard, target, posted), context.serial());
     }
 
-    /** Once the retries have run out, each further batch gets one call, or the backlog would expire unstored. */
+    private boolean isOutOfRetries(int shard, HttpTarget target) {
+        Long sinceNanos = failingSinceNanos.get(shard);
+        return sinceNanos != null
+                && System.nanoTime() - sinceNanos >= target.retryFor().toNanos();
+    }
+
+    /** Once the retries have run out, calls that get no answer take half of the time, or the backlog would expire. */
     private CompletableFuture<Outcome> answered(
             PlanAttempt attempt, int shard, HttpTarget target, PlanAttempt.Posted posted) {
         Optional<String> failure = posted.response().flatMap(response -> target.failure(attempt.plan(), response));
         if (failure.isEmpty()) {
             failingSinceNanos.remove(shard);
+            lastFailure = failure;
             return CompletableFuture.completedFuture(posted.ifTaken());
         }
         HandlerClient.Response response = posted.response().orElseThrow();
         if (response.end() == HandlerClient.End.ABANDONED) {
             throw MemoryBudget.exhausted();
         }
-        long sinceNanos = failingSinceNanos.computeIfAbsent(shard, any -> System.nanoTime());
-        if (response.status() != TOO_LARGE
-                && System.nanoTime() - sinceNanos < target.retryFor().toNanos()) {
+        long nowNanos = System.nanoTime();
+        failingSinceNanos.putIfAbsent(shard, nowNanos);
+        lastFailure = failure.filter(any -> response.end() != HandlerClient.End.COMPLETE);
+        nextCallNanos = nowNanos + (nowNanos - attempt.calledNanos());
+        if (response.status() != TOO_LARGE && !isOutOfRetries(shard, target)) {
             throw new ApiFailure(ErrorShape.SERVICE_UNAVAILABLE, failure.get());
         }
         return attempt.write(failure);

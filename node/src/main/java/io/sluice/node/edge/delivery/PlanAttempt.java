@@ -32,6 +32,7 @@ final class PlanAttempt {
     private final PlanSink.PlannedBatch batch;
     private final CompletableFuture<?> ended;
     private volatile long expired;
+    private volatile long calledNanos;
 
     /** The call of an endpoint; none if all records had expired. */
     record Posted(Outcome ifTaken, Optional<CompletableFuture<HandlerClient.Response>> call) {
@@ -60,6 +61,10 @@ final class PlanAttempt {
 
     BatchPlan plan() {
         return batch.plan();
+    }
+
+    long calledNanos() {
+        return calledNanos;
     }
 
     long expired() {
@@ -126,6 +131,7 @@ final class PlanAttempt {
 
     private CompletableFuture<HandlerClient.Response> call(HttpTarget target, byte[] body) {
         requireRunning();
+        calledNanos = System.nanoTime();
         String account = context.owned().id().account();
         HandlerClient.Call call = shared.calls()
                 .post(account, target.url(), target.headersOf(plan()), body, HttpTarget.TIMEOUT)

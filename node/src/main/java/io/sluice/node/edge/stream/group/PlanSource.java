@@ -5,6 +5,7 @@ import io.sluice.api.v1.Lease;
 import io.sluice.api.v1.ShardCheckpoint;
 import io.sluice.api.v1.ShardRecord;
 import io.sluice.api.v1.ShardRecords;
+import io.sluice.node.edge.pipe.ExpiredRecords;
 import io.sluice.node.edge.pipe.Outcome;
 import io.sluice.node.edge.pipe.PipeHealth;
 import io.sluice.node.edge.pipe.Source;
@@ -13,6 +14,7 @@ import io.sluice.node.edge.stream.read.ReadOperations;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.edge.stream.shard.ShardIds;
 import io.sluice.node.model.stream.BatchPlan;
+import io.sluice.node.model.stream.ShardPosition;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -32,11 +34,14 @@ import java.util.function.Supplier;
  */
 final class PlanSource implements Source<PlannedBatch>, PipeShare {
     private static final int READS_MAX = 2;
+    private static final long RETENTION_MILLIS_MIN = TimeUnit.DAYS.toMillis(1);
+    private static final long EXPIRY_CHECK_MILLIS = 10_000;
 
     private final ResourceSinks.Context context;
     private final GroupSession session;
     private final Supplier<PlanSink.BatchCounter> counters;
     private final DeliveredRecords delivered;
+    private final RecordRanges ranges;
     private final Map<Lease, Shard> shards = new HashMap<>();
 
     /** The shards whose batch has ended, in their turn. Only the first one gets a plan. */
@@ -63,6 +68,7 @@ final class PlanSource implements Source<PlannedBatch>, PipeShare {
         this.context = context;
         this.session = session;
         this.counters = counters;
+        this.ranges = new RecordRanges(context.services(), context.stream());
         this.delivered = new DeliveredRecords(context.services(), context.stream());
     }
 
@@ -148,6 +154,7 @@ final class PlanSource implements Source<PlannedBatch>, PipeShare {
         private final Lease lease;
         private final int index;
         private final ShardRetries retries = new ShardRetries();
+        private final ExpiredRecords expired;
         private Step step = Step.WAITING;
         private PlanSink.BatchCounter counter = counters.get();
         private Optional<BatchPlan> plan = Optional.empty();
@@ -158,6 +165,7 @@ final class PlanSource implements Source<PlannedBatch>, PipeShare {
 
         private long end;
         private long oldestMillis;
+        private long expiryCheckedMillis;
         private long retryNanos;
         private boolean repeated;
         private boolean revoked;
@@ -165,13 +173,19 @@ final class PlanSource implements Source<PlannedBatch>, PipeShare {
         Shard(Lease lease) {
             this.lease = lease;
             this.index = ShardIds.parse(lease.getShardId()).orElseThrow();
+            this.expired = new ExpiredRecords(
+                    context.health()::expired,
+                    () -> ranges.wasComplete(index, context.owned().resource().createdMillis()));
         }
 
         void begin() {
             plan = session.inheritedPlan(lease);
             if (plan.isPresent()) {
                 repeated = true;
+                first = plan.get().first();
                 end = plan.get().end();
+                oldestMillis = plan.get().oldestMillis();
+                expired.deliveredBefore(first);
                 endBatch();
             } else {
                 end = session.next(lease);
@@ -180,6 +194,7 @@ final class PlanSource implements Source<PlannedBatch>, PipeShare {
         }
 
         private void beginBatch() {
+            expired.deliveredBefore(end);
             first = end;
             plan = Optional.empty();
             repeated = false;
@@ -220,7 +235,7 @@ final class PlanSource implements Source<PlannedBatch>, PipeShare {
             }
             long number = RecordRanges.number(records.get(0));
             if (first == end) {
-                context.health().expired(end == 0 ? 0 : number - end);
+                expired.goneBefore(number);
                 first = number;
                 end = number;
                 oldestMillis = records.get(0).getApproximateArrivalTimestamp();
@@ -233,8 +248,15 @@ final class PlanSource implements Source<PlannedBatch>, PipeShare {
         }
 
         void tick() {
+            long nowMillis = context.services().parts().clockMillis().getAsLong();
+            if (first < end
+                    && nowMillis - oldestMillis > RETENTION_MILLIS_MIN
+                    && nowMillis - expiryCheckedMillis > EXPIRY_CHECK_MILLIS) {
+                expiryCheckedMillis = nowMillis;
+                countExpired();
+            }
             boolean idle = step == Step.WAITING || step == Step.CAUGHT_UP;
-            if ((idle && first < end && context.services().parts().clockMillis().getAsLong() >= counter.dueMillis())
+            if ((idle && first < end && nowMillis >= counter.dueMillis())
                     || (step == Step.FAILED && System.nanoTime() - retryNanos > 0)) {
                 endBatch();
             } else if (step == Step.CAUGHT_UP) {
@@ -248,7 +270,14 @@ final class PlanSource implements Source<PlannedBatch>, PipeShare {
             changed.run();
         }
 
+        /** During an outage, so that the alert comes then, and before a closed shard is forgotten. */
+        private void countExpired() {
+            var unused =
+                    ranges.lag(new ShardPosition(index, first)).thenAccept(left -> expired.goneBefore(left.first()));
+        }
+
         private void endShard() {
+            countExpired();
             forget();
             session.checkpoint(
                     ShardCheckpoint.newBuilder()
@@ -281,7 +310,7 @@ final class PlanSource implements Source<PlannedBatch>, PipeShare {
         @Override
         public List<PlannedBatch> takeItems() {
             step = Step.DELIVERING;
-            return List.of(new PlannedBatch(index, plan.orElseThrow(), repeated));
+            return List.of(new PlannedBatch(index, plan.orElseThrow(), repeated, expired));
         }
 
         @Override

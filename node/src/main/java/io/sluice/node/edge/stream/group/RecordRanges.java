@@ -9,6 +9,7 @@ import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.read.ReadOperations;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
+import io.sluice.node.edge.stream.shard.ShardMap;
 import io.sluice.node.edge.stream.shard.ShardMaps;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.stream.ShardPosition;
@@ -49,23 +50,39 @@ public record RecordRanges(GroupServices services, LocatedResource stream) {
 
     /** What is skipped is never delivered, so the shard's leader must confirm that it is gone. */
     private CompletableFuture<Long> skipExpired(ShardPosition from, long end) {
-        ApiCall call = services.step();
+        return lag(from).thenApply(left -> {
+            if (left.records() > 0 && left.first() == from.next()) {
+                throw new ApiFailure(
+                        ErrorShape.SERVICE_UNAVAILABLE, "The shard's records cannot be read at the moment.");
+            }
+            return left.records() == 0 ? end : left.first();
+        });
+    }
+
+    /** Whether no record of a shard can have expired by that time. */
+    CompletableFuture<Boolean> wasComplete(int shard, long millis) {
+        return mapWith(shard, services.step())
+                .thenApply(map -> map.all()
+                        .anyMatch(one -> one.index() == shard
+                                && Math.max(one.openedMillis(), map.definition().createdMillis())
+                                                + map.definition().retentionMillis()
+                                        > millis));
+    }
+
+    private CompletableFuture<ShardMap> mapWith(int shard, ApiCall call) {
         ShardMaps maps = services.routing().maps();
-        return maps.get(stream, call.deadlineNanos())
-                .thenCompose(map -> maps.having(map, from.shard(), call.deadlineNanos()))
+        return maps.get(stream, call.deadlineNanos()).thenCompose(map -> maps.having(map, shard, call.deadlineNanos()));
+    }
+
+    CompletableFuture<StreamReply.Lag> lag(ShardPosition from) {
+        ApiCall call = services.step();
+        return mapWith(from.shard(), call)
                 .thenCompose(map -> services.routing()
                         .query(
                                 call,
                                 map.tabletOf(from.shard()),
                                 new StreamQuery.Lag(stream.id(), from.shard(), from.next())))
-                .thenApply(reply -> {
-                    StreamReply.Lag left = StreamErrors.expect(StreamReply.Lag.class, reply, stream.name());
-                    if (left.records() > 0 && left.first() == from.next()) {
-                        throw new ApiFailure(
-                                ErrorShape.SERVICE_UNAVAILABLE, "The shard's records cannot be read at the moment.");
-                    }
-                    return left.records() == 0 ? end : left.first();
-                });
+                .thenApply(reply -> StreamErrors.expect(StreamReply.Lag.class, reply, stream.name()));
     }
 
     /** The beginning of a page, as far as its numbers are consecutive. Records can expire while a page is filled. */
