@@ -52,7 +52,7 @@ def settings():
 
     refused("bills nothing", kinesis.update_account_settings, MinimumThroughputBillingCommitment={"Status": "ENABLED"})
     refused("not enabled for minimum", kinesis.update_stream_warm_throughput, **stream, WarmThroughputMiBps=1)
-    refused("does not support ListChannels", kinesis.list_channels)
+    assert kinesis.list_channels()["ChannelSummaries"] == []
 
 
 def large_records():
