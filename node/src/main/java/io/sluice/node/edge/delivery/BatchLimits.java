@@ -8,7 +8,6 @@ import java.util.Map;
 
 /** Ends a batch by size and age, and before it needs too much memory or too many objects. */
 final class BatchLimits implements PlanSink.BatchCounter {
-    static final int PARTITIONS_MAX = 1_000;
 
     /** What a user record takes beside its data, also as a line under the error prefix. */
     private static final int RECORD_BYTES = 240;
@@ -19,7 +18,7 @@ final class BatchLimits implements PlanSink.BatchCounter {
     /** Each endpoint that hangs holds a request, and all deliveries of a node share the memory for those. */
     private static final int ENDPOINT_SHARE = 8;
 
-    private static final int PARTITION_BITS = 16 * PARTITIONS_MAX;
+    private static final int PARTITION_BITS = 16 * Processing.PARTITIONS_MAX;
 
     private final Destination destination;
     private final long bytesMax;
@@ -78,7 +77,7 @@ final class BatchLimits implements PlanSink.BatchCounter {
     }
 
     private boolean isFull() {
-        return dataBytes >= destination.batchBytes() || partitionCount >= PARTITIONS_MAX;
+        return dataBytes >= destination.batchBytes() || partitionCount >= Processing.PARTITIONS_MAX;
     }
 
     @Override

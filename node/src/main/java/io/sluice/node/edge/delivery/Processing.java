@@ -22,6 +22,9 @@ import java.util.function.Consumer;
  */
 public record Processing(
         boolean unpacks, RecordSplitter splitter, Consumer<ByteString> check, PartitionQuery partitions) {
+    /** Of one record, and of a batch. */
+    static final int PARTITIONS_MAX = 1_000;
+
     private static final int PARTS_MAX = 50_000;
 
     /** Gives each user record to {@code good} with its partition keys, or to {@code bad} with the reason. */
@@ -44,10 +47,9 @@ public record Processing(
 
     /** A batch cannot end within a record, and each partition costs a write for which other deliveries wait. */
     private static Map<String, String> withinLimit(Map<String, String> keys, Set<Map<String, String>> seen) {
-        if (!keys.isEmpty() && seen.add(keys) && seen.size() > BatchLimits.PARTITIONS_MAX) {
+        if (!keys.isEmpty() && seen.add(keys) && seen.size() > PARTITIONS_MAX) {
             seen.remove(keys);
-            throw new BadRecord(
-                    "The parts of the record have more than " + BatchLimits.PARTITIONS_MAX + " partitions.");
+            throw new BadRecord("The parts of the record have more than " + PARTITIONS_MAX + " partitions.");
         }
         return keys;
     }
