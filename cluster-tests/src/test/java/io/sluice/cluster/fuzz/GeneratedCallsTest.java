@@ -4,16 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
+import io.sluice.api.v1.ChannelServiceGrpc;
 import io.sluice.api.v1.ConsumerGroupServiceGrpc;
+import io.sluice.api.v1.FirehoseServiceGrpc;
 import io.sluice.api.v1.ItemServiceGrpc;
 import io.sluice.api.v1.QueueServiceGrpc;
+import io.sluice.api.v1.StreamQueueServiceGrpc;
 import io.sluice.api.v1.StreamServiceGrpc;
 import io.sluice.api.v1.TopicServiceGrpc;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterExtension;
+import io.sluice.cluster.harness.ClusterPlan;
 import io.sluice.cluster.harness.NodeProcess;
+import io.sluice.cluster.harness.Operator;
 import io.sluice.cluster.harness.Requests;
 import java.io.IOException;
 import java.net.URI;
@@ -39,12 +44,17 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("faults")
 final class GeneratedCallsTest {
     @RegisterExtension
-    static final ClusterExtension CLUSTER = ClusterExtension.ofThree();
+    static final ClusterExtension CLUSTER = ClusterExtension.of(() -> ClusterPlan.ofThree()
+            .with(
+                    "SLUICE_FIREHOSE_DIRECTORY",
+                    Path.of("target", "clusters", "fuzz-buckets")
+                            .toAbsolutePath()
+                            .toString()));
 
     private static final int ROUNDS = Integer.getInteger("fuzz.rounds", 20);
 
     /** These come seldom, so that resources live long enough to be changed and used. */
-    private static final Pattern DELETION = Pattern.compile(".*/Delete(Queue|Topic|Stream|Table)");
+    private static final Pattern DELETION = Pattern.compile(".*/Delete(Queue|Topic|Stream|DeliveryStream|Table)");
 
     private final Cluster cluster = CLUSTER.get();
 
@@ -87,13 +97,16 @@ final class GeneratedCallsTest {
                         TopicServiceGrpc.getServiceDescriptor(),
                         StreamServiceGrpc.getServiceDescriptor(),
                         ConsumerGroupServiceGrpc.getServiceDescriptor(),
+                        FirehoseServiceGrpc.getServiceDescriptor(),
+                        ChannelServiceGrpc.getServiceDescriptor(),
+                        StreamQueueServiceGrpc.getServiceDescriptor(),
                         ItemServiceGrpc.getServiceDescriptor())
                 .flatMap(service -> GeneratedGrpcCall.of(channel, service))
                 .forEach(calls::add);
         HttpClient http =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         URI node = URI.create("http://127.0.0.1:" + cluster.node(1).httpPort());
-        for (String model : List.of("sqs", "sqs-query", "sns", "kinesis", "dynamodb")) {
+        for (String model : List.of("sqs", "sqs-query", "sns", "kinesis", "firehose", "dynamodb")) {
             GeneratedAwsCall.of(http, node, Path.of("../node/src/main/models/published", model + ".json"))
                     .forEach(calls::add);
         }
@@ -109,6 +122,7 @@ final class GeneratedCallsTest {
                 () -> client.topics().createTopic("fuzz.fifo", Map.of("FifoTopic", "true"), Map.of()),
                 () -> client.topics().subscribe("fuzz", "fuzz", Map.of()),
                 () -> client.streams().createStream("fuzz", 2),
+                () -> new Operator(cluster).attempt("firehose create fuzz --bucket fuzz --interval 1"),
                 () -> Requests.createTable(cluster.endpoint(cluster.node(1)), "fuzz"));
         for (Runnable creation : creations) {
             try {

@@ -53,7 +53,7 @@ final class Values {
 
     /** Fields that a call rarely gets far without. */
     private static final Pattern USUAL = Pattern.compile(
-            "queue(url|name)|(stream|table|group|attribute)?name|topicarn|message(body)?|entries|records"
+            "queue(url|name)|(stream|deliverystream|table|group|attribute)?name|topicarn|message(body)?|entries|records"
                     + "|data|partitionkey|id|key|item|s|endpoint|protocol|attributevalue"
                     + "|shard(id|iterator.*)|.*handle|(subscription|resource)arn");
 
