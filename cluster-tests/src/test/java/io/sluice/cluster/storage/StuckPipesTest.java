@@ -54,8 +54,10 @@ final class StuckPipesTest {
 
     @Test
     void readersGetPastRecordsWhoseKeyIsLost() throws IOException {
+        run("stream create mixed --shards 1", "stream put mixed plain");
         String lostKey = client.encryption().activate("");
         run(
+                "stream put mixed lost",
                 "queue create piped",
                 "stream create ledger --shards 1",
                 "stream put ledger lost",
@@ -68,6 +70,7 @@ final class StuckPipesTest {
                                     .lagRecords()
                             == 0);
             lose(lostKey);
+            theRecordsBeforeAnUnreadableOneAreDeliveredAtOnce();
             Instant readable = Instant.now();
             assertThat(queue.take()).as("a worker's receive does not fail").isEmpty();
             run(
@@ -92,6 +95,13 @@ final class StuckPipesTest {
                 .untilAsserted(() -> assertThat(Topics.drain(client, "piped"))
                         .map(ReceivedMessage::body)
                         .containsExactly("sound"));
+    }
+
+    /** A reset past the unreadable record would drop those that still waited for their interval. */
+    private void theRecordsBeforeAnUnreadableOneAreDeliveredAtOnce() {
+        run("firehose create mixed --stream mixed --bucket lake --interval 900");
+        awaitLines("lake/mixed", "plain");
+        run("firehose delete mixed");
     }
 
     @Test

@@ -79,7 +79,6 @@ final class PlanSource implements Source<PlannedBatch>, PipeShare {
 
     @Override
     public void want(int batches) {
-
         Shard first = due.peek();
         if (batches > 0 && first != null && first.step == Step.DUE && first.plan.isEmpty()) {
             first.logPlan();
@@ -141,7 +140,10 @@ final class PlanSource implements Source<PlannedBatch>, PipeShare {
             case CHECKPOINTED ->
                 find(response.getCheckpointed().getCheckpoint().getLease())
                         .ifPresent(response.getCheckpointed().getFenced() ? Shard::forget : Shard::checkpointed);
-            case STALLED -> context.health().failed(response.getStalled().getReason());
+            case STALLED -> {
+                context.health().failed(response.getStalled().getReason());
+                find(response.getStalled().getLease()).ifPresent(Shard::stalled);
+            }
             case HEARTBEAT, STEP_NOT_SET -> {}
         }
     }
@@ -207,9 +209,20 @@ final class PlanSource implements Source<PlannedBatch>, PipeShare {
             session.poll(lease);
         }
 
+        private boolean isPolling() {
+            return step == Step.WAITING || step == Step.CATCHING_UP;
+        }
+
+        /** The next record is unreadable. Those before it must be delivered before an operator resets past it. */
+        void stalled() {
+            if (isPolling() && first < end) {
+                endBatch();
+            }
+        }
+
         /** A poll can outlast the batch for which it was made. Its page is then read again for the next. */
         void count(ShardRecords page) {
-            if (step != Step.WAITING && step != Step.CATCHING_UP) {
+            if (!isPolling()) {
                 session.rewind(lease, end);
                 return;
             }
