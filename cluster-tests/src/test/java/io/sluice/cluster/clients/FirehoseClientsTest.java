@@ -157,15 +157,7 @@ final class FirehoseClientsTest extends DeliveryCluster {
     void aCorrectedUrlGetsTheOpenBatchAndItsBackupStaysInOneObject() throws IOException {
         try (TestHandler wrong = TestHandler.started(request -> new TestHandler.Response(500, ""));
                 TestHandler right = TestHandler.started(request -> new TestHandler.Response(200, request.body()))) {
-            var creation = DestinationSettings.defaults("copied", true)
-                    .set("bucket", "copies")
-                    .set("url", String.valueOf(wrong.url()))
-                    .set("intervalSeconds", "0")
-                    .creation("copied", "");
-            creation.getHttpEndpointDestinationConfigurationBuilder().setS3BackupMode("AllData");
-            client.firehose().create(creation.build());
-            operator.run("firehose put copied one");
-            eventually().until(() -> !wrong.requests().isEmpty());
+            openBatchWithBackup("copied", "copies", wrong);
 
             operator.run("firehose set copied --url " + right.url());
             eventually().until(() -> !right.requests().isEmpty());
@@ -173,5 +165,38 @@ final class FirehoseClientsTest extends DeliveryCluster {
             assertThat(files("copies").lines()).containsExactly("one");
             operator.run("firehose delete copied");
         }
+    }
+
+    @Test
+    void theOpenBatchOfARemovedEndpointStaysInOneObject() throws IOException {
+        try (TestHandler failing = TestHandler.started(request -> new TestHandler.Response(500, ""))) {
+            openBatchWithBackup("removed", "remains", failing);
+            DestinationSettings bucket = DestinationSettings.defaults("removed", false)
+                    .set("bucket", "remains")
+                    .set("intervalSeconds", "0");
+
+            client.firehose().replace(client.firehose().describe("removed"), bucket.build());
+            eventually()
+                    .until(() -> client.consumerGroups()
+                                    .describe("firehose:removed", "pipe:firehose:removed")
+                                    .lagRecords()
+                            == 0);
+
+            assertThat(files("remains").lines()).containsExactly("one");
+            operator.run("firehose delete removed");
+        }
+    }
+
+    /** Returns when the record "one" is in the bucket, and the endpoint has refused it. */
+    private void openBatchWithBackup(String name, String bucket, TestHandler failing) {
+        var creation = DestinationSettings.defaults(name, true)
+                .set("bucket", bucket)
+                .set("url", String.valueOf(failing.url()))
+                .set("intervalSeconds", "0")
+                .creation(name, "");
+        creation.getHttpEndpointDestinationConfigurationBuilder().setS3BackupMode("AllData");
+        client.firehose().create(creation.build());
+        operator.run("firehose put " + name + " one");
+        eventually().until(() -> !failing.requests().isEmpty());
     }
 }

@@ -87,12 +87,11 @@ public final class DeliverySink implements PlanSink {
 
     /**
      * A plan keeps its settings, or its records would be in two objects. But an endpoint is promised only at least
-     * once, and a corrected or removed URL should take effect at once.
+     * once, and a corrected or removed URL should take effect at once. Without a URL the batch gets the keys that a
+     * backup of all data has.
      */
     private Destination withCurrentEndpoint(Destination planned) {
-        return planned.endpoint().isEmpty()
-                ? planned
-                : current.endpoint().map(planned::withEndpoint).orElse(current);
+        return planned.endpoint().isEmpty() ? planned : planned.withEndpoint(current.endpoint());
     }
 
     private CompletableFuture<Outcome> post(PlanAttempt attempt, int shard, HttpTarget target) {

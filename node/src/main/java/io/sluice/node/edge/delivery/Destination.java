@@ -29,7 +29,7 @@ public record Destination(
         List.of(objects, errors).forEach(place -> buckets.require(account, place.bucket()));
     }
 
-    Destination withEndpoint(HttpTarget other) {
-        return new Destination(batchBytes, interval, processing, format, objects, errors, Optional.of(other));
+    Destination withEndpoint(Optional<HttpTarget> other) {
+        return new Destination(batchBytes, interval, processing, format, objects, errors, other);
     }
 }
