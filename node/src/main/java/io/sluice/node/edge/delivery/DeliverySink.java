@@ -1,5 +1,6 @@
 package io.sluice.node.edge.delivery;
 
+import io.sluice.api.v1.Lease;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
@@ -70,7 +71,7 @@ public final class DeliverySink implements PlanSink {
         PlanAttempt attempt = new PlanAttempt(shared, context, destination, batch, result);
         var unused = destination
                 .endpoint()
-                .map(target -> post(attempt, batch.shard(), target))
+                .map(target -> post(attempt, batch.lease(), target))
                 .orElseGet(() -> attempt.write(Optional.empty()))
                 .whenComplete((outcome, thrown) -> {
                     if (thrown != null) {
@@ -94,21 +95,21 @@ public final class DeliverySink implements PlanSink {
         return planned.endpoint().isEmpty() ? planned : planned.withEndpoint(current.endpoint());
     }
 
-    private CompletableFuture<Outcome> post(PlanAttempt attempt, int shard, HttpTarget target) {
+    private CompletableFuture<Outcome> post(PlanAttempt attempt, Lease lease, HttpTarget target) {
         CompletableFuture<?> backup = target.backsUpAll() ? attempt.write(Optional.empty()) : CompletableFuture.allOf();
-        Optional<String> failure = retries.reasonToSkipCall(shard, target.retryFor(), System.nanoTime());
+        Optional<String> failure = retries.reasonToSkipCall(lease, target.retryFor(), System.nanoTime());
         if (failure.isPresent()) {
             return backup.thenCompose(done -> attempt.write(failure));
         }
         return backup.thenCompose(done -> attempt.post(target))
-                .thenComposeAsync(posted -> answered(attempt, shard, target, posted), context.serial());
+                .thenComposeAsync(posted -> answered(attempt, lease, target, posted), context.serial());
     }
 
     private CompletableFuture<Outcome> answered(
-            PlanAttempt attempt, int shard, HttpTarget target, PlanAttempt.Posted posted) {
+            PlanAttempt attempt, Lease lease, HttpTarget target, PlanAttempt.Posted posted) {
         Optional<String> failure = posted.response().flatMap(response -> target.failure(attempt.plan(), response));
         if (failure.isEmpty()) {
-            retries.succeeded(shard);
+            retries.succeeded(lease);
             return CompletableFuture.completedFuture(posted.ifTaken());
         }
         HandlerClient.Response response = posted.response().orElseThrow();
@@ -117,11 +118,11 @@ public final class DeliverySink implements PlanSink {
         }
         long nowNanos = System.nanoTime();
         if (response.end() == HandlerClient.End.COMPLETE) {
-            retries.refused(shard, nowNanos);
+            retries.refused(lease, nowNanos);
         } else {
-            retries.gotNoResponse(shard, failure.get(), attempt.calledNanos(), nowNanos);
+            retries.gotNoResponse(lease, failure.get(), attempt.calledNanos(), nowNanos);
         }
-        if (response.status() != TOO_LARGE && !retries.areUsedUp(shard, target.retryFor(), nowNanos)) {
+        if (response.status() != TOO_LARGE && !retries.areUsedUp(lease, target.retryFor(), nowNanos)) {
             throw new ApiFailure(ErrorShape.SERVICE_UNAVAILABLE, failure.get());
         }
         return attempt.write(failure);

@@ -1,5 +1,6 @@
 package io.sluice.node.edge.stream.group;
 
+import io.sluice.api.v1.Lease;
 import io.sluice.api.v1.ShardRecord;
 import io.sluice.node.edge.pipe.ExpiredRecords;
 import io.sluice.node.edge.pipe.Sink;
@@ -8,7 +9,7 @@ import io.sluice.node.model.stream.BatchPlan;
 /** Takes one logged plan as a batch, and reads its records itself. Its outcome has one result for each record. */
 public interface PlanSink extends Sink<PlanSink.PlannedBatch> {
     /** A plan of a shard. It is {@code repeated} if some of its objects may exist. */
-    record PlannedBatch(int shard, BatchPlan plan, boolean repeated, ExpiredRecords expired) {}
+    record PlannedBatch(int shard, Lease lease, BatchPlan plan, boolean repeated, ExpiredRecords expired) {}
 
     /** Decides where a batch ends. It keeps no record. */
     interface BatchCounter {

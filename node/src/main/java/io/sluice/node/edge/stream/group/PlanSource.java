@@ -323,7 +323,7 @@ final class PlanSource implements Source<PlannedBatch>, PipeShare {
         @Override
         public List<PlannedBatch> takeItems() {
             step = Step.DELIVERING;
-            return List.of(new PlannedBatch(index, plan.orElseThrow(), repeated, expired));
+            return List.of(new PlannedBatch(index, lease, plan.orElseThrow(), repeated, expired));
         }
 
         @Override
