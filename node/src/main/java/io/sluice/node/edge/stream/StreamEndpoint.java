@@ -80,6 +80,7 @@ public final class StreamEndpoint implements ServiceEndpoint {
         return new GroupEndpoint(
                 new GroupServices(parts, routing, local, iterators, reads, queues, GroupMeters.of(pipes.meters())),
                 pipes,
+                resources(),
                 node);
     }
 

@@ -61,16 +61,17 @@ final class PermissionReferenceTest {
             - Moves and redrives also need `sqs:ReceiveMessage` and `sqs:DeleteMessage` on their source, and
               `sqs:SendMessage` on a destination that the call names. `UndoRedrive` needs `sqs:DeleteMessage` on the
               queues from which it takes messages back.
-            - Creating or changing a pipe, a delivery stream or a channel, and creating a queue on a stream, also need
+            - Creating or changing a pipe or a delivery stream, and creating a channel or a queue on a stream, also need
               `kinesis:GetRecords` on the source stream. A pipe to a queue needs `sqs:SendMessage` on that queue.
             - For a pipe that reads a queue, the actions begin with `sqs:`, as in `sqs:CreatePipe`. Creating or changing
               it also needs `sqs:ReceiveMessage` and `sqs:DeleteMessage`.
             - Naming the URL of a handler or a delivery stream, or reading a pipe's secret, needs `sluice:CreateHandler`
               on `arn:sluice:cluster:::cluster`.
             - Resetting the consumer group of a pipe also needs `kinesis:GetRecords`, and the action that changes the
-              pipe: `kinesis:UpdatePipe`, `firehose:UpdateDestination`, `kinesis:UpdateChannel` on `channel/*`, or
-              `kinesis:UpdateQueue` on `queue/*`. For the direct puts of a delivery stream, the actions to describe and
-              reset it begin with `firehose:`, and no `kinesis:` action is needed.
+              pipe: `kinesis:UpdatePipe`, `firehose:UpdateDestination`, or `kinesis:UpdateChannel` or
+              `kinesis:UpdateQueue` on that channel or queue. For the direct puts of a delivery stream, the actions to
+              describe and reset it begin with `firehose:`, and no `kinesis:` action is needed.
+            - Pausing or resuming the pipe of a channel also needs `kinesis:UpdateChannel` on the channel.
             - `TransactWriteItems` needs the action of each of its parts, such as `dynamodb:PutItem`.
             - `/metrics` needs `sluice:GetMetrics` if `http.metricsNeedKey` is set.
             - `OverviewService` shows the resources that the caller may both list and describe.

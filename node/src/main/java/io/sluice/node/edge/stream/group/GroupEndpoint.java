@@ -11,6 +11,7 @@ import io.sluice.api.v1.StreamPipe;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.resource.ServiceBinder;
 import io.sluice.node.edge.resource.ServiceEndpoint;
+import io.sluice.node.edge.stream.shard.PipeResources;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
@@ -29,6 +30,7 @@ public final class GroupEndpoint implements ServiceEndpoint {
     private static final int TICKS_PER_PIPE_CHECK = 4;
 
     private final GroupServices services;
+    private final GroupOperations groups;
     private final PipeOperations pipes;
     private final GroupSessions sessions;
     private final Set<ConsumeCall> calls = ConcurrentHashMap.newKeySet();
@@ -37,9 +39,10 @@ public final class GroupEndpoint implements ServiceEndpoint {
     private long ticks;
     private volatile boolean stopping;
 
-    public GroupEndpoint(GroupServices services, PipeServices shared, NodeId node) {
+    public GroupEndpoint(GroupServices services, PipeServices shared, PipeResources resources, NodeId node) {
         this.services = services;
-        this.pipes = new PipeOperations(services, shared);
+        this.groups = new GroupOperations(services, resources);
+        this.pipes = new PipeOperations(services, shared, resources);
         this.sessions = new GroupSessions(services);
         this.workers = new PipeWorkers(services, shared, sessions, node);
     }
@@ -56,7 +59,6 @@ public final class GroupEndpoint implements ServiceEndpoint {
 
     @Override
     public ServerServiceDefinition bindService() {
-        GroupOperations groups = new GroupOperations(services);
         ServiceBinder service =
                 services.parts().binder(ConsumerGroupServiceGrpc.getServiceDescriptor(), ResourceKind.STREAM);
         service.unary(ConsumerGroupServiceGrpc.getListConsumerGroupsMethod(), groups::list);

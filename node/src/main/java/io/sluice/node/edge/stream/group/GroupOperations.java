@@ -19,6 +19,7 @@ import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.stream.shard.PipeResources;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.edge.stream.shard.ShardIds;
 import io.sluice.node.edge.stream.shard.ShardMap;
@@ -42,7 +43,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Lists, shows, resets and deletes consumer groups. */
-record GroupOperations(GroupServices services) {
+record GroupOperations(GroupServices services, PipeResources resources) {
     private static final String DIRECT_PUTS = PipeOwner.prefix(ResourceKind.DELIVERY_STREAM);
 
     CompletableFuture<ListConsumerGroupsResponse> list(ApiCall call, ListConsumerGroupsRequest request) {
@@ -77,6 +78,7 @@ record GroupOperations(GroupServices services) {
     }
 
     CompletableFuture<ResetConsumerGroupResponse> reset(ApiCall call, ResetConsumerGroupRequest request) {
+        checkName(request.getGroupName());
         CompletableFuture<?> permitted = request.getGroupName().startsWith(Pipe.GROUP_PREFIX)
                 ? permitPipeReset(
                         call, request.getStreamName(), request.getGroupName().substring(Pipe.GROUP_PREFIX.length()))
@@ -86,23 +88,11 @@ record GroupOperations(GroupServices services) {
 
     /** A reset skips records or sends earlier ones, so it needs the permissions to change the pipe and to read. */
     private CompletableFuture<?> permitPipeReset(ApiCall call, String stream, String pipe) {
-        String prefix = pipe.substring(0, pipe.indexOf(':') + 1);
-        // The ARNs of channels and queues have an id instead of their name.
-        CompletableFuture<?> mayChange = switch (prefix) {
-            case "firehose:" ->
-                permit(call, ResourceKind.DELIVERY_STREAM, "UpdateDestination", pipe.substring(prefix.length()));
-            case "channel:" -> permit(call, ResourceKind.CHANNEL, "UpdateChannel", "*");
-            case "queue:" -> permit(call, ResourceKind.STREAM_QUEUE, "UpdateQueue", "*");
-            default -> source(call, "UpdatePipe", stream);
-        };
+        CompletableFuture<?> mayChange =
+                resources.permitChange(call, pipe).orElseGet(() -> source(call, "UpdatePipe", stream));
         return stream.startsWith(DIRECT_PUTS)
                 ? mayChange
                 : mayChange.thenCompose(done -> source(call, "GetRecords", stream));
-    }
-
-    private CompletableFuture<Action> permit(ApiCall call, ResourceKind kind, String operation, String name) {
-        return services.routing()
-                .permit(call.as(Action.of(kind, operation)), new ResourceName(kind, call.account(), name));
     }
 
     private CompletableFuture<ResetConsumerGroupResponse> resetPermitted(
@@ -199,7 +189,7 @@ record GroupOperations(GroupServices services) {
             String name,
             String group,
             BiFunction<ShardMap, ConsumerReply.Described, CompletableFuture<R>> work) {
-        GroupServices.checked("groupName", group.replaceFirst("^" + Pipe.GROUP_PREFIX + "([a-z]{1,8}:)?", ""));
+        checkName(group);
         return source(call, call.action().operation(), name)
                 .thenCompose(stream -> services.query(
                                 call,
@@ -211,6 +201,10 @@ record GroupOperations(GroupServices services) {
                                 .load(stream, call.deadlineNanos())
                                 .thenCompose(map -> withLeased(call, map, found.leases()))
                                 .thenCompose(map -> work.apply(map, found))));
+    }
+
+    private static void checkName(String group) {
+        GroupServices.checked("groupName", group.replaceFirst("^" + Pipe.GROUP_PREFIX + "([a-z]{1,8}:)?", ""));
     }
 
     /** Finds a stream, or as {@code firehose:NAME} the direct puts of a delivery stream. */

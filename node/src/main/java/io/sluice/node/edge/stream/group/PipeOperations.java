@@ -24,6 +24,7 @@ import io.sluice.node.edge.filter.FilterPolicy;
 import io.sluice.node.edge.filter.InvalidFilterException;
 import io.sluice.node.edge.pipe.handler.HandlerSettings;
 import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.stream.shard.PipeResources;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
@@ -37,7 +38,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Creates, changes, lists and deletes pipes. */
-record PipeOperations(GroupServices services, PipeServices shared) {
+record PipeOperations(GroupServices services, PipeServices shared, PipeResources resources) {
     private static final int FILTER_BYTES_MAX = 4_096;
     private static final int SECRET_BYTES = 32;
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -76,7 +77,10 @@ record PipeOperations(GroupServices services, PipeServices shared) {
         GroupServices.checked(
                 "pipeName", request.getPipeName().replaceFirst("^" + PipeOwner.prefix(ResourceKind.CHANNEL), ""));
         String group = Pipe.GROUP_PREFIX + request.getPipeName();
-        return source(call, request.getStreamName(), request.getSourceQueueName())
+        return resources
+                .permitChange(call, request.getPipeName())
+                .orElseGet(CompletableFuture::allOf)
+                .thenCompose(allowed -> source(call, request.getStreamName(), request.getSourceQueueName()))
                 .thenCompose(source -> change(
                         call,
                         source,

@@ -26,12 +26,16 @@ import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.OwnedPipe;
+import io.sluice.node.model.stream.PipeOwner;
 import io.sluice.node.model.stream.PipeResource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
@@ -40,6 +44,12 @@ public record PipeResources(StreamRouting routing, LocalShards local, ResourceAu
     private static final int SETTINGS_BYTES_MAX = 64 << 10;
     private static final int PAGE_MAX = 100;
     private static final Action READ = Action.of(ResourceKind.STREAM, "GetRecords");
+
+    /** The operation of AWS that changes a resource of each kind. */
+    private static final Map<ResourceKind, String> UPDATES = Map.of(
+            ResourceKind.DELIVERY_STREAM, "UpdateDestination",
+            ResourceKind.CHANNEL, "UpdateChannel",
+            ResourceKind.STREAM_QUEUE, "UpdateQueue");
 
     /** A page of a listing. The token is empty on the last. */
     public record Page(List<OwnedPipe> resources, String nextToken) {}
@@ -104,6 +114,33 @@ public record PipeResources(StreamRouting routing, LocalShards local, ResourceAu
                         .filter(found -> !found.isEmpty())
                         .map(CompletableFuture::completedFuture)
                         .orElseGet(() -> read(call, id)));
+    }
+
+    /**
+     * If a pipe of this name works for a resource, the result fails unless that exists and the caller may change it.
+     * Empty for the name of an ordinary pipe.
+     */
+    public Optional<CompletableFuture<?>> permitChange(ApiCall call, String pipeName) {
+        return UPDATES.keySet().stream()
+                .filter(kind -> pipeName.startsWith(PipeOwner.prefix(kind)))
+                .findAny()
+                .map(kind -> findByName(
+                        call.as(Action.of(kind, Objects.requireNonNull(UPDATES.get(kind)))),
+                        new ResourceName(
+                                kind,
+                                call.account(),
+                                pipeName.substring(PipeOwner.prefix(kind).length()))));
+    }
+
+    /** The ARNs of channels and queues have an id instead of their name. */
+    private CompletableFuture<OwnedPipe> findByName(ApiCall call, ResourceName named) {
+        return read(call, new ResourceName(named.kind(), named.account(), ""))
+                .thenApply(all -> all.stream()
+                        .filter(one -> one.name().equals(named.name()))
+                        .map(OwnedPipe::id)
+                        .findAny()
+                        .orElse(named))
+                .thenCompose(id -> find(call, id));
     }
 
     /** Without a check of access, for a call that was permitted as a whole. */
