@@ -9,6 +9,7 @@ import io.sluice.client.cli.firehose.DestinationSettings;
 import io.sluice.cluster.harness.ClusterExtension;
 import io.sluice.cluster.harness.SharedCluster;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -54,6 +55,24 @@ final class FirehoseAccessTest {
             assertThat(stranger.firehose().list()).isEmpty();
             aResetNeedsThePermissionsToChangeAndToRead(narrow);
             owner.firehose().list().forEach(owner.firehose()::delete);
+        }
+    }
+
+    /** A delivery stream has no policy that could admit the messages of such a subscription. */
+    @Test
+    void anotherAccountCannotSubscribeTheDeliveryStreamOfATopicsOwner() {
+        try (SluiceClient owner = client(WITH_BUCKET, "*");
+                SluiceClient stranger = client("575757575757", "*")) {
+            String topic = owner.topics().createTopic("open");
+            owner.topics().setAttribute(topic, "Policy", """
+                    {"Statement": [{"Effect": "Allow", "Principal": "*", "Action": "sns:Subscribe", "Resource": "%s"}]}
+                    """.formatted(topic));
+            String target = topic.replace(":sns:", ":firehose:").replace(":open", ":deliverystream/archive");
+
+            assertThatThrownBy(() -> stranger.topics().subscribe(topic, "firehose", target, Map.of()))
+                    .hasMessageContaining("only its own account");
+            assertThat(owner.topics().subscribe(topic, "firehose", target, Map.of()))
+                    .startsWith(topic);
         }
     }
 

@@ -106,8 +106,10 @@ record SubscriptionOperations(
         TopicErrors.require(
                 target.stream().allMatch(name -> name.account().equals(topic.account())),
                 "Endpoint Reason: the delivery stream must belong to the topic's account");
-        return target.filter(name -> name.account().equals(call.account()))
-                .map(name -> routing.query(
+        TopicErrors.require(
+                target.isEmpty() || !TopicRouting.isForeign(call, topic),
+                "Endpoint Reason: only its own account can subscribe a delivery stream");
+        return target.map(name -> routing.query(
                                 call,
                                 TabletId.CATALOG,
                                 new ConsumerQuery.FindResources(name.kind(), name.account(), name.name()))
