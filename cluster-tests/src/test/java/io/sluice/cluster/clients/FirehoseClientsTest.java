@@ -157,7 +157,7 @@ final class FirehoseClientsTest extends DeliveryCluster {
     void aCorrectedUrlGetsTheOpenBatchAndItsBackupStaysInOneObject() throws IOException {
         try (TestHandler wrong = TestHandler.started(request -> new TestHandler.Response(500, ""));
                 TestHandler right = TestHandler.started(request -> new TestHandler.Response(200, request.body()))) {
-            openBatchWithBackup("copied", "copies", wrong);
+            openBatch("copied", "copies", "AllData", wrong);
 
             operator.run("firehose set copied --url " + right.url());
             eventually().until(() -> !right.requests().isEmpty());
@@ -168,33 +168,45 @@ final class FirehoseClientsTest extends DeliveryCluster {
     }
 
     @Test
-    void theOpenBatchOfARemovedEndpointStaysInOneObject() throws IOException {
+    void theOpenBatchOfARemovedEndpointStaysInItsBackup() throws IOException {
+        removeEndpointDuringBatch("removed", "AllData");
+
+        assertThat(files("removed").lines()).containsExactly("one");
+    }
+
+    /** The endpoint's bucket has no format, so the batch would not fit among the objects of the new destination. */
+    @Test
+    void theOpenBatchOfARemovedEndpointWithoutBackupGoesUnderTheErrorPrefix() throws IOException {
+        removeEndpointDuringBatch("dropped", "FailedDataOnly");
+
+        assertThat(files("dropped").lines()).singleElement().asString().contains("the endpoint was removed", "b25l");
+    }
+
+    private void removeEndpointDuringBatch(String name, String backupMode) throws IOException {
         try (TestHandler failing = TestHandler.started(request -> new TestHandler.Response(500, ""))) {
-            openBatchWithBackup("removed", "remains", failing);
-            DestinationSettings bucket = DestinationSettings.defaults("removed", false)
-                    .set("bucket", "remains")
+            openBatch(name, name, backupMode, failing);
+            DestinationSettings bucket = DestinationSettings.defaults(name, false)
+                    .set("bucket", name)
                     .set("intervalSeconds", "0");
 
-            client.firehose().replace(client.firehose().describe("removed"), bucket.build());
+            client.firehose().replace(client.firehose().describe(name), bucket.build());
             eventually()
                     .until(() -> client.consumerGroups()
-                                    .describe("firehose:removed", "pipe:firehose:removed")
+                                    .describe("firehose:" + name, "pipe:firehose:" + name)
                                     .lagRecords()
                             == 0);
-
-            assertThat(files("remains").lines()).containsExactly("one");
-            operator.run("firehose delete removed");
+            operator.run("firehose delete " + name);
         }
     }
 
-    /** Returns when the record "one" is in the bucket, and the endpoint has refused it. */
-    private void openBatchWithBackup(String name, String bucket, TestHandler failing) {
+    /** Returns when the endpoint has refused the record "one". */
+    private void openBatch(String name, String bucket, String backupMode, TestHandler failing) {
         var creation = DestinationSettings.defaults(name, true)
                 .set("bucket", bucket)
                 .set("url", String.valueOf(failing.url()))
                 .set("intervalSeconds", "0")
                 .creation(name, "");
-        creation.getHttpEndpointDestinationConfigurationBuilder().setS3BackupMode("AllData");
+        creation.getHttpEndpointDestinationConfigurationBuilder().setS3BackupMode(backupMode);
         client.firehose().create(creation.build());
         operator.run("firehose put " + name + " one");
         eventually().until(() -> !failing.requests().isEmpty());

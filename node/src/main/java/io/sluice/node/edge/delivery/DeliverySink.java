@@ -66,12 +66,10 @@ public final class DeliverySink implements PlanSink {
             // The settings are newer than this worker, whose successor will have them.
             return CompletableFuture.completedFuture(ABORTED);
         }
-        Destination destination = withCurrentEndpoint(planned);
         CompletableFuture<Outcome> result = new CompletableFuture<>();
-        PlanAttempt attempt = new PlanAttempt(shared, context, destination, batch, result);
-        var unused = destination
-                .endpoint()
-                .map(target -> post(attempt, batch.lease(), target))
+        PlanAttempt attempt = new PlanAttempt(shared, context, planned, batch, result);
+        var unused = planned.endpoint()
+                .map(former -> postToCurrentEndpoint(attempt, batch.lease(), former))
                 .orElseGet(() -> attempt.write(Optional.empty()))
                 .whenComplete((outcome, thrown) -> {
                     if (thrown != null) {
@@ -88,11 +86,14 @@ public final class DeliverySink implements PlanSink {
 
     /**
      * A plan keeps its settings, or its records would be in two objects. But an endpoint is promised only at least
-     * once, and a corrected or removed URL should take effect at once. Without a URL the batch gets the keys that a
-     * backup of all data has.
+     * once, and a corrected or removed URL should take effect at once. Without a URL the batch counts as failed, unless
+     * the bucket has it as a backup anyway.
      */
-    private Destination withCurrentEndpoint(Destination planned) {
-        return planned.endpoint().isEmpty() ? planned : planned.withEndpoint(current.endpoint());
+    private CompletableFuture<Outcome> postToCurrentEndpoint(PlanAttempt attempt, Lease lease, HttpTarget planned) {
+        return current.endpoint()
+                .map(target -> post(attempt, lease, target))
+                .orElseGet(() -> attempt.write(
+                        planned.backsUpAll() ? Optional.empty() : Optional.of("the endpoint was removed")));
     }
 
     private CompletableFuture<Outcome> post(PlanAttempt attempt, Lease lease, HttpTarget target) {

@@ -28,8 +28,4 @@ public record Destination(
     public void requireBuckets(Buckets buckets, String account) {
         List.of(objects, errors).forEach(place -> buckets.require(account, place.bucket()));
     }
-
-    Destination withEndpoint(Optional<HttpTarget> other) {
-        return new Destination(batchBytes, interval, processing, format, objects, errors, other);
-    }
 }
