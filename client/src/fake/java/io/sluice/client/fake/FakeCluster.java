@@ -3,6 +3,7 @@ package io.sluice.client.fake;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.sluice.api.v1.ConsumeStart;
 import io.sluice.api.v1.GetDeliveryResponse;
 import io.sluice.api.v1.ListMessageMoveTasksResultEntry;
 import io.sluice.api.v1.Message;
@@ -50,6 +51,7 @@ public final class FakeCluster implements AutoCloseable {
     private volatile boolean losesLeases;
     private volatile String withheld = "";
     private volatile boolean dropsOutcomes;
+    private volatile @Nullable CompletableFuture<ConsumeStart> unconfirmedStart;
     private final Flaw flaw;
     private volatile @Nullable FakeNode leader;
     private volatile @Nullable FakeNode withoutReplicas;
@@ -96,6 +98,21 @@ public final class FakeCluster implements AutoCloseable {
     /** From now on consumers' requests take effect, but are not confirmed. */
     public void dropOutcomes() {
         dropsOutcomes = true;
+    }
+
+    /** From now on no consumer's stream is confirmed. The result is the first request to start one. */
+    public CompletableFuture<ConsumeStart> confirmNoStart() {
+        CompletableFuture<ConsumeStart> first = new CompletableFuture<>();
+        unconfirmedStart = first;
+        return first;
+    }
+
+    boolean confirms(ConsumeStart start) {
+        CompletableFuture<ConsumeStart> first = unconfirmedStart;
+        if (first != null) {
+            first.complete(start);
+        }
+        return first == null;
     }
 
     boolean dropsOutcomes() {

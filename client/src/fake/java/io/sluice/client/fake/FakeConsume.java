@@ -74,6 +74,9 @@ final class FakeConsume implements StreamObserver<ConsumeRequest> {
             out.onError(Refusals.noQueue());
             return;
         }
+        if (!cluster.confirms(first)) {
+            return;
+        }
         start = first;
         out.onNext(ConsumeResponse.newBuilder()
                 .setStarted(

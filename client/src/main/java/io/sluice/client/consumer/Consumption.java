@@ -83,6 +83,10 @@ final class Consumption {
         return stopped;
     }
 
+    /**
+     * Credit follows once the stream has started. Only then is it known whether the node takes messages back as unseen,
+     * so an earlier stop would use up an attempt of those in transit.
+     */
     void connect() {
         if (phase == Phase.FINISHING || phase == Phase.STOPPED || stream != null) {
             return;
@@ -94,13 +98,11 @@ final class Consumption {
         abandoned = false;
         tally.withheld = "";
         openedNanos = System.nanoTime();
-        int credit = phase == Phase.RUNNING ? ledger.grantable(hand.size()) : 0;
-        ledger.granted(credit);
         tally.streams.increment();
         stream = queues.consume(
                 queue,
                 new ConsumeOptions(
-                        credit,
+                        0,
                         settings.visibility(),
                         settings.systemAttributes(),
                         settings.attributes(),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.api.v1.ConsumeStart;
 import io.sluice.client.OutgoingMessage;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -205,6 +207,18 @@ final class QueueConsumerTest {
         assertThat(consumer.stopped()).isDone();
         await().until(() -> cluster.visible("q") == 30);
         assertThat(consumer.stats().inHand()).isZero();
+    }
+
+    /** Until a node has said how it returns messages, a stop could not return them without using up an attempt. */
+    @Test
+    void asksForNoMessageBeforeItsStreamIsConfirmed() {
+        CompletableFuture<ConsumeStart> start = cluster.confirmNoStart();
+
+        try (QueueConsumer unused = QueueConsumer.start(client.queues(), "q", ConsumerSettings.of(1), message -> {})) {
+            assertThat(start.join().getCredit()).isZero();
+        }
+
+        assertThat(cluster.maxCreditOpen()).isZero();
     }
 
     @Test
