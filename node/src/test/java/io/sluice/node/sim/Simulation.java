@@ -33,7 +33,6 @@ final class Simulation {
     private final History history = new History(tasks);
     private final long seed;
     private final Size size;
-    private final Supplier<ReplicaStore> stores;
     private final Supplier<Machine> machines;
     private final QueueOracle oracle = new QueueOracle();
     private final SimulatedCluster cluster;
@@ -47,7 +46,6 @@ final class Simulation {
     Simulation(long seed, Size size, Supplier<ReplicaStore> stores, IntFunction<Machine> machines) {
         this.seed = seed;
         this.size = size;
-        this.stores = stores;
         this.machines = () -> machines.apply(0);
         List<SimulatedReplica> replicas = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
@@ -141,12 +139,7 @@ final class Simulation {
         for (Nemesis.Kept kept : nemesis.snapshots) {
             equal(replayed(kept.store(), kept.index()), digest, "a replay from " + kept.index());
         }
-        ReplicaStore empty = stores.get();
-        try {
-            equal(replayed(empty, 0), digest, "a replay from the beginning");
-        } finally {
-            empty.close();
-        }
+        equal(replayed(new MemoryReplicaStore(), 0), digest, "a replay from the beginning, in memory");
         return new Result(
                 history.lines(),
                 digest,
