@@ -182,21 +182,44 @@ final class FirehoseClientsTest extends DeliveryCluster {
         assertThat(files("dropped").lines()).singleElement().asString().contains("the endpoint was removed", "b25l");
     }
 
+    @Test
+    void anOpenBatchKeepsItsBackupModeWhenTheEndpointChanges() throws IOException {
+        try (TestHandler first = TestHandler.started(request -> new TestHandler.Response(500, ""));
+                TestHandler second = TestHandler.started(request -> new TestHandler.Response(500, ""))) {
+            openBatch("switched", "switched", "FailedDataOnly", first);
+            var withBackup = DestinationSettings.defaults("switched", true)
+                    .set("bucket", "switched")
+                    .set("url", String.valueOf(second.url()))
+                    .build()
+                    .toBuilder();
+            withBackup.getHttpEndpointDestinationDescriptionBuilder().setS3BackupMode("AllData");
+
+            client.firehose().replace(client.firehose().describe("switched"), withBackup.build());
+            eventually().until(() -> !second.requests().isEmpty());
+            removeEndpoint("switched");
+        }
+
+        assertThat(files("switched").lines()).singleElement().asString().contains("the endpoint was removed");
+    }
+
     private void removeEndpointDuringBatch(String name, String backupMode) throws IOException {
         try (TestHandler failing = TestHandler.started(request -> new TestHandler.Response(500, ""))) {
             openBatch(name, name, backupMode, failing);
-            DestinationSettings bucket = DestinationSettings.defaults(name, false)
-                    .set("bucket", name)
-                    .set("intervalSeconds", "0");
-
-            client.firehose().replace(client.firehose().describe(name), bucket.build());
-            eventually()
-                    .until(() -> client.consumerGroups()
-                                    .describe("firehose:" + name, "pipe:firehose:" + name)
-                                    .lagRecords()
-                            == 0);
-            operator.run("firehose delete " + name);
+            removeEndpoint(name);
         }
+    }
+
+    /** Replaces the endpoint by its bucket, waits for the open batch, and deletes the delivery stream. */
+    private void removeEndpoint(String name) {
+        DestinationSettings bucket =
+                DestinationSettings.defaults(name, false).set("bucket", name).set("intervalSeconds", "0");
+        client.firehose().replace(client.firehose().describe(name), bucket.build());
+        eventually()
+                .until(() -> client.consumerGroups()
+                                .describe("firehose:" + name, "pipe:firehose:" + name)
+                                .lagRecords()
+                        == 0);
+        operator.run("firehose delete " + name);
     }
 
     /** Returns when the endpoint has refused the record "one". */

@@ -91,13 +91,13 @@ public final class DeliverySink implements PlanSink {
      */
     private CompletableFuture<Outcome> postToCurrentEndpoint(PlanAttempt attempt, Lease lease, HttpTarget planned) {
         return current.endpoint()
-                .map(target -> post(attempt, lease, target))
+                .map(target -> post(attempt, lease, target, planned.backsUpAll()))
                 .orElseGet(() -> attempt.write(
                         planned.backsUpAll() ? Optional.empty() : Optional.of("the endpoint was removed")));
     }
 
-    private CompletableFuture<Outcome> post(PlanAttempt attempt, Lease lease, HttpTarget target) {
-        CompletableFuture<?> backup = target.backsUpAll() ? attempt.write(Optional.empty()) : CompletableFuture.allOf();
+    private CompletableFuture<Outcome> post(PlanAttempt attempt, Lease lease, HttpTarget target, boolean backUp) {
+        CompletableFuture<?> backup = backUp ? attempt.write(Optional.empty()) : CompletableFuture.allOf();
         Optional<String> failure = retries.reasonToSkipCall(lease, target.retryFor(), System.nanoTime());
         if (failure.isPresent()) {
             return backup.thenCompose(done -> attempt.write(failure));
