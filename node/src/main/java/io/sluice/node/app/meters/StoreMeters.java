@@ -30,6 +30,8 @@ public final class StoreMeters {
             TickerType.BLOB_DB_BLOB_FILE_BYTES_WRITTEN,
             TickerType.BLOB_DB_GC_BYTES_RELOCATED);
 
+    private static final String STORE_BYTES = "sluice.tablet.store";
+
     private final MeterRegistry registry;
 
     public StoreMeters(MeterRegistry registry, StoreEngine engine) {
@@ -49,8 +51,17 @@ public final class StoreMeters {
                 .register(registry);
     }
 
-    /** Registers the meters of a tablet's store; the caller removes the returned meters. */
-    public List<Meter> measure(TabletId tablet, RocksStore store) {
+    /**
+     * Registers the meters of a tablet's store; the caller removes the returned meters. A second store of the tablet,
+     * such as a fetched snapshot, gets none.
+     */
+    public synchronized List<Meter> measure(TabletId tablet, RocksStore store) {
+        if (registry.find(STORE_BYTES)
+                        .tag("tablet", Integer.toString(tablet.value()))
+                        .gauge()
+                != null) {
+            return List.of();
+        }
         List<Meter> meters = new ArrayList<>();
         meters.add(bytes("overlay", tablet, store, StoreStats::overlayBytes));
         meters.add(bytes("memtable", tablet, store, StoreStats::memtableBytes));
@@ -65,12 +76,12 @@ public final class StoreMeters {
         return meters;
     }
 
-    public void remove(List<Meter> meters) {
+    public synchronized void remove(List<Meter> meters) {
         meters.forEach(registry::remove);
     }
 
     private Gauge bytes(String where, TabletId tablet, RocksStore store, ToDoubleFunction<StoreStats> figure) {
-        return Gauge.builder("sluice.tablet.store", store, of -> figure.applyAsDouble(of.stats()))
+        return Gauge.builder(STORE_BYTES, store, of -> figure.applyAsDouble(of.stats()))
                 .baseUnit("bytes")
                 .tag("tablet", Integer.toString(tablet.value()))
                 .tag("where", where)
