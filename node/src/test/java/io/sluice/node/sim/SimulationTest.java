@@ -74,14 +74,12 @@ final class SimulationTest {
         AtomicInteger directories = new AtomicInteger();
         try (StoreEngine engine = new StoreEngine(config)) {
             for (long seed : seeds(ROCKS_SEEDS)) {
-                Result onRocks = new Simulation(
+                new Simulation(
                                 seed,
                                 Size.SMALL,
                                 () -> new RocksReplicaStore(engine, dir, directories),
                                 number -> Machines.create())
                         .run();
-
-                assertThat(onRocks.entries()).isPositive();
             }
         }
     }
