@@ -126,8 +126,8 @@ public record ChannelEndpoint(
     }
 
     private CompletableFuture<DeleteChannelResponse> delete(ApiCall call, DeleteChannelRequest request) {
-        return find(call, request.getChannelArn())
-                .thenCompose(found -> resources.delete(call, found, request.getRequestId()))
+        return resources
+                .delete(call, resources.name(KIND, request.getChannelArn()), request.getRequestId())
                 .thenApply(done -> DeleteChannelResponse.getDefaultInstance());
     }
 

@@ -11,7 +11,6 @@ import io.sluice.api.v1.DeliveryStreamDescription;
 import io.sluice.api.v1.HttpDestination;
 import io.sluice.api.v1.UpdateDestinationRequest;
 import io.sluice.api.v1.UpdateDestinationResponse;
-import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiOperation;
@@ -163,20 +162,7 @@ record DeliveryStreamLifecycle(
 
     CompletableFuture<DeleteDeliveryStreamResponse> delete(ApiCall call, DeleteDeliveryStreamRequest request) {
         return resources
-                .find(call, DeliveryStreams.name(call, request.getDeliveryStreamName()))
-                .thenCompose(found -> found.pipe().ownsSource()
-                        ? deleteOwnStream(call, found, request.getRequestId())
-                        : resources.delete(call, found, request.getRequestId()))
+                .delete(call, DeliveryStreams.name(call, request.getDeliveryStreamName()), request.getRequestId())
                 .thenApply(done -> DeleteDeliveryStreamResponse.getDefaultInstance());
-    }
-
-    /** The pipe is deleted in the same entry. The catalog's leader then deletes the records. */
-    private CompletableFuture<Reply> deleteOwnStream(ApiCall call, OwnedPipe found, String requestId) {
-        CallId id = services.routing().id(call, requestId, ApiOperation.DELETE_PIPE_RESOURCE, found.id());
-        return resources.execute(
-                call,
-                found.id(),
-                id.only(),
-                new CatalogCommand.Retire(found.pipe().source()));
     }
 }

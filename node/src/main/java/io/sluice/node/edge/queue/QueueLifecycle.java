@@ -168,13 +168,16 @@ final class QueueLifecycle {
     }
 
     CompletableFuture<DeleteQueueResponse> delete(ApiCall call, DeleteQueueRequest request) {
-        return routing.locate(call, request.getQueueUrl())
-                .thenCompose(queue -> ids.of(call, request.getRequestId(), ApiOperation.DELETE_QUEUE, queue.name())
-                        .compose(id -> routing.delete(call, queue, id))
-                        .thenApply(reply -> {
-                            QueueRouting.expect(Reply.class, reply, queue.name());
-                            return DeleteQueueResponse.getDefaultInstance();
-                        }));
+        ResourceName name =
+                addresses.parse(call.account(), request.getQueueUrl()).orThrow();
+        CallId id = ids.of(call, request.getRequestId(), ApiOperation.DELETE_QUEUE, name)
+                .orThrow();
+        CompletableFuture<Reply> attempt = routing.locate(call, name)
+                .thenCompose(queue -> routing.deletions().delete(call, queue, id))
+                .thenApply(reply -> QueueRouting.expect(Reply.class, reply, name));
+        return routing.deletions()
+                .succeedIfRetried(call, id, attempt)
+                .thenApply(done -> DeleteQueueResponse.getDefaultInstance());
     }
 
     CompletableFuture<PurgeQueueResponse> purge(ApiCall call, PurgeQueueRequest request) {

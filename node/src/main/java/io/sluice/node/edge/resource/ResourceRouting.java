@@ -18,21 +18,15 @@ import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
-import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds resources for callers who may use them, and sends commands to their tablets. Each kind adds its own addresses
  * and errors.
  */
 public class ResourceRouting {
-    private static final Logger LOG = LoggerFactory.getLogger(ResourceRouting.class);
-
     private final Router router;
     private final MessageIds messageIds;
     private final ResourceAuthorizer authorizer;
@@ -133,34 +127,7 @@ public class ResourceRouting {
         return call.await(router.query(tablet, query, call.deadlineNanos()));
     }
 
-    /**
-     * Hides a resource and deletes its rows. The reply is that of the catalog and may be a rejection. If the rows
-     * cannot be deleted now, the leader of the catalog does it later.
-     */
-    public CompletableFuture<Reply> delete(ApiCall call, LocatedResource resource, CallId id) {
-        return delete(call, resource, id, List.of(resource.tablet()));
-    }
-
-    /** Deletes a resource that has rows on the given tablets. */
-    public CompletableFuture<Reply> delete(
-            ApiCall call, LocatedResource resource, CallId id, Collection<TabletId> tablets) {
-        return execute(call, TabletId.CATALOG, id.step(0), new CatalogCommand.Retire(resource.id()))
-                .thenCompose(retired -> retired instanceof Reply.Rejected
-                        ? CompletableFuture.completedFuture(retired)
-                        : drop(call, resource, id, tablets));
-    }
-
-    private CompletableFuture<Reply> drop(
-            ApiCall call, LocatedResource resource, CallId id, Collection<TabletId> tablets) {
-        return Futures.each(
-                        tablets,
-                        tablet -> execute(call, tablet, id.step(1), new TabletCommand.DropResource(resource.id())))
-                .thenCompose(dropped ->
-                        execute(call, TabletId.CATALOG, id.step(2), new CatalogCommand.Forget(resource.id())))
-                .exceptionally(thrown -> {
-                    LOG.debug(
-                            "cannot delete the rows of a resource now, will retry resource={}", resource.id(), thrown);
-                    return Reply.Done.DONE;
-                });
+    public Deletions deletions() {
+        return new Deletions(this);
     }
 }

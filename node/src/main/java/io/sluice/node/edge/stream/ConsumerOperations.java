@@ -73,13 +73,20 @@ record ConsumerOperations(StreamRouting routing, Targets targets) {
 
     CompletableFuture<DeregisterStreamConsumerResponse> deregister(
             ApiCall call, DeregisterStreamConsumerRequest request) {
-        return targets.consumer(call, request.getConsumerArn(), request.getStreamArn(), request.getConsumerName())
+        String arn = request.getConsumerArn();
+        CompletableFuture<Reply> attempt = targets.consumer(
+                        call, arn, request.getStreamArn(), request.getConsumerName())
                 .thenCompose(found -> routing.change(
                         call,
                         found.stream(),
                         request.getRequestId(),
                         ApiOperation.DEREGISTER_CONSUMER,
-                        new StreamCommand.Deregister(found.stream().id(), found.consumer())))
+                        new StreamCommand.Deregister(found.stream().id(), found.consumer())));
+        ResourceName stream =
+                arn.isEmpty() ? routing.name(call, "", request.getStreamArn()) : targets.streamOfConsumer(call, arn);
+        CallId id = routing.id(call, request.getRequestId(), ApiOperation.DEREGISTER_CONSUMER, stream);
+        return routing.deletions()
+                .succeedIfRetried(call, id, attempt)
                 .thenApply(done -> DeregisterStreamConsumerResponse.getDefaultInstance());
     }
 

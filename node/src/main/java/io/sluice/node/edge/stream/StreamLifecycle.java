@@ -83,7 +83,7 @@ final class StreamLifecycle {
     CompletableFuture<DeleteStreamResponse> delete(ApiCall call, DeleteStreamRequest request) {
         ResourceName name = routing.name(call, request.getStreamName(), request.getStreamArn());
         CallId id = routing.id(call, request.getRequestId(), ApiOperation.DELETE_STREAM, name);
-        return routing.locate(call, name)
+        CompletableFuture<Reply> attempt = routing.locate(call, name)
                 .thenCompose(stream -> routing.consumers(call, stream).thenCompose(consumers -> {
                     if (!consumers.isEmpty() && !request.getEnforceConsumerDeletion()) {
                         throw hasConsumers(name);
@@ -93,12 +93,12 @@ final class StreamLifecycle {
                 .thenCompose(map -> {
                     Set<TabletId> tablets = new TreeSet<>(List.of(TabletId.CATALOG));
                     tablets.addAll(map.definition().revision().tablets());
-                    return routing.delete(call, map.stream(), id, tablets);
+                    return routing.deletions().delete(call, map.stream(), id, tablets);
                 })
-                .thenApply(reply -> {
-                    StreamErrors.expect(Reply.class, reply, name);
-                    return DeleteStreamResponse.getDefaultInstance();
-                });
+                .thenApply(reply -> StreamErrors.expect(Reply.class, reply, name));
+        return routing.deletions()
+                .succeedIfRetried(call, id, attempt)
+                .thenApply(done -> DeleteStreamResponse.getDefaultInstance());
     }
 
     CompletableFuture<IncreaseStreamRetentionPeriodResponse> increaseRetention(

@@ -190,9 +190,9 @@ record StreamQueueLifecycle(GroupServices services, PipeResources resources) {
     }
 
     CompletableFuture<DeleteStreamQueueResponse> delete(ApiCall call, DeleteStreamQueueRequest request) {
-        return find(call, request.getQueueArn())
-                .thenCompose(found -> deleteBacking(call, found.id())
-                        .thenCompose(done -> resources.delete(call, found, request.getRequestId())))
+        ResourceName id = resources.name(KIND, request.getQueueArn());
+        return resources
+                .delete(call, id, request.getRequestId(), () -> deleteBacking(call, id))
                 .thenApply(done -> DeleteStreamQueueResponse.getDefaultInstance());
     }
 
@@ -203,6 +203,7 @@ record StreamQueueLifecycle(GroupServices services, PipeResources resources) {
                 .thenCompose(found -> Futures.each(
                         found.stream().flatMap(Optional::stream).toList(),
                         queue -> services.queues()
+                                .deletions()
                                 .delete(call, queue, services.parts().ids().fresh(ApiOperation.DELETE_QUEUE))));
     }
 

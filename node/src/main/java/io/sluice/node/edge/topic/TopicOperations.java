@@ -129,7 +129,7 @@ final class TopicOperations {
                         throw new ApiFailure(
                                 ErrorShape.INVALID_STATE, "Invalid state: Cannot delete a topic with an ArchivePolicy");
                     }
-                    return routing.delete(call, topic, id);
+                    return routing.deletions().delete(call, topic, id);
                 });
     }
 

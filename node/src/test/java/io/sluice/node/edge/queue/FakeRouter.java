@@ -246,8 +246,9 @@ public final class FakeRouter implements Router {
                     ? new CatalogReply.Placed(placed.resource(), placed.tablet(), true)
                     : placed);
         }
-        if (command instanceof CatalogCommand.Retire retire) {
-            names.values().removeIf(placed -> placed.resource().equals(retire.resource()));
+        if (command instanceof CatalogCommand.Retire retire
+                && !names.values().removeIf(placed -> placed.resource().equals(retire.resource()))) {
+            return missing();
         }
         return new Reply.Done();
     }

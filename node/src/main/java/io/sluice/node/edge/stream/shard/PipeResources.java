@@ -3,6 +3,7 @@ package io.sluice.node.edge.stream.shard;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import io.sluice.api.v1.StreamIdentifier;
+import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.ConsumerCommand;
 import io.sluice.node.command.ConsumerQuery;
@@ -26,6 +27,7 @@ import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.OwnedPipe;
+import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.PipeOwner;
 import io.sluice.node.model.stream.PipeResource;
 import java.io.IOException;
@@ -38,6 +40,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Finds and changes delivery streams, channels and queues on streams, for callers who may. */
 public record PipeResources(StreamRouting routing, LocalShards local, ResourceAuthorizer authorizer) {
@@ -229,13 +232,29 @@ public record PipeResources(StreamRouting routing, LocalShards local, ResourceAu
     }
 
     /** Deletes a resource with its pipe. */
-    public CompletableFuture<Reply> delete(ApiCall call, OwnedPipe found, String requestId) {
-        CallId id = routing.id(call, requestId, ApiOperation.DELETE_PIPE_RESOURCE, found.id());
-        return execute(
-                call,
-                found.pipe().sourceResource(),
-                id.only(),
-                new ConsumerCommand.Delete(found.pipe().source(), found.pipe().group()));
+    public CompletableFuture<Void> delete(ApiCall call, ResourceName id, String requestId) {
+        return delete(call, id, requestId, CompletableFuture::allOf);
+    }
+
+    /** Deletes a resource with its pipe, after {@code before} has deleted what else belongs to it. */
+    public CompletableFuture<Void> delete(
+            ApiCall call, ResourceName id, String requestId, Supplier<CompletableFuture<Void>> before) {
+        CallId callId = routing.id(call, requestId, ApiOperation.DELETE_PIPE_RESOURCE, id);
+        CompletableFuture<Reply> attempt =
+                find(call, id).thenCompose(found -> before.get().thenCompose(done -> delete(call, found, callId)));
+        return routing.deletions().succeedIfRetried(call, callId, attempt);
+    }
+
+    /** A source of its own is retired, which deletes the pipe too. The catalog's leader then deletes the records. */
+    private CompletableFuture<Reply> delete(ApiCall call, OwnedPipe found, CallId id) {
+        Pipe pipe = found.pipe();
+        return pipe.ownsSource()
+                ? execute(call, found.id(), id.only(), new CatalogCommand.Retire(pipe.source()))
+                : execute(
+                        call,
+                        pipe.sourceResource(),
+                        id.only(),
+                        new ConsumerCommand.Delete(pipe.source(), pipe.group()));
     }
 
     /** Whether all nodes know these resources. Until then there are none. */

@@ -67,11 +67,19 @@ public record Targets(StreamRouting routing, ResourceAuthorizer authorizer, Pipe
     }
 
     public CompletableFuture<Target> consumer(ApiCall call, String arn) {
-        Matcher parts = CONSUMER_ARN.matcher(arn);
+        return find(call, streamOfConsumer(call, arn), parse(arn).group(2), arn);
+    }
+
+    public ResourceName streamOfConsumer(ApiCall call, String arn) {
+        return routing.name(call, "", parse(arn).group(1));
+    }
+
+    private static Matcher parse(String consumerArn) {
+        Matcher parts = CONSUMER_ARN.matcher(consumerArn);
         if (!parts.matches()) {
             throw StreamErrors.violation("consumerARN", "be the ARN of a consumer");
         }
-        return find(call, routing.name(call, "", parts.group(1)), parts.group(2), arn);
+        return parts;
     }
 
     /** By its ARN, by stream and name, or by all three if they agree. */
