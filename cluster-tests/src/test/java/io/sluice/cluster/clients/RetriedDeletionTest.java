@@ -145,6 +145,22 @@ final class RetriedDeletionTest {
     }
 
     @Test
+    void itsIdIsRefusedForAnotherName() {
+        client.queues().createQueue("first-of-id");
+        client.queues().createQueue("second-of-id");
+        var deletion = withNewId(
+                DeleteQueueRequest.newBuilder().setQueueUrl("first-of-id").build());
+        call(QueueServiceGrpc.getDeleteQueueMethod(), deletion);
+
+        for (String other : List.of("second-of-id", "never-created")) {
+            assertThatThrownBy(() -> call(
+                            QueueServiceGrpc.getDeleteQueueMethod(),
+                            deletion.toBuilder().setQueueUrl(other).build()))
+                    .hasMessageContaining("already used for a request with other content");
+        }
+    }
+
+    @Test
     void leavesANewTopicAlone() {
         String arn = client.topics().createTopic("renewed");
         var deletion =

@@ -29,7 +29,7 @@ final class RequestChecksum {
 
     private RequestChecksum() {}
 
-    /** 0 for a request without a request id. */
+    /** 0 only for a request without a request id. */
     static int of(Message request) {
         Message.Builder content = request.toBuilder();
         boolean hasId = false;
@@ -67,6 +67,7 @@ final class RequestChecksum {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return (int) checksum.getValue();
+        // Empty content has the CRC 0.
+        return checksum.getValue() == 0 ? 1 : (int) checksum.getValue();
     }
 }

@@ -2,12 +2,21 @@ package io.sluice.node.edge.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.api.v1.DeleteQueueRequest;
 import io.sluice.api.v1.MessageAttributeValue;
 import io.sluice.api.v1.SendMessageBatchRequest;
 import org.junit.jupiter.api.Test;
 
 final class RequestChecksumTest {
     private static final MessageAttributeValue VALUE = MessageAttributeValue.getDefaultInstance();
+
+    @Test
+    void aRequestWithOnlyAResourceAndAnIdHasAChecksum() {
+        var request = DeleteQueueRequest.newBuilder().setQueueUrl("jobs");
+        assertThat(RequestChecksum.of(request.build())).isZero();
+
+        assertThat(RequestChecksum.of(request.setRequestId("id").build())).isNotZero();
+    }
 
     @Test
     void aRetryMayChangeItsHostItsTraceAndTheOrderOfAttributes() {
