@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The retry of a deletion gets the first response, and leaves a new resource of the same name alone. */
-@Tag("ci")
+@Tag("faults")
 final class RetriedDeletionTest {
     @RegisterExtension
     static final ClusterExtension CLUSTER = ClusterExtension.shared(SharedCluster.WITH_KEYS);

@@ -24,6 +24,7 @@ import io.sluice.node.edge.queue.routing.QueueAddresses;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.DedicatedTag;
+import io.sluice.node.edge.resource.Deletions;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.Names;
 import io.sluice.node.model.Format;
@@ -172,10 +173,11 @@ final class QueueLifecycle {
                 addresses.parse(call.account(), request.getQueueUrl()).orThrow();
         CallId id = ids.of(call, request.getRequestId(), ApiOperation.DELETE_QUEUE, name)
                 .orThrow();
+        Deletions deletions = new Deletions(routing);
         CompletableFuture<Reply> attempt = routing.locate(call, name)
-                .thenCompose(queue -> routing.deletions().delete(call, queue, id))
+                .thenCompose(queue -> deletions.delete(call, queue, id))
                 .thenApply(reply -> QueueRouting.expect(Reply.class, reply, name));
-        return routing.deletions()
+        return deletions
                 .succeedIfRetried(call, id, attempt)
                 .thenApply(done -> DeleteQueueResponse.getDefaultInstance());
     }

@@ -126,8 +126,4 @@ public class ResourceRouting {
     public CompletableFuture<Reply> query(ApiCall call, TabletId tablet, Query query) {
         return call.await(router.query(tablet, query, call.deadlineNanos()));
     }
-
-    public Deletions deletions() {
-        return new Deletions(this);
-    }
 }

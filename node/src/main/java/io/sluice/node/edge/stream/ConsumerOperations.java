@@ -19,6 +19,7 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.ErrorShape;
+import io.sluice.node.edge.resource.Deletions;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.PageTokens;
 import io.sluice.node.edge.stream.shard.StreamErrors;
@@ -85,7 +86,7 @@ record ConsumerOperations(StreamRouting routing, Targets targets) {
         ResourceName stream =
                 arn.isEmpty() ? routing.name(call, "", request.getStreamArn()) : targets.streamOfConsumer(call, arn);
         CallId id = routing.id(call, request.getRequestId(), ApiOperation.DEREGISTER_CONSUMER, stream);
-        return routing.deletions()
+        return new Deletions(routing)
                 .succeedIfRetried(call, id, attempt)
                 .thenApply(done -> DeregisterStreamConsumerResponse.getDefaultInstance());
     }

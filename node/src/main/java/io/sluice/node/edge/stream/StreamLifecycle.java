@@ -19,6 +19,7 @@ import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.resource.DedicatedTag;
+import io.sluice.node.edge.resource.Deletions;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamRouting;
@@ -83,6 +84,7 @@ final class StreamLifecycle {
     CompletableFuture<DeleteStreamResponse> delete(ApiCall call, DeleteStreamRequest request) {
         ResourceName name = routing.name(call, request.getStreamName(), request.getStreamArn());
         CallId id = routing.id(call, request.getRequestId(), ApiOperation.DELETE_STREAM, name);
+        Deletions deletions = new Deletions(routing);
         CompletableFuture<Reply> attempt = routing.locate(call, name)
                 .thenCompose(stream -> routing.consumers(call, stream).thenCompose(consumers -> {
                     if (!consumers.isEmpty() && !request.getEnforceConsumerDeletion()) {
@@ -93,10 +95,10 @@ final class StreamLifecycle {
                 .thenCompose(map -> {
                     Set<TabletId> tablets = new TreeSet<>(List.of(TabletId.CATALOG));
                     tablets.addAll(map.definition().revision().tablets());
-                    return routing.deletions().delete(call, map.stream(), id, tablets);
+                    return deletions.delete(call, map.stream(), id, tablets);
                 })
                 .thenApply(reply -> StreamErrors.expect(Reply.class, reply, name));
-        return routing.deletions()
+        return deletions
                 .succeedIfRetried(call, id, attempt)
                 .thenApply(done -> DeleteStreamResponse.getDefaultInstance());
     }

@@ -26,6 +26,7 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.Failures;
+import io.sluice.node.edge.resource.Deletions;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.PipeCreation;
 import io.sluice.node.edge.stream.StreamTags;
@@ -202,8 +203,7 @@ record StreamQueueLifecycle(GroupServices services, PipeResources resources) {
                         backing -> services.queues().findListed(call, backing.nameFor(id)))
                 .thenCompose(found -> Futures.each(
                         found.stream().flatMap(Optional::stream).toList(),
-                        queue -> services.queues()
-                                .deletions()
+                        queue -> new Deletions(services.queues())
                                 .delete(call, queue, services.parts().ids().fresh(ApiOperation.DELETE_QUEUE))));
     }
 

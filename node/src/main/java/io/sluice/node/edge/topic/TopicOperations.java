@@ -31,6 +31,7 @@ import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.resource.DedicatedTag;
+import io.sluice.node.edge.resource.Deletions;
 import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.Names;
@@ -129,7 +130,7 @@ final class TopicOperations {
                         throw new ApiFailure(
                                 ErrorShape.INVALID_STATE, "Invalid state: Cannot delete a topic with an ArchivePolicy");
                     }
-                    return routing.deletions().delete(call, topic, id);
+                    return new Deletions(routing).delete(call, topic, id);
                 });
     }
 

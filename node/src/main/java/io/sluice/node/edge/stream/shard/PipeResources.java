@@ -17,6 +17,7 @@ import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.resource.Arn;
+import io.sluice.node.edge.resource.Deletions;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.resource.PageTokens;
 import io.sluice.node.edge.resource.ResourceAuthorizer;
@@ -242,7 +243,7 @@ public record PipeResources(StreamRouting routing, LocalShards local, ResourceAu
         CallId callId = routing.id(call, requestId, ApiOperation.DELETE_PIPE_RESOURCE, id);
         CompletableFuture<Reply> attempt =
                 find(call, id).thenCompose(found -> before.get().thenCompose(done -> delete(call, found, callId)));
-        return routing.deletions().succeedIfRetried(call, callId, attempt);
+        return new Deletions(routing).succeedIfRetried(call, callId, attempt);
     }
 
     /** A source of its own is retired, which deletes the pipe too. The catalog's leader then deletes the records. */
