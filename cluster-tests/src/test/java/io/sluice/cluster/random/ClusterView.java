@@ -1,5 +1,6 @@
 package io.sluice.cluster.random;
 
+import com.google.common.collect.Sets;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.grpc.StatusRuntimeException;
 import io.sluice.cluster.harness.Endpoint;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -31,7 +33,6 @@ import java.util.stream.Stream;
 final class ClusterView implements AutoCloseable {
     private static final Set<Integer> ACTIVE = Set.of(1);
     private static final Set<Integer> VOTING_BEFORE_CHANGES = Set.of(1, 4, 5, 6);
-    private static final Set<Integer> VOTING_AFTER_CHANGES = Set.of(1, 3);
     private static final Set<Integer> VOTING_DURING_CHANGES = Set.of(1, 3, 4, 5, 6);
 
     private final Map<String, Endpoint> peers = new TreeMap<>();
@@ -146,9 +147,17 @@ final class ClusterView implements AutoCloseable {
                         .toList();
             }
         }
-        return Stream.of(VOTING_BEFORE_CHANGES, VOTING_AFTER_CHANGES, VOTING_DURING_CHANGES, ACTIVE)
-                .map(this::members)
+        return Stream.concat(
+                        Stream.of(members(VOTING_BEFORE_CHANGES)),
+                        votersBetween(members(ACTIVE), members(VOTING_DURING_CHANGES)))
                 .toList();
+    }
+
+    /** Voters change one at a time and in any order, so any subset of the joining and leaving members may vote. */
+    static Stream<List<String>> votersBetween(List<String> fewest, List<String> most) {
+        return Sets.powerSet(new TreeSet<>(most)).stream()
+                .filter(voters -> voters.containsAll(fewest))
+                .map(List::copyOf);
     }
 
     private List<String> members(Set<Integer> states) {
