@@ -15,6 +15,7 @@ import io.sluice.api.v1.DeleteStreamQueueRequest;
 import io.sluice.api.v1.DeleteStreamRequest;
 import io.sluice.api.v1.DeleteTopicRequest;
 import io.sluice.api.v1.DeregisterStreamConsumerRequest;
+import io.sluice.api.v1.DescribeStreamQueueRequest;
 import io.sluice.api.v1.FirehoseServiceGrpc;
 import io.sluice.api.v1.QueueServiceGrpc;
 import io.sluice.api.v1.RegisterStreamConsumerRequest;
@@ -92,11 +93,7 @@ final class RetriedDeletionTest {
 
     @Test
     void ofAQueueOnAStreamSucceeds() {
-        var creation = CreateStreamQueueRequest.newBuilder().setQueueName("retried");
-        creation.addStreamConfigurationListBuilder().setStreamArn(onDemandStream("retried-queue"));
-        String arn = call(StreamQueueServiceGrpc.getCreateQueueMethod(), creation.build())
-                .getQueueDescription()
-                .getQueueArn();
+        String arn = queueOnNewStream("retried-queue");
 
         assertOnlyItsRetrySucceeds(
                 StreamQueueServiceGrpc.getDeleteQueueMethod(),
@@ -153,11 +150,41 @@ final class RetriedDeletionTest {
         call(QueueServiceGrpc.getDeleteQueueMethod(), deletion);
 
         for (String other : List.of("second-of-id", "never-created")) {
-            assertThatThrownBy(() -> call(
-                            QueueServiceGrpc.getDeleteQueueMethod(),
-                            deletion.toBuilder().setQueueUrl(other).build()))
-                    .hasMessageContaining("already used for a request with other content");
+            assertRefusedForItsId(
+                    QueueServiceGrpc.getDeleteQueueMethod(),
+                    deletion.toBuilder().setQueueUrl(other).build());
         }
+    }
+
+    @Test
+    void itsIdIsRefusedForANameWithTheSameHashCode() {
+        assertThat("jobs-an").hasSameHashCodeAs("jobs-c0");
+        client.queues().createQueue("jobs-an");
+        var deletion =
+                withNewId(DeleteQueueRequest.newBuilder().setQueueUrl("jobs-an").build());
+        call(QueueServiceGrpc.getDeleteQueueMethod(), deletion);
+
+        assertRefusedForItsId(
+                QueueServiceGrpc.getDeleteQueueMethod(),
+                deletion.toBuilder().setQueueUrl("jobs-c0").build());
+    }
+
+    @Test
+    void aRefusedIdLeavesAQueueOnAStreamWhole() {
+        String kept = queueOnNewStream("kept-queue");
+        var deletion = withNewId(DeleteStreamQueueRequest.newBuilder()
+                .setQueueArn(queueOnNewStream("deleted-queue"))
+                .build());
+        call(StreamQueueServiceGrpc.getDeleteQueueMethod(), deletion);
+
+        assertRefusedForItsId(
+                StreamQueueServiceGrpc.getDeleteQueueMethod(),
+                deletion.toBuilder().setQueueArn(kept).build());
+
+        var description = call(
+                StreamQueueServiceGrpc.getDescribeQueueMethod(),
+                DescribeStreamQueueRequest.newBuilder().setQueueArn(kept).build());
+        assertThat(description.getQueueDescription().getQueueStatus()).isEqualTo("ACTIVE");
     }
 
     @Test
@@ -207,11 +234,24 @@ final class RetriedDeletionTest {
         assertThatThrownBy(() -> call(method, withNewId(deletion))).hasMessageFindingMatch("not found|does not exist");
     }
 
+    private <Q> void assertRefusedForItsId(MethodDescriptor<Q, ?> method, Q request) {
+        assertThatThrownBy(() -> call(method, request))
+                .hasMessageContaining("already used for a request with other content");
+    }
+
     @SuppressWarnings("unchecked") // a message's builder builds the same type
     private <Q extends Message> Q withNewId(Q request) {
         return (Q) request.toBuilder()
                 .setField(request.getDescriptorForType().findFieldByName("request_id"), transport.nextRequestId())
                 .build();
+    }
+
+    private String queueOnNewStream(String name) {
+        var creation = CreateStreamQueueRequest.newBuilder().setQueueName(name);
+        creation.addStreamConfigurationListBuilder().setStreamArn(onDemandStream(name));
+        return call(StreamQueueServiceGrpc.getCreateQueueMethod(), creation.build())
+                .getQueueDescription()
+                .getQueueArn();
     }
 
     private String onDemandStream(String name) {

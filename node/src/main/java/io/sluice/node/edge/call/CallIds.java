@@ -1,5 +1,6 @@
 package io.sluice.node.edge.call;
 
+import com.google.common.hash.Hashing;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceName;
 import java.nio.ByteBuffer;
@@ -71,17 +72,18 @@ public final class CallIds {
     /** The id of a call on a resource, from the request id that the caller chose. */
     public Validated<CallId> of(ApiCall call, String chosen, ApiOperation operation, ResourceName scope) {
         return of(chosen, operation, scope.account(), scope.name())
-                .then(id -> withContent(
-                        id,
-                        call,
-                        chosen,
-                        operation,
-                        scope.account().hashCode() ^ scope.name().hashCode()));
+                .then(id -> withContent(id, call, chosen, operation, hash(scope)));
     }
 
     /** The id of a call that does not concern a resource. */
     public Validated<CallId> of(ApiCall call, String chosen, ApiOperation operation) {
         return of(chosen, operation, "", "").then(id -> withContent(id, call, chosen, operation, 0));
+    }
+
+    /** {@link String#hashCode} would be equal for ordinary names, such as jobs-an and jobs-c0. */
+    private static int hash(ResourceName scope) {
+        return scope.account().hashCode()
+                ^ Hashing.murmur3_32_fixed().hashUnencodedChars(scope.name()).asInt();
     }
 
     private Validated<CallId> withContent(CallId id, ApiCall call, String chosen, ApiOperation operation, int scope) {

@@ -31,7 +31,7 @@ public record Deletions(ResourceRouting routing) {
             Set.of(ErrorShape.RESOURCE_NOT_FOUND, ErrorShape.QUEUE_DOES_NOT_EXIST);
 
     /** No resource has this id, so the catalog rejects the command unless it has a reply for the request id. */
-    private static final CatalogCommand REPEAT_REPLY = new CatalogCommand.Retire(new ResourceId(0));
+    private static final CatalogCommand CACHED_REPLY_PROBE = new CatalogCommand.Retire(new ResourceId(0));
 
     /**
      * Ends as the attempt does, but succeeds if that finds nothing because an earlier attempt has deleted it.
@@ -44,13 +44,21 @@ public record Deletions(ResourceRouting routing) {
                     && NOT_FOUND.contains(failure.error().shape()))) {
                 return CompletableFuture.failedFuture(thrown);
             }
-            return routing.execute(call, TabletId.CATALOG, id.step(0), REPEAT_REPLY)
-                    .thenAccept(reply -> {
-                        if (reply instanceof Reply.Rejected) {
-                            throw failure;
-                        }
-                    });
+            return hasSucceeded(call, id).thenAccept(succeeded -> {
+                if (!succeeded) {
+                    throw failure;
+                }
+            });
         });
+    }
+
+    /**
+     * Whether an earlier attempt of the call has succeeded in the catalog. Changes nothing, and fails if the catalog
+     * refuses the id: it belongs to another request, or has expired.
+     */
+    public CompletableFuture<Boolean> hasSucceeded(ApiCall call, CallId id) {
+        return routing.execute(call, TabletId.CATALOG, id.step(0), CACHED_REPLY_PROBE)
+                .thenApply(reply -> !(reply instanceof Reply.Rejected));
     }
 
     /**

@@ -241,9 +241,17 @@ public record PipeResources(StreamRouting routing, LocalShards local, ResourceAu
     public CompletableFuture<Void> delete(
             ApiCall call, ResourceName id, String requestId, Supplier<CompletableFuture<Void>> before) {
         CallId callId = routing.id(call, requestId, ApiOperation.DELETE_PIPE_RESOURCE, id);
-        CompletableFuture<Reply> attempt =
-                find(call, id).thenCompose(found -> before.get().thenCompose(done -> delete(call, found, callId)));
+        CompletableFuture<Reply> attempt = find(call, id).thenCompose(found -> deleteOnce(call, found, callId, before));
         return new Deletions(routing).succeedIfRetried(call, callId, attempt);
+    }
+
+    /** The request id does not guard {@code before}, so the catalog checks the id first. */
+    private CompletableFuture<Reply> deleteOnce(
+            ApiCall call, OwnedPipe found, CallId id, Supplier<CompletableFuture<Void>> before) {
+        return new Deletions(routing)
+                .hasSucceeded(call, id)
+                .thenCompose(succeeded -> succeeded ? CompletableFuture.allOf() : before.get())
+                .thenCompose(done -> delete(call, found, id));
     }
 
     /** A source of its own is retired, which deletes the pipe too. The catalog's leader then deletes the records. */
