@@ -34,7 +34,7 @@ final class ReplicaProgress {
         RaftLog log = division.getRaftLog();
         long appended = log.getNextIndex() - 1;
         boolean leads = division.getInfo().isLeader();
-        stuckPeers.check(division, voters);
+        stuckPeers.check(division);
         if (logStall.check(appended, log.getFlushIndex()) && leads && voters.size() > 2) {
             LOG.warn("the disk takes no writes, giving up the leadership tablet={}", tablet);
             submit.stepDown(division);

@@ -1,6 +1,7 @@
 package io.sluice.node.raft.log;
 
 import io.sluice.node.model.NodeId;
+import io.sluice.node.model.PeerId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,8 @@ public final class StuckPeers {
 
     private record Wait(long match, int checks) {}
 
-    public void check(RaftServer.Division replica, List<NodeId> voters) {
+    public void check(RaftServer.Division replica) {
+        List<NodeId> voters = voters(replica);
         Map<NodeId, Wait> next = new HashMap<>();
         if (replica.getInfo().getLeaderId() == null) {
             voters.forEach(voter -> next.put(voter, longer(voter, -1)));
@@ -40,6 +42,13 @@ public final class StuckPeers {
     public boolean contains(NodeId node) {
         Wait wait = waits.get(node);
         return wait != null && wait.checks >= CHECKS_MAX;
+    }
+
+    /** Includes a leaving voter: in a joint configuration, elections and commits need the old majority too. */
+    private static List<NodeId> voters(RaftServer.Division replica) {
+        return replica.getRaftConf().getAllPeers().stream()
+                .map(peer -> PeerId.parse(peer.getId().toString()).node())
+                .toList();
     }
 
     private Wait longer(NodeId node, long match) {
