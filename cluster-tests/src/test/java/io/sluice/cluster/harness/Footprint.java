@@ -2,11 +2,14 @@ package io.sluice.cluster.harness;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Memory of a Java process on this machine.
@@ -33,8 +36,33 @@ public record Footprint(long heapBytes, long outsideBytes, long residentBytes) {
     private static final long KIB = 1024;
     private static final int HEX = 16;
     private static final int LINE_CHARS = 80;
+    private static final int ATTEMPTS_MAX = 10;
 
-    /** Of this process, which is collected first. */
+    /**
+     * Measures again if the JVM did not collect first. It skips the collection while native code holds an array, counts
+     * the garbage too, and says so only in its own output.
+     */
+    static Footprint withoutGarbage(Path output, Supplier<Footprint> measure) {
+        for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+            long skipped = skippedCollections(output);
+            Footprint footprint = measure.get();
+            if (skippedCollections(output) == skipped) {
+                return footprint;
+            }
+        }
+        throw new IllegalStateException("the JVM skipped " + ATTEMPTS_MAX + " collections in a row; see " + output);
+    }
+
+    private static long skippedCollections(Path output) {
+        try (Stream<String> lines = Files.lines(output, StandardCharsets.ISO_8859_1)) {
+            return lines.filter(line -> line.contains("pre-dump GC was skipped"))
+                    .count();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + output, e);
+        }
+    }
+
+    /** Of this process, which is asked to collect first. */
     static Footprint of(long pid) {
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
         String process = Long.toString(pid);

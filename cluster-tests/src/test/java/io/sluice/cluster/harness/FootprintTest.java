@@ -3,9 +3,15 @@ package io.sluice.cluster.harness;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What JVMs say of their heaps, word for word, and the kernel of mappings. */
 @Tag("verify")
@@ -58,6 +64,27 @@ final class FootprintTest {
             assertThat(Footprint.of(OBJECTS, heap, MAPPINGS)).as(heap).isEqualTo(expected);
         }
         assertThat(expected.neededBytes()).isEqualTo(123_456_789 + (321L << 10));
+    }
+
+    @Test
+    void aMeasurementIsRepeatedWhenTheJvmSkippedItsCollection(@TempDir Path folder) throws IOException {
+        Path log = folder.resolve("n1.log");
+        Footprint withGarbage = new Footprint(200, 0, 0);
+        Footprint collected = new Footprint(100, 0, 0);
+        Iterator<Footprint> measurements =
+                List.of(withGarbage, withGarbage, collected).iterator();
+
+        try (PrintStream output = new PrintStream(log.toFile(), StandardCharsets.UTF_8)) {
+            Footprint result = Footprint.withoutGarbage(log, () -> {
+                Footprint next = measurements.next();
+                if (next.equals(withGarbage)) {
+                    output.println("[69.153s][warning][gc] GC locker is held; pre-dump GC was skipped");
+                }
+                return next;
+            });
+
+            assertThat(result).isEqualTo(collected);
+        }
     }
 
     @Test

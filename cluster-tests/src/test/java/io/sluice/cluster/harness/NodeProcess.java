@@ -220,7 +220,8 @@ public final class NodeProcess {
         if (process == null) {
             throw new IllegalStateException(id() + " was never started");
         }
-        return Footprint.of(process.pid());
+        long pid = process.pid();
+        return Footprint.withoutGarbage(log, () -> Footprint.of(pid));
     }
 
     /** SIGKILL: nothing is flushed, nobody is told. Returns when the process is gone. */
