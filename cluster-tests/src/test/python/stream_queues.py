@@ -13,6 +13,8 @@ import botocore.config
 import botocore.exceptions
 from delivery_checks import on_demand_stream, put_records, refused
 
+STALL_SECONDS_MAX = 120
+
 kinesis = boto3.client("kinesis", endpoint_url=sys.argv[2])
 
 
@@ -130,12 +132,19 @@ def workers():
     queue = create("shared", stream, {"Type": "TRIM_HORIZON"}, VisibilityTimeoutSeconds=10, **after(4))
     no_retries = botocore.config.Config(retries={"total_max_attempts": 1})
     nodes = [boto3.client("kinesis", endpoint_url=url, config=no_retries) for url in sys.argv[2:]]
-    acknowledged, dead = [], {}
-    deadline = time.monotonic() + 170
+    acknowledged, dead = collections.Counter(), {}
+    settled, progressed_at = 0, time.monotonic()
+
+    def require_progress():
+        nonlocal settled, progressed_at
+        if (count := len(acknowledged) + len(dead)) > settled:
+            progressed_at, settled = time.monotonic(), count
+        stalled = time.monotonic() - progressed_at
+        assert stalled < STALL_SECONDS_MAX, f"stalled at {len(acknowledged)} acknowledged, {len(dead)} dead"
 
     def call(operation, **parameters):
         for node in itertools.cycle(random.sample(nodes, len(nodes))):
-            assert time.monotonic() < deadline, f"{len(acknowledged)} acknowledged, {len(dead)} dead"
+            require_progress()
             try:
                 return getattr(node, operation)(**queue, **parameters)
             except (botocore.exceptions.ConnectionError, botocore.exceptions.ConnectionClosedError):
@@ -146,11 +155,11 @@ def workers():
     def work(_):
         while True:
             records = call("receive_queue_records", WaitTimeSeconds=1)["QueueRecords"]
-            if not records and len(set(acknowledged)) == 99_900 and len(dead) == 100:
+            if not records and len(acknowledged) == 99_900 and len(dead) == 100:
                 return
             if good := [record for record in records if int(record["Data"]) % 1_000]:
                 assert not call("acknowledge_queue_records", Entries=entries(good))["Failed"]
-                acknowledged.extend(int(record["Data"]) for record in good)
+                acknowledged.update([int(record["Data"]) for record in good])
             if bad := [record for record in records if record not in good]:
                 call("update_queue_records_visibility", Entries=entries(bad, VisibilityTimeoutSeconds=0))
             if not records:
@@ -165,9 +174,9 @@ def workers():
     for record in receive(kinesis.receive_queue_records, queue, 100):
         assert record["ReceiveCount"] == 1
         call("acknowledge_queue_records", Entries=entries([record]))
-        acknowledged.append(int(record["Data"]))
+        acknowledged[int(record["Data"])] += 1
     assert set(acknowledged) == set(range(100_000)) and is_empty(queue)
-    print("acknowledged more than once:", sum(count > 1 for count in collections.Counter(acknowledged).values()))
+    print("acknowledged more than once:", sum(count > 1 for count in acknowledged.values()))
 
 
 globals()[sys.argv[1]]()

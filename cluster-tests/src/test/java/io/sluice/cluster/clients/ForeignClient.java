@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -148,11 +149,16 @@ record ForeignClient(String language, List<String> command, Map<String, String> 
 
     /** Runs the program with its own arguments, and returns what it printed. */
     String output(String... arguments) {
+        return output(Commands.TIME_MAX, arguments);
+    }
+
+    /** The same with a deadline of its own. */
+    String output(Duration timeMax, String... arguments) {
         List<String> words = new ArrayList<>(List.of("env"));
         environment.forEach((name, value) -> words.add(name + "=" + value));
         words.addAll(command);
         words.addAll(List.of(arguments));
-        return Commands.run(words.toArray(String[]::new));
+        return Commands.run(timeMax, words.toArray(String[]::new));
     }
 
     /** Starts a consumer, which runs until it is closed. */

@@ -19,8 +19,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("storage")
-@Timeout(400)
+@Timeout(1_000)
 final class StreamQueuesTest extends DeliveryCluster {
+    /** Ends only a script that hangs. The workers are bound by the CPU, and fail by themselves when they stall. */
+    private static final Duration SCRIPT_TIME_MAX = Duration.ofMinutes(15);
+
     @ParameterizedTest
     @ValueSource(strings = {"settings", "leases", "large_records"})
     void boto(String check) {
@@ -37,7 +40,7 @@ final class StreamQueuesTest extends DeliveryCluster {
         NodeProcess leader = cluster.node(2);
         Leaders.gather(cluster, leader);
         CompletableFuture<String> workers = CompletableFuture.supplyAsync(() -> run("workers"));
-        eventually().until(() -> workers.isDone() || referenced("shared") > 25_000);
+        eventually().atMost(SCRIPT_TIME_MAX).until(() -> workers.isDone() || referenced("shared") > 25_000);
         operator.run("stream spread shared --dedicated 1");
         assertThat(client.streams().shards("shared")).hasSizeGreaterThan(6);
         leader.kill();
@@ -63,9 +66,10 @@ final class StreamQueuesTest extends DeliveryCluster {
                     .during(Duration.ofSeconds(3))
                     .untilAsserted(() -> assertThat(referenced("tiered")).isBetween(10_000.0, 16_000.0));
             Set<String> taken = new HashSet<>();
-            eventually()
-                    .pollInterval(Duration.ofMillis(1))
-                    .until(() -> taken.addAll(queue.take()) && taken.size() == 25_000);
+            while (taken.size() < 25_000) {
+                eventually().pollInterval(Duration.ofMillis(1)).until(() -> taken.addAll(queue.take()));
+            }
+            assertThat(taken).hasSize(25_000);
         }
         files("old/tiered").awaitNumbers(25_000);
     }
@@ -76,7 +80,9 @@ final class StreamQueuesTest extends DeliveryCluster {
 
     private String run(String check) {
         return AwsClients.python("stream_queues.py")
-                .output(Stream.concat(Stream.of(check), cluster.nodes().stream().map(cluster::httpAddress))
-                        .toArray(String[]::new));
+                .output(
+                        SCRIPT_TIME_MAX,
+                        Stream.concat(Stream.of(check), cluster.nodes().stream().map(cluster::httpAddress))
+                                .toArray(String[]::new));
     }
 }

@@ -11,7 +11,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Commands of the operating system, each with a deadline. */
 public final class Commands {
-    private static final Duration TIME_MAX = Duration.ofMinutes(3);
+    /** The deadline of a command that is given no other. */
+    public static final Duration TIME_MAX = Duration.ofMinutes(3);
 
     private Commands() {}
 
@@ -20,7 +21,12 @@ public final class Commands {
 
     /** Runs a command that must succeed and returns what it printed. */
     public static String run(String... command) {
-        Result result = attempt(command);
+        return run(TIME_MAX, command);
+    }
+
+    /** The same with a deadline of its own. */
+    public static String run(Duration timeMax, String... command) {
+        Result result = attempt(new ProcessBuilder(command), timeMax);
         if (result.exitCode() != 0) {
             throw new IllegalStateException(List.of(command) + " ended with " + result);
         }
