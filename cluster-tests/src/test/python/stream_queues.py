@@ -176,7 +176,9 @@ def workers():
         call("acknowledge_queue_records", Entries=entries([record]))
         acknowledged[int(record["Data"])] += 1
     assert set(acknowledged) == set(range(100_000)) and is_empty(queue)
-    print("acknowledged more than once:", sum(count > 1 for count in acknowledged.values()))
+    repeated = sum(count > 1 for count in acknowledged.values())
+    print("acknowledged more than once:", repeated)
+    assert repeated < 1_000, "only the few records whose leases ran out may come again"
 
 
 globals()[sys.argv[1]]()
