@@ -10,6 +10,7 @@ import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.node.raft.log.Follower;
 import io.sluice.node.raft.propose.Failures;
 import io.sluice.node.raft.propose.LogSubmit;
+import io.sluice.node.raft.ratis.PendingTransfer;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -138,7 +139,8 @@ final class LeadershipTransfer {
         } catch (IOException | RuntimeException e) {
             answer = CompletableFuture.failedFuture(e);
         }
-        return answer.handle(Failures::cause)
+        return answer.whenComplete((reply, thrown) -> PendingTransfer.clear(division, request))
+                .handle(Failures::cause)
                 .thenCompose(cause -> cause == null
                         ? CompletableFuture.allOf()
                         : CompletableFuture.failedFuture(failure(node, Failures.text(cause))));

@@ -43,6 +43,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.ExitUtils;
 
@@ -216,8 +217,12 @@ public final class TestCluster implements AutoCloseable {
     }
 
     public RaftLog log(NodeId node) {
+        return division(node).getRaftLog();
+    }
+
+    RaftServer.Division division(NodeId node) {
         TabletStateMachine machine = host(node).hosted(TABLET).orElseThrow().stateMachine();
-        return Objects.requireNonNull(machine.division()).getRaftLog();
+        return Objects.requireNonNull(machine.division());
     }
 
     /** How far the log of a node is durable. */
