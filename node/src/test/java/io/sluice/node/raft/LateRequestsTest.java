@@ -91,6 +91,18 @@ final class LateRequestsTest {
         assertThat(replica.getRaftConf().getLogEntryIndex()).isZero();
     }
 
+    @Test
+    void theRefusalOfADeposedLeaderMatchesNoCallThatCouldRenewItsLease() {
+        long callId = header().getCallId();
+        assertThat(append(TERM + 1, 3).getServerReply().getCallId()).isEqualTo(callId);
+
+        AppendEntriesReplyProto refusal = append(TERM, 2);
+
+        assertThat(refusal.getResult()).isEqualTo(AppendEntriesReplyProto.AppendResult.NOT_LEADER);
+        assertThat(refusal.getTerm()).isEqualTo(TERM + 1);
+        assertThat(refusal.getServerReply().getCallId()).isNegative();
+    }
+
     private AppendEntriesReplyProto append(long term, long index) {
         var request = AppendEntriesRequestProto.newBuilder()
                 .setServerRequest(header())

@@ -15,6 +15,8 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 
 /** Corrects responses of Ratis 3.3.0 before they leave this node. */
 public final class ResponseFilter<Q, R> extends SimpleForwardingServerCall<Q, R> {
+    private static final long NO_CALL = -1;
+
     private final Function<RaftGroupId, Optional<RaftServer.Division>> replicas;
     private final Map<Long, Long> lastIndexByCall = new ConcurrentHashMap<>();
 
@@ -27,7 +29,7 @@ public final class ResponseFilter<Q, R> extends SimpleForwardingServerCall<Q, R>
     @SuppressWarnings("unchecked") // each copy has the type of the message
     public void sendMessage(R message) {
         if (message instanceof AppendEntriesReplyProto response) {
-            AppendEntriesReplyProto append = restoreAppend(response);
+            AppendEntriesReplyProto append = detachRefusal(restoreAppend(response));
             super.sendMessage((R)
                     (isPremature(append)
                             ? append.toBuilder()
@@ -56,6 +58,19 @@ public final class ResponseFilter<Q, R> extends SimpleForwardingServerCall<Q, R>
             append.setMatchIndex(lastIndex).setNextIndex(lastIndex + 1);
         }
         return append.build();
+    }
+
+    /**
+     * Ratis renews a leader's lease with each response that matches a call, even a refusal. A deposed leader would
+     * answer reads in the moment before it steps down.
+     */
+    private static AppendEntriesReplyProto detachRefusal(AppendEntriesReplyProto append) {
+        if (append.getResult() != AppendEntriesReplyProto.AppendResult.NOT_LEADER) {
+            return append;
+        }
+        return append.toBuilder()
+                .setServerReply(append.getServerReply().toBuilder().setCallId(NO_CALL))
+                .build();
     }
 
     /** Ratis acknowledges a repeated entry at once, even if its first copy still waits for the fsync. */
