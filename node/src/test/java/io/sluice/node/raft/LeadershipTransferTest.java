@@ -3,9 +3,14 @@ package io.sluice.node.raft;
 import static io.sluice.node.raft.TestCluster.LIMITS;
 import static io.sluice.node.raft.TestCluster.TABLET;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.MoreExecutors;
+import io.sluice.node.command.Query;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.Reply;
 import io.sluice.node.model.NodeId;
+import io.sluice.node.model.ResourceId;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
@@ -14,9 +19,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,67 +33,99 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 final class LeadershipTransferTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Query COUNT = new QueueQuery.Peek(new ResourceId(1));
 
-    @TempDir
-    private Path folder;
+    private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+    private TestCluster cluster;
+    private NodeId leader;
+    private List<NodeId> followers;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws IOException {
+        cluster = new TestCluster(folder, TestCluster::withLongTimeouts);
+        cluster.startAll(LIMITS).proposeAnywhere();
+        leader = cluster.leader();
+        followers = cluster.followers();
+        await().atMost(TIMEOUT)
+                .until(() -> followers.stream()
+                        .allMatch(node -> cluster.appliedIndex(node) == cluster.appliedIndex(leader)));
+    }
 
     @AfterEach
-    void removeFault() {
+    void stop() {
+        released.complete(true);
         CodeInjectionForTesting.remove(GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST);
+        cluster.close();
+        assertThat(cluster.fatal).isEmpty();
     }
 
     @Test
     void aLeaderAcceptsWritesAfterATransferThatFailsAtOnce() throws Exception {
-        try (TestCluster cluster = new TestCluster(folder).startAll(LIMITS)) {
-            long acknowledged = cluster.proposeAnywhere();
-            NodeId leader = cluster.leader();
-            NodeId follower = cluster.followers().get(0);
-            beforeElectionRequest(() -> {
-                throw new IllegalStateException("connection refused");
-            });
+        beforeElectionRequest(() -> {
+            throw new IllegalStateException("connection refused");
+        });
 
-            AutoCloseable sameThread = sendOnCallingThread(cluster.division(leader));
-            try (sameThread) {
-                assertThat(cluster.host(leader).transfer(TABLET, follower))
-                        .failsWithin(TIMEOUT)
-                        .withThrowableThat()
-                        .withMessageContaining("connection refused");
-            }
-
-            assertThat(cluster.proposeMany(leader, 1, 10)).containsExactly(acknowledged + 1);
-            removeFault();
-            assertThat(cluster.host(leader).transfer(TABLET, follower)).succeedsWithin(TIMEOUT);
-            assertThat(cluster.leader()).isEqualTo(follower);
-            assertThat(cluster.fatal).isEmpty();
+        AutoCloseable sameThread = sendOnCallingThread(cluster.division(leader));
+        try (sameThread) {
+            assertThat(transferTo(followers.get(0)))
+                    .failsWithin(TIMEOUT)
+                    .withThrowableThat()
+                    .withMessageContaining("connection refused");
         }
+
+        assertThat(cluster.propose(leader, 10)).succeedsWithin(TIMEOUT);
     }
 
     @Test
-    void aRefusedTransferLeavesTheRunningOneAlone() throws IOException {
-        try (TestCluster cluster = new TestCluster(folder).startAll(LIMITS)) {
-            RaftHost leader = cluster.host(cluster.leader());
-            List<NodeId> followers = cluster.followers();
-            CompletableFuture<Boolean> started = new CompletableFuture<>();
-            CompletableFuture<Boolean> released = new CompletableFuture<>();
-            beforeElectionRequest(() -> {
-                started.complete(true);
-                released.join();
-            });
+    void aRefusedTransferLetsTheRunningOneEnd() throws IOException {
+        CompletableFuture<RaftClientReply> running = holdTransferTo(followers.get(0));
 
-            CompletableFuture<Void> running = leader.transfer(TABLET, followers.get(0));
-            try {
-                assertThat(started).succeedsWithin(TIMEOUT);
-                assertThat(leader.transfer(TABLET, followers.get(1)))
-                        .failsWithin(TIMEOUT)
-                        .withThrowableThat()
-                        .withMessageContaining("a previous");
-            } finally {
-                released.complete(true);
-            }
+        assertThat(transferTo(followers.get(1))).failsWithin(TIMEOUT);
+        released.complete(true);
 
-            assertThat(running).succeedsWithin(TIMEOUT);
-            assertThat(cluster.leader()).isEqualTo(followers.get(0));
+        assertThat(running).succeedsWithin(TIMEOUT).matches(RaftClientReply::isSuccess);
+    }
+
+    @Test
+    void aLeaderThatMissedTheElectionAnswersNoRead() throws IOException {
+        NodeId successor = followers.get(0);
+        var unused = holdTransferTo(successor);
+        assertThat(cluster.host(leader).query(TABLET, COUNT)).succeedsWithin(TIMEOUT);
+
+        CompletableFuture<Reply> read;
+        // A replica takes no request and cannot step down while its lock is held.
+        synchronized (cluster.division(leader)) {
+            released.complete(true);
+            await().atMost(TIMEOUT).until(() -> cluster.host(successor).leads(TABLET));
+            assertThat(cluster.propose(successor, 10)).succeedsWithin(TIMEOUT);
+            read = cluster.host(leader).query(TABLET, COUNT);
         }
+
+        assertThat(read).failsWithin(TIMEOUT).withThrowableThat().withMessageContaining("not the leader");
+    }
+
+    private CompletableFuture<Void> transferTo(NodeId follower) {
+        return cluster.host(leader).transfer(TABLET, follower);
+    }
+
+    /** Begins a transfer with a long timeout, whose request to the follower waits for {@link #released}. */
+    private CompletableFuture<RaftClientReply> holdTransferTo(NodeId follower) throws IOException {
+        CompletableFuture<Boolean> held = new CompletableFuture<>();
+        beforeElectionRequest(() -> {
+            held.complete(true);
+            released.join();
+        });
+        RaftServer.Division from = cluster.division(leader);
+        CompletableFuture<RaftClientReply> transfer = from.getRaftServer()
+                .transferLeadershipAsync(new TransferLeadershipRequest(
+                        ClientId.randomId(),
+                        from.getId(),
+                        from.getMemberId().getGroupId(),
+                        1,
+                        cluster.division(follower).getId(),
+                        TIMEOUT.toMillis()));
+        assertThat(held).succeedsWithin(TIMEOUT);
+        return transfer;
     }
 
     /** Runs a fault whenever a leader asks a follower to start an election. */

@@ -90,6 +90,20 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
+    /** Heartbeats are rare, and a leader outlasts the stalls of a busy machine. */
+    public static RaftConfig withLongTimeouts(RaftConfig usual) {
+        return new RaftConfig(
+                usual.node(),
+                usual.clusterId(),
+                usual.peers(),
+                usual.bindHost(),
+                usual.directory(),
+                Duration.ofSeconds(4),
+                Duration.ofSeconds(6),
+                usual.limits(),
+                usual.tls());
+    }
+
     /** Closes the cluster if it fails, because the caller does not hold it yet. */
     public TestCluster startAll(RaftLimits limits) throws IOException {
         try {

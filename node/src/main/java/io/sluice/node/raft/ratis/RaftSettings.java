@@ -178,9 +178,9 @@ public final class RaftSettings {
         RaftServerConfigKeys.RetryCache.setExpiryTime(settings, millis(100));
         // A read reflects every write that was acknowledged before it, by whatever node.
         Read.setOption(settings, Read.Option.LINEARIZABLE);
-        // Without the lease, an isolated leader in 3.3.0 answers reads based on earlier acknowledgements.
+        // Without the lease, each read waits for a round of heartbeats.
         Read.setLeaderLeaseEnabled(settings, true);
-        // A read whose leadership cannot be confirmed fails before its caller times out, and is routed again.
+        // A read that waits for entries to be applied fails before its caller times out, and is routed again.
         Read.setTimeout(settings, millis(3_000));
     }
 

@@ -4,12 +4,13 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Three classes of this jar have the names of Ratis's, and win only by the order of the class path. With the originals
- * a node would run, but slowly and with delayed commits, and nothing would tell why.
+ * Four classes of this jar have the names of Ratis's, and win only by the order of the class path. With the originals
+ * a node would run, but slowly, with delayed commits and stale reads, and nothing would tell why.
  */
 public final class RatisReplacements {
     private static final List<String> NAMES = List.of(
             "org.apache.ratis.server.raftlog.segmented.BufferedWriteChannel",
+            "org.apache.ratis.server.impl.ReadIndexHeartbeats",
             "org.apache.ratis.util.AwaitForSignal",
             "org.apache.ratis.util.PureJavaCrc32C");
 

@@ -4,7 +4,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.node.model.NodeId;
 import io.sluice.node.raft.TestCluster;
-import io.sluice.node.raft.api.RaftConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -20,7 +19,7 @@ final class CommitNoticeTest {
     @Timeout(50)
     void followersApplyALoneEntryWithoutWaitingForTheNextHeartbeat() throws Exception {
         try (TestCluster cluster =
-                new TestCluster(folder, CommitNoticeTest::withRareHeartbeats).startAll(TestCluster.LIMITS)) {
+                new TestCluster(folder, TestCluster::withLongTimeouts).startAll(TestCluster.LIMITS)) {
             for (int write = 0; write < 50; write++) {
                 cluster.proposeAnywhere();
                 long applied = cluster.appliedIndex(cluster.leader());
@@ -29,18 +28,5 @@ final class CommitNoticeTest {
                 }
             }
         }
-    }
-
-    private static RaftConfig withRareHeartbeats(RaftConfig usual) {
-        return new RaftConfig(
-                usual.node(),
-                usual.clusterId(),
-                usual.peers(),
-                usual.bindHost(),
-                usual.directory(),
-                Duration.ofSeconds(4),
-                Duration.ofSeconds(6),
-                usual.limits(),
-                usual.tls());
     }
 }
