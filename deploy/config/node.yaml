@@ -157,7 +157,7 @@ raft:
 
   # With less free disk than this, 1MB to 1024GB, the node transfers its leaderships to other nodes. If no majority of
   # a tablet's nodes has more, that tablet rejects sends and reserves the rest for receives, deletes and purges. A node
-  # that cannot write its log stops.
+  # that cannot write its log stops. No replica is moved to a node that would then have less, not even for a repair.
   freeBytesMin: 256MB
 
   # Threads that deliver replies, 1 to 64. Use about one per core.

@@ -116,6 +116,8 @@ final class ReplicationServices {
      */
     private static final long METERS_MILLIS = 5_000;
 
+    private static final long DISK_STATUS_MILLIS = 2_000;
+
     /** How soon each step of a change of members follows the one before. */
     private static final long MEMBERS_MILLIS = 250;
 
@@ -166,7 +168,12 @@ final class ReplicationServices {
         this.dataDir = dataDir;
         List<Consumer<StatusResponse.Builder>> reports =
                 List.of(keys::addTo, tierReport::addTo, status -> status.setWarmingUp(warmUp.isRunning()));
-        this.disk = new DiskStatus(dataDir, config.cluster().zone(), reports, new LastBackup(dataDir, meters));
+        this.disk = new DiskStatus(
+                dataDir,
+                config.raft().freeBytesMin().bytes(),
+                config.cluster().zone(),
+                reports,
+                new LastBackup(dataDir, meters));
         this.copies = new CopyPolicy(
                 members,
                 () -> catalogLater.join().placement(),
@@ -258,6 +265,7 @@ final class ReplicationServices {
         ReplicaDigests digests = new ReplicaDigests((tablet, wanted) -> digest(host, tablet, wanted));
         shutdown.add("replica-digests", digests::close);
         SpareTablets spares = new SpareTablets(leadership, config.cluster().dedicatedTabletsPerAccount());
+        disk.measure(host); // the planner would take a replica without a size for empty
         peers.join(host, spares, host.copies(), segments, repair, digests);
         TabletRouter router = new TabletRouter(members, host, spares, links, catalog, reachability, timer);
         routerLater.complete(router);
@@ -359,7 +367,7 @@ final class ReplicationServices {
                 new FormatDuty(members, on.host, on.catalog, on.router, status, on.formation.foundingFormat())::round,
                 () -> pollsQuickly(on));
 
-        on.tasks.every(METERS_MILLIS, "disk-status", disk::measure);
+        on.tasks.every(DISK_STATUS_MILLIS, "disk-status", () -> disk.measure(on.host));
         on.tasks.every(METERS_MILLIS, "backup-snapshots", snapshots::expire);
         ReplicaComparison comparison = new ReplicaComparison(members, on.links, digests, on.timer);
         PlacementAdministration placement = startPlacement(on, status, changes);
@@ -392,7 +400,7 @@ final class ReplicationServices {
         NodeSurvey survey = new NodeSurvey(members, config.cluster().repairAfter(), System::nanoTime);
         var placement = new PlacementAdministration(new PlacementCatalog(on.router), status, survey);
         new PlacementTasks(members, on.host, on.catalog, placement)
-                .start(on.tasks::every, on.tasks::once, on.spares, disk, on.formation.foundingFormat(), meters);
+                .start(on.tasks::every, on.tasks::once, on.spares, on.formation.foundingFormat(), meters);
         Supplier<List<PeerId>> deadWithoutReplicas =
                 () -> on.catalog.cluster().map(placement::deadWithoutReplicas).orElse(List.of());
         on.tasks.every(

@@ -5,6 +5,7 @@ import io.sluice.node.model.Limits;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.RaftHost;
 import io.sluice.node.storage.file.StoreFiles;
+import io.sluice.peer.v1.ReplicaReport;
 import io.sluice.peer.v1.StatusResponse;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,7 +15,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** What a node tells the others about its room for data. Measured ahead, because a status must not wait for a disk. */
+/**
+ * What a node tells the others about its room for data. Measured ahead, because a status must not wait for a disk.
+ *
+ * <p>The free space in a status is never older than the sizes of its replicas. Otherwise the planner would take a copy
+ * for complete while its bytes still counted as free.
+ */
 public final class DiskStatus {
     /** Measuring the replicas takes at most one part in so many of the time. */
     private static final int MEASURING_PAUSE_FACTOR = 50;
@@ -28,12 +34,13 @@ public final class DiskStatus {
     private final String zone;
     private final List<Consumer<StatusResponse.Builder>> reports;
     private final Path dataDir;
+    private final long freeBytesMin;
     private final LastBackup lastBackup;
-    private volatile long freeBytes;
-    private volatile long bytes;
-    private volatile Map<TabletId, Long> replicaBytes = Map.of();
+    private volatile Usage usage = new Usage(0, 0, Map.of());
     private long replicasDueNanos = System.nanoTime();
     private final Map<TabletId, WriteRate> writeRates = new ConcurrentHashMap<>();
+
+    private record Usage(long bytes, long freeBytes, Map<TabletId, Long> replicaBytes) {}
 
     /** A moving average over about five minutes. */
     private record WriteRate(long bytes, long atNanos, double perSecond) {
@@ -49,23 +56,35 @@ public final class DiskStatus {
     }
 
     public DiskStatus(
-            Path dataDir, String zone, List<Consumer<StatusResponse.Builder>> reports, LastBackup lastBackup) {
+            Path dataDir,
+            long freeBytesMin,
+            String zone,
+            List<Consumer<StatusResponse.Builder>> reports,
+            LastBackup lastBackup) {
         this.reports = reports;
         this.zone = zone;
         this.dataDir = dataDir;
+        this.freeBytesMin = freeBytesMin;
         this.lastBackup = lastBackup;
-        measure();
+        measureFreeSpace();
     }
 
-    public void measure() {
-        freeBytes = dataDir.toFile().getUsableSpace();
-        bytes = dataDir.toFile().getTotalSpace();
+    /** Reports the space of a deleted replica as free, without waiting for the next measurement. */
+    public synchronized void replicaDeleted(TabletId tablet) {
+        Map<TabletId, Long> remaining = new HashMap<>(usage.replicaBytes);
+        remaining.remove(tablet);
+        publish(remaining);
     }
 
-    /** Adds up the files of each replica. For one thread only. */
-    public void measureReplicas(RaftHost host) {
+    private synchronized void measureFreeSpace() {
+        publish(usage.replicaBytes);
+    }
+
+    /** Adds up the files of each replica if that is due, and measures the free space. For one thread at a time. */
+    public void measure(RaftHost host) {
         long beganNanos = System.nanoTime();
         if (beganNanos - replicasDueNanos < 0) {
+            measureFreeSpace();
             return;
         }
         Map<TabletId, Long> measured = new HashMap<>();
@@ -81,25 +100,35 @@ public final class DiskStatus {
                 measured.put(tablet, 0L);
             }
         }
-        replicaBytes = measured;
+        publish(measured);
         replicasDueNanos = beganNanos + MEASURING_PAUSE_FACTOR * (System.nanoTime() - beganNanos);
     }
 
-    long writeRateOf(TabletId tablet) {
-        WriteRate rate = writeRates.get(tablet);
-        return rate == null ? 0 : (long) rate.perSecond;
+    private synchronized void publish(Map<TabletId, Long> replicaBytes) {
+        usage = new Usage(dataDir.toFile().getTotalSpace(), dataDir.toFile().getUsableSpace(), replicaBytes);
     }
 
-    long bytesOf(TabletId tablet) {
-        return replicaBytes.getOrDefault(tablet, 0L);
+    private long writeRateOf(TabletId tablet) {
+        WriteRate rate = writeRates.get(tablet);
+        return rate == null ? 0 : (long) rate.perSecond;
     }
 
     public LastBackup lastBackup() {
         return lastBackup;
     }
 
+    /** Completes a status that already lists the replicas. */
     void addTo(StatusResponse.Builder status) {
-        status.setDiskFreeBytes(freeBytes).setDiskBytes(bytes).setLastBackupMillis(lastBackup.millis());
+        Usage latest = usage;
+        for (ReplicaReport.Builder replica : status.getReplicasBuilderList()) {
+            TabletId tablet = new TabletId(replica.getTablet());
+            replica.setBytes(latest.replicaBytes.getOrDefault(tablet, 0L))
+                    .setWrittenBytesPerSecond(writeRateOf(tablet));
+        }
+        status.setDiskFreeBytes(latest.freeBytes)
+                .setDiskFreeBytesMin(freeBytesMin)
+                .setDiskBytes(latest.bytes)
+                .setLastBackupMillis(lastBackup.millis());
         reports.forEach(report -> report.accept(status));
         long replicasMax = Math.min(
                 PlatformDependent.maxDirectMemory() / REPLICA_DIRECT_BYTES,

@@ -182,7 +182,6 @@ public final class PeerServer implements AutoCloseable {
                 .setFormat(Format.NEWEST)
                 .setClockMillis(clock.ownMillis())
                 .setClockDifferenceMillis(clock.differenceMillis());
-        disk.addTo(status);
         status.setIncarnation(members.peer().incarnation())
                 .setAddress(MembershipCodec.toRecord(members.address(members.self())));
         Membership membership = members.membership();
@@ -206,13 +205,12 @@ public final class PeerServer implements AutoCloseable {
                                 .setAppliedIndex(replica.appliedIndex())
                                 .setSnapshotIndex(replica.snapshotIndex())
                                 .setFormat(replica.format())
-                                .setBytes(disk.bytesOf(tablet))
-                                .setWrittenBytesPerSecond(disk.writeRateOf(tablet))
                                 .addAllVoters(replica.voters().stream()
                                         .map(PeerId::toString)
                                         .toList()));
                     }));
         }
+        disk.addTo(status);
         return status.build();
     }
 

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** A placement together with the nodes: what each will hold once the running moves end, and what more fits. Pure. */
 record Layout(Placement placement, List<NodeView> nodes) {
-    /** A copy leaves a tenth of the disk free, but no more than this. */
+    /** A copy leaves a tenth of the disk free, but no more than this, unless the node's own minimum is larger. */
     private static final long RESERVE_BYTES_MAX = 1L << 30;
 
     Layout with(ReplicaSet set) {
@@ -142,8 +142,8 @@ record Layout(Placement placement, List<NodeView> nodes) {
     }
 
     boolean hasRoom(NodeView node, long bytes) {
-        return freeBytes(node)
-                >= bytes + Math.min(RESERVE_BYTES_MAX, node.disk().bytes() / 10);
+        long reserve = Math.min(RESERVE_BYTES_MAX, node.disk().bytes() / 10);
+        return freeBytes(node) >= bytes + Math.max(reserve, node.disk().freeBytesMin());
     }
 
     static String memoryLimit(NodeView node) {

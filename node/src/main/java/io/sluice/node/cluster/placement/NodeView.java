@@ -34,10 +34,11 @@ record NodeView(
         DEAD
     }
 
-    record Disk(long bytes, long freeBytes, boolean low) {}
+    /** @param freeBytesMin the free space below which the disk becomes low */
+    record Disk(long bytes, long freeBytes, long freeBytesMin, boolean low) {}
 
     static NodeView absent(PeerId peer, Health health, boolean leaving) {
-        return new NodeView(peer, health, leaving, "", 0, new Disk(0, 0, false), Map.of(), Map.of());
+        return new NodeView(peer, health, leaving, "", 0, new Disk(0, 0, 0, false), Map.of(), Map.of());
     }
 
     static NodeView running(PeerId peer, boolean leaving, StatusResponse status) {
@@ -47,7 +48,11 @@ record NodeView(
                 leaving,
                 status.getZone(),
                 status.getReplicasMax() == 0 ? Limits.TABLETS_MAX : status.getReplicasMax(),
-                new Disk(status.getDiskBytes(), status.getDiskFreeBytes(), status.getDiskLow()),
+                new Disk(
+                        status.getDiskBytes(),
+                        status.getDiskFreeBytes(),
+                        status.getDiskFreeBytesMin(),
+                        status.getDiskLow()),
                 byTablet(status, ReplicaReport::getBytes),
                 byTablet(status, ReplicaReport::getWrittenBytesPerSecond));
     }
@@ -80,7 +85,7 @@ record NodeView(
         } else {
             next.remove(move.tablet());
         }
-        Disk left = new Disk(disk.bytes, freeBytes, disk.low);
+        Disk left = new Disk(disk.bytes, freeBytes, disk.freeBytesMin, disk.low);
         return new NodeView(peer, health, leaving, zone, replicasMax, left, next, writeRates);
     }
 

@@ -1,7 +1,6 @@
 package io.sluice.node.cluster.placement;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.sluice.node.cluster.DiskStatus;
 import io.sluice.node.cluster.StatusPoll;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.routing.CatalogCache;
@@ -14,8 +13,6 @@ public record PlacementTasks(
     /** How soon each step of a move follows the one before. */
     private static final long STEP_MILLIS = 500;
 
-    private static final long SIZES_MILLIS = 2_000;
-
     /** Repeats a task that may block. */
     public interface Scheduler {
         void every(long millis, String name, Runnable round);
@@ -26,7 +23,6 @@ public record PlacementTasks(
             Scheduler tasks,
             BiConsumer<String, Runnable> once,
             SpareTablets spares,
-            DiskStatus disk,
             int foundingFormat,
             MeterRegistry meters) {
         PlacementCatalog catalog = administration.catalog();
@@ -40,10 +36,5 @@ public record PlacementTasks(
         ReplicaMover mover =
                 new ReplicaMover(members, host, local, catalog, statuses, round -> once.accept("replica-mover", round));
         tasks.every(STEP_MILLIS, "replica-mover", mover::round);
-        tasks.every(SIZES_MILLIS, "replica-sizes", () -> {
-            if (local.placement().hasSets()) {
-                disk.measureReplicas(host);
-            }
-        });
     }
 }

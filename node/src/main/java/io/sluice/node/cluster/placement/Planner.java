@@ -110,6 +110,7 @@ final class Planner {
                         .thenComparing(NodeView::leaving)
                         .thenComparingInt(node ->
                                 -layout.zoneOverlap(set.removing(node.peer()).target()))
+                        .thenComparing(node -> node.disk().low())
                         .thenComparingInt(layout::count))
                 .orElseThrow();
     }

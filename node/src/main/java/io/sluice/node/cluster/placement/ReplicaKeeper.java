@@ -132,7 +132,7 @@ public final class ReplicaKeeper {
                 LOG.info("created a replica of {}", tablet);
             }
             case DELETE -> {
-                host.lifecycle().delete(tablet, disk::measure);
+                host.lifecycle().delete(tablet, () -> disk.replicaDeleted(tablet));
                 LOG.info("deleted the replica of {}", tablet);
             }
 

@@ -154,6 +154,53 @@ final class PlannerTest {
     }
 
     @Test
+    void aRepairLeavesTheMinimumOfFreeSpace() {
+        SimulatedNodes nodes = new SimulatedNodes(1, "", "", "", "");
+        nodes.freeBytesMin = 300;
+        nodes.sizes.put(FIRST, 200L);
+        nodes.health.put(peer(1), NodeView.Health.DEAD);
+        nodes.otherBytes.put(peer(4), 501L);
+        assertThat(nodes.settle()).isZero();
+        nodes.otherBytes.put(peer(4), 500L);
+        assertThat(nodes.settle()).isOne();
+    }
+
+    @Test
+    void aSurplusReplicaIsRemovedFromTheNearlyFullDisk() {
+        SimulatedNodes nodes = new SimulatedNodes(2, "", "", "", "");
+        List<PeerId> four = List.of(peer(1), peer(2), peer(3), peer(4));
+        nodes.placement = nodes.placement.with(new ReplicaSet(FIRST, 0, four, four, four));
+        nodes.freeBytesMin = 300;
+        nodes.otherBytes.put(peer(4), 750L);
+
+        nodes.settle();
+
+        assertThat(nodes.counts()).containsExactly(2, 2, 2, 0);
+    }
+
+    @Test
+    @Tag("seeded")
+    void singleReplicasAreCopiedInAnyOrderToDisksThatJustHoldThem() {
+        for (long seed : Seeds.first("sim.placements", 150)) {
+            Random random = new Random(seed);
+            SimulatedNodes nodes = new SimulatedNodes(0, "", "", "", "", "");
+            nodes.freeBytesMin = 170;
+            for (int number = 1; number <= 10; number++) {
+                List<PeerId> one = List.of(peer(1 + number % 5));
+                nodes.placement = nodes.placement.with(new ReplicaSet(new TabletId(number), 0, one, one, one));
+                nodes.sizes.put(new TabletId(number), 125L);
+            }
+
+            for (int step = 0; step < 40; step++) {
+                nodes.step(move -> random.nextInt(3) == 0);
+            }
+            nodes.settle();
+
+            assertThat(nodes.counts()).as("seed %d", seed).containsOnly(6);
+        }
+    }
+
+    @Test
     void whatDoesNotFitIsRefusedWithTheReason() {
         SimulatedNodes nodes = new SimulatedNodes(2, "", "", "", "");
         nodes.sizes.putAll(Map.of(FIRST, 300L, new TabletId(2), 300L));

@@ -31,6 +31,7 @@ final class SimulatedNodes {
     private final Map<PeerId, String> zones = new HashMap<>();
     Placement placement = Placement.INITIAL.withSettings(3, false);
     int replicasMax = Limits.TABLETS_MAX;
+    long freeBytesMin;
 
     /** A node for each zone. All tablets begin on the first three. */
     SimulatedNodes(int tablets, String... zones) {
@@ -104,7 +105,7 @@ final class SimulatedNodes {
                 leaving.contains(peer),
                 zones.getOrDefault(peer, ""),
                 replicasMax,
-                new NodeView.Disk(DISK_BYTES, DISK_BYTES - used, false),
+                new NodeView.Disk(DISK_BYTES, DISK_BYTES - used, freeBytesMin, DISK_BYTES - used < freeBytesMin),
                 held,
                 held.keySet().stream()
                         .collect(Collectors.toMap(tablet -> tablet, tablet -> writeRates.getOrDefault(tablet, 0L))));
