@@ -80,7 +80,12 @@ final class LeadershipTransferTest {
     void aRefusedTransferLetsTheRunningOneEnd() throws IOException {
         CompletableFuture<RaftClientReply> running = holdTransferTo(followers.get(0));
 
-        assertThat(transferTo(followers.get(1))).failsWithin(TIMEOUT);
+        // A slow follower can fail an attempt before it reaches Ratis.
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(transferTo(followers.get(1)))
+                        .failsWithin(TIMEOUT)
+                        .withThrowableThat()
+                        .withMessageContaining("a previous"));
         released.complete(true);
 
         assertThat(running).succeedsWithin(TIMEOUT).matches(RaftClientReply::isSuccess);

@@ -61,7 +61,10 @@ public interface Tablets {
      */
     CompletableFuture<Reply> propose(TabletId tablet, RequestId requestId, Command command, byte[] encodedItem);
 
-    /** Answers a query on a tablet that this node leads. Reads are linearizable, based on the leader lease. */
+    /**
+     * Answers a query on a tablet that this node leads. Reads are linearizable unless a delayed election or transfer
+     * replaces the leader within its lease.
+     */
     CompletableFuture<Reply> query(TabletId tablet, Query query);
 
     /** Answers a query from this node's replica, which may be behind; empty if it holds none. */

@@ -29,7 +29,7 @@ public final class ResponseFilter<Q, R> extends SimpleForwardingServerCall<Q, R>
     @SuppressWarnings("unchecked") // each copy has the type of the message
     public void sendMessage(R message) {
         if (message instanceof AppendEntriesReplyProto response) {
-            AppendEntriesReplyProto append = detachRefusal(restoreAppend(response));
+            AppendEntriesReplyProto append = clearCallIdIfNotLeader(restoreAppend(response));
             super.sendMessage((R)
                     (isPremature(append)
                             ? append.toBuilder()
@@ -64,7 +64,7 @@ public final class ResponseFilter<Q, R> extends SimpleForwardingServerCall<Q, R>
      * Ratis renews a leader's lease with each response that matches a call, even a refusal. A deposed leader would
      * answer reads in the moment before it steps down.
      */
-    private static AppendEntriesReplyProto detachRefusal(AppendEntriesReplyProto append) {
+    private static AppendEntriesReplyProto clearCallIdIfNotLeader(AppendEntriesReplyProto append) {
         if (append.getResult() != AppendEntriesReplyProto.AppendResult.NOT_LEADER) {
             return append;
         }
