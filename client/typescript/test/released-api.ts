@@ -1,7 +1,8 @@
 // Uses all of the released API, so it stops compiling when a change would break a program. Add to it after a release;
 // never change what is here.
+import type { Interceptor } from '@grpc/grpc-js';
 import { Client, consume, Producer, Publisher, Putter, Sender, SluiceError, work } from '..';
-import type { api, CallOptions, ConsumeOptions, Service, Settings, WorkOptions } from '..';
+import type { api, Batch, CallOptions, ConsumeOptions, HandlerContext, Service, Settings, WorkOptions } from '..';
 
 declare function hasType<T>(value: T): T;
 declare const signal: AbortSignal;
@@ -54,3 +55,37 @@ work(client, '', handle, hasType<WorkOptions>({ signal, concurrency: 1, batch: 1
 declare const onCheckpoint: (checkpoint: api.ShardCheckpoint) => void;
 hasType<AsyncGenerator<api.ShardRecords, void>>(consume(client, { streamName: '', groupName: '' }));
 consume(client, hasType<ConsumeOptions>({ streamName: '', groupName: '', memberName: '', signal, onCheckpoint }));
+
+declare const interceptor: Interceptor;
+new Client({ tokenFile: '', role: '', interceptors: [interceptor], channelOptions: { 'grpc.keepalive_time_ms': 1 } });
+client.queues.sendMessage({}, { timeoutMs: 1, metadata: { name: 'value' } });
+
+class OrderedProducer extends Producer<string, number> {
+  protected keyOf(entry: string): string {
+    return entry;
+  }
+
+  protected override prepare(entry: string): string {
+    return super.prepare(entry);
+  }
+
+  protected override promisesOrder(): boolean {
+    return true;
+  }
+
+  protected async call(entries: string[], options?: CallOptions): Promise<number[]> {
+    options?.signal?.throwIfAborted();
+    this.allowBatchesOf(3);
+    return entries.map((entry) => entry.length);
+  }
+}
+new OrderedProducer(client, 'name').resume();
+new Sender(client, 'name').resume('key');
+
+work(client, '', (_, context: HandlerContext) => hasType<AbortSignal>(context.signal));
+work(client, '', handle, { retrySecondsMax: 1, timeoutMs: 1, drainMs: 1, name: '' });
+
+declare const batch: Batch;
+hasType<AsyncGenerator<Batch, void>>(consume(client, { streamName: '', groupName: '', deadLetterQueue: '' }));
+hasType<AbortSignal>(batch.signal);
+batch.records.forEach((failed) => batch.deadLetter(failed, new Error('reason')));

@@ -71,3 +71,30 @@ func _(client *sluice.Client, settings sluice.Settings, options sluice.WorkOptio
 	hasType[int](new(sender).BufferBytes)
 	hasType[releasedResult[*sluice.Sent]](new(sluice.Result[*sluice.Sent]))
 }
+
+type releasedContextClient interface {
+	ConsumeContext(context.Context, *apiv1.GroupJoin, func(context.Context, *sluice.Batch) error) error
+	WorkContext(context.Context, string, sluice.WorkOptions, func(context.Context, *apiv1.Message) error) error
+}
+
+type releasedPropagator interface {
+	Inject(context.Context, map[string]string)
+	Extract(context.Context, map[string]string) context.Context
+}
+
+func _(client *sluice.Client, settings sluice.Settings, options sluice.WorkOptions, batch *sluice.Batch) {
+	hasType[releasedContextClient](client)
+	hasType[error](sluice.ErrHandlerTimeout, sluice.ErrLeaseLost, sluice.ErrStopped)
+	hasType[*apiv1.ShardRecords](batch.ShardRecords)
+	hasType[func(*apiv1.ShardRecord, string) error](batch.DeadLetter)
+	hasType[func(...string)](new(sender).Resume)
+
+	hasType[[]grpc.DialOption](settings.DialOptions)
+	hasType[string](settings.TokenFile, settings.Role)
+	hasType[*sluice.Tracing](settings.Tracing, sluice.TraceWith(releasedPropagator(nil)))
+	hasType[sluice.Propagator[map[string]string]](releasedPropagator(nil))
+
+	hasType[int32](options.RetrySecondsMax)
+	hasType[time.Duration](options.Timeout, options.Drain)
+	hasType[string](options.Name)
+}

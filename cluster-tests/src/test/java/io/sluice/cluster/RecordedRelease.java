@@ -81,16 +81,27 @@ record RecordedRelease(Release release) {
         if (release.hasPlacement()) {
             answers.putAll(new StoredPlacement(cluster, client).described());
         }
+        if (release.hasDeliveries()) {
+            answers.putAll(new StoredDeliveries(cluster, client, directory()).described());
+        }
         return Facts.of(answers);
     }
 
+    /** Gives nodes the recorded key file, tier and buckets. */
+    ClusterPlan configure(ClusterPlan nodes) {
+        ClusterPlan plan = StoredPlacement.configure(nodes, directory());
+        return release.hasDeliveries() ? StoredDeliveries.configure(plan, directory()) : plan;
+    }
+
     private ClusterPlan plan() {
-        return release.hasPlacement() ? StoredPlacement.configure(ClusterPlan.of(4), directory()) : ClusterPlan.ofOne();
+        return release.hasPlacement() ? configure(ClusterPlan.of(4)) : ClusterPlan.ofOne();
     }
 
     private void record() throws IOException {
         assertThat(release).as("earlier recordings are never made again").isEqualTo(Release.newest());
         ClusterPlan plan = plan().running(release.node())
+                // Nodes and backups store this path, so it must not name the folder of the machine that records.
+                .with("SLUICE_TIER_LOCATION", "/proc/self/cwd/tier")
                 .with("LD_PRELOAD", "/usr/$LIB/faketime/libfaketimeMT.so.1")
                 .with("FAKETIME", "+" + CLOCK_AHEAD.toDays() + "d")
                 .with("FAKETIME_DONT_FAKE_MONOTONIC", "1")
@@ -105,6 +116,7 @@ record RecordedRelease(Release release) {
             things.store(Instant.now().plus(CLOCK_AHEAD));
             fanout.store();
             new StoredPlacement(cluster, client).store();
+            new StoredDeliveries(cluster, client, directory()).store();
             operator.run("backup create " + backups());
             cluster.nodes().forEach(NodeProcess::stop);
             operator.awaitSettled();

@@ -21,10 +21,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The data that a release wrote opens whole. For a new {@link Release}, {@code -Dgolden.rewrite=true} records it; that
  * needs libfaketime.
  */
-@Tag("verify")
 final class ReleasedDataTest {
     @ParameterizedTest
     @EnumSource
+    @Tag("verify")
     void everythingThatAReleaseStoredIsThere(Release release) throws Exception {
         RecordedRelease recorded = new RecordedRelease(release);
         try (Cluster cluster = recorded.unpack();
@@ -44,6 +44,9 @@ final class ReleasedDataTest {
                 fanout.assertPassedOn(
                         "before the split", "after the split", RecordedRelease.IN_THE_LOG, "after the upgrade");
             }
+            if (release.hasDeliveries()) {
+                new StoredDeliveries(cluster, client, recorded.directory()).assertResumed();
+            }
             if (release.hasPlacement()) {
                 new StoredPlacement(cluster, client).assertReadable();
                 assertThat(cluster.awaitConverged()).isEmpty();
@@ -58,15 +61,19 @@ final class ReleasedDataTest {
 
     @ParameterizedTest
     @MethodSource("withBackups")
+    @Tag("ci")
     void itsBackupIsRestoredWithItsKeysAndItsTier(Release release) throws Exception {
         RecordedRelease recorded = new RecordedRelease(release);
-        ClusterPlan plan = StoredPlacement.configure(ClusterPlan.ofOne(), recorded.directory());
+        ClusterPlan plan = recorded.configure(ClusterPlan.ofOne());
         try (Cluster stopped = recorded.unpack();
                 Cluster restored =
                         new Operator(stopped).restore(recorded.backups().toString(), plan);
                 SluiceClient client = restored.client()) {
             new StoredPlacement(restored, client).assertReadable();
             new StoredFanout(restored, client).assertPassedOn("before the split", "after the split");
+            if (release.hasDeliveries()) {
+                new StoredDeliveries(restored, client, recorded.directory()).assertResumed();
+            }
         }
         Directories.delete(recorded.directory());
     }

@@ -3,6 +3,7 @@ package io.sluice.cluster.harness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.api.v1.CreateStreamQueueRequest;
+import io.sluice.api.v1.ListStreamQueuesRequest;
 import io.sluice.api.v1.QueueRecord;
 import io.sluice.api.v1.ReceiveQueueRecordsRequest;
 import io.sluice.api.v1.SettleQueueRecordsRequest;
@@ -25,9 +26,7 @@ public final class StreamQueue implements AutoCloseable {
 
     /** Creates it under the stream's name, from the oldest record and without dead letters. */
     public StreamQueue(Cluster cluster, SluiceClient client, String stream) {
-        ClientConfig config = ClientConfig.of(
-                cluster.endpoints().stream().map(Endpoint::address).toList());
-        this.transport = Transports.open(config, config.addresses());
+        this.transport = connect(cluster);
         client.streams().setOnDemand(stream, true);
         var request =
                 CreateStreamQueueRequest.newBuilder().setQueueName(stream).setRequestId(transport.nextRequestId());
@@ -44,6 +43,31 @@ public final class StreamQueue implements AutoCloseable {
                 .join()
                 .getQueueDescription()
                 .getQueueArn();
+    }
+
+    private StreamQueue(Transport transport, String arn) {
+        this.transport = transport;
+        this.arn = arn;
+    }
+
+    /** Opens a queue that exists. */
+    public static StreamQueue open(Cluster cluster, String name) {
+        Transport transport = connect(cluster);
+        return transport
+                .call(StreamQueueServiceGrpc.getListQueuesMethod(), ListStreamQueuesRequest.getDefaultInstance(), CALL)
+                .join()
+                .getQueueSummariesList()
+                .stream()
+                .filter(queue -> queue.getQueueName().equals(name))
+                .map(queue -> new StreamQueue(transport, queue.getQueueArn()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static Transport connect(Cluster cluster) {
+        ClientConfig config = ClientConfig.of(
+                cluster.endpoints().stream().map(Endpoint::address).toList());
+        return Transports.open(config, config.addresses());
     }
 
     /** Receives once, acknowledges, and returns the data. */
