@@ -226,7 +226,7 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
         proposer.leadershipChanged();
     }
 
-    /** Answers a query after the leader lease, or a round of heartbeats, has confirmed that this node still leads. */
+    /** Answers a query after a majority has confirmed that this node still leads. */
     CompletableFuture<Reply> query(Query query) {
         if (!notifier.leading()) {
             return CompletableFuture.failedFuture(
@@ -249,7 +249,7 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
             });
             return answer;
         }
-        // With a valid lease the barrier is already complete; otherwise it completes on a Ratis thread.
+        // The barrier of a single voter can be complete already; otherwise it completes on a Ratis thread.
         return barrier.isDone()
                 ? barrier.handle((reply, thrown) -> answer(query, reply, thrown))
                 : barrier.handleAsync((reply, thrown) -> answer(query, reply, thrown), channel);

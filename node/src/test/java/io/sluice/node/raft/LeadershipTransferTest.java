@@ -16,6 +16,7 @@ import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
@@ -92,15 +93,36 @@ final class LeadershipTransferTest {
     }
 
     @Test
-    void aLeaderThatMissedTheElectionAnswersNoRead() throws IOException {
+    void aLeaderThatMissedTheElectionAnswersNoRead() throws Exception {
         NodeId successor = followers.get(0);
         var unused = holdTransferTo(successor);
+
+        assertNoReadAfterElection(successor, () -> released.complete(true));
+    }
+
+    /** As after a transfer that it has given up: a majority has just responded, and it expects no election. */
+    @Test
+    void aLeaderThatALateElectionReplacedAnswersNoRead() throws Exception {
+        NodeId successor = followers.get(0);
+        RaftServer.Division candidate = cluster.division(successor);
+        var late = StartLeaderElectionRequestProto.newBuilder()
+                .setLeaderLastEntry(cluster.log(leader).getLastEntryTermIndex().toProto());
+        late.getServerRequestBuilder()
+                .setRequestorId(cluster.division(leader).getId().toByteString())
+                .setReplyId(candidate.getId().toByteString())
+                .getRaftGroupIdBuilder()
+                .setId(candidate.getMemberId().getGroupId().toByteString());
+
+        assertNoReadAfterElection(successor, () -> candidate.getRaftServer().startLeaderElection(late.build()));
+    }
+
+    private void assertNoReadAfterElection(NodeId successor, Callable<?> startElection) throws Exception {
         assertThat(cluster.host(leader).query(TABLET, COUNT)).succeedsWithin(TIMEOUT);
 
         CompletableFuture<Reply> read;
         // A replica takes no request and cannot step down while its lock is held.
         synchronized (cluster.division(leader)) {
-            released.complete(true);
+            startElection.call();
             await().atMost(TIMEOUT).until(() -> cluster.host(successor).leads(TABLET));
             assertThat(cluster.propose(successor, 10)).succeedsWithin(TIMEOUT);
             read = cluster.host(leader).query(TABLET, COUNT);

@@ -61,10 +61,7 @@ public interface Tablets {
      */
     CompletableFuture<Reply> propose(TabletId tablet, RequestId requestId, Command command, byte[] encodedItem);
 
-    /**
-     * Answers a query on a tablet that this node leads. Reads are linearizable unless a delayed election or transfer
-     * replaces the leader within its lease.
-     */
+    /** Answers a query on a tablet that this node leads. Reads are linearizable, at the cost of a round trip. */
     CompletableFuture<Reply> query(TabletId tablet, Query query);
 
     /** Answers a query from this node's replica, which may be behind; empty if it holds none. */

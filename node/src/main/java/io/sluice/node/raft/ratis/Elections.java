@@ -77,7 +77,7 @@ public final class Elections {
                         && !(isVoter(replica, candidate) && isVoter(replica, replica.getId())));
     }
 
-    /** A leader's lease relies on followers that cast no vote for one election timeout. */
+    /** A replica that hears from a leader casts no vote, so that a removed voter cannot depose that leader. */
     private boolean hasLeader(RaftServer.Division replica) {
         DivisionInfo info = replica.getInfo();
         return info.isLeader()

@@ -2,6 +2,7 @@ package io.sluice.node.raft.ratis;
 
 import io.sluice.node.storage.file.StoreFailure;
 import java.lang.reflect.Field;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -37,6 +38,11 @@ final class FollowerAppender extends GrpcLogAppender {
     private final LostAcknowledgement acknowledgement;
     private final CommitNotice notice;
     private final AppendBackoff backoff;
+
+    /** Reads wait for a request with this call id or a later one. */
+    private final AtomicLong wantedCallId = new AtomicLong(-1);
+
+    private volatile long sentCallId = -1;
     private volatile boolean awaitsSnapshot;
     private boolean holding;
     private volatile int failedReads;
@@ -74,9 +80,40 @@ final class FollowerAppender extends GrpcLogAppender {
         }
     }
 
+    /**
+     * Asks for any request, with or without entries. Ratis's own trigger would cut short the append that is being
+     * built, and be forgotten when that is sent.
+     */
+    @Override
+    public void triggerHeartbeat() {
+        wantedCallId.accumulateAndGet(getCallId(), Math::max);
+        notifyLogAppender();
+    }
+
+    @Override
+    public boolean shouldSendAppendEntries() {
+        return isRequestWanted() || super.shouldSendAppendEntries();
+    }
+
+    private boolean isRequestWanted() {
+        return wantedCallId.get() > sentCallId;
+    }
+
     @Override
     public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
             throws RaftLogIOException {
+        AppendEntriesRequestProto request = dueRequest(callId, heartbeat);
+        if (request == null && isRequestWanted()) {
+            request = super.newAppendEntriesRequest(callId, true);
+            notice.sent(request);
+        }
+        if (request != null) {
+            sentCallId = callId;
+        }
+        return request;
+    }
+
+    private @Nullable AppendEntriesRequestProto dueRequest(long callId, boolean heartbeat) throws RaftLogIOException {
         backoff.observe(getFollower().getLastRpcResponseTime().elapsedTimeMs());
         holding = false;
         if (isSilent()) {

@@ -178,9 +178,9 @@ public final class RaftSettings {
         RaftServerConfigKeys.RetryCache.setExpiryTime(settings, millis(100));
         // A read reflects every write that was acknowledged before it, by whatever node.
         Read.setOption(settings, Read.Option.LINEARIZABLE);
-        // Without the lease, each read waits for a round of heartbeats. With it, a leader that a delayed election or
-        // transfer has replaced can answer stale reads until the lease ends.
-        Read.setLeaderLeaseEnabled(settings, true);
+        // A lease would save reads their round of heartbeats. But Ratis's followers vote in a later term even while
+        // their leader holds one, so a replaced leader would answer with stale data.
+        Read.setLeaderLeaseEnabled(settings, false);
         // A read that waits for entries to be applied fails before its caller times out, and is routed again.
         Read.setTimeout(settings, millis(3_000));
     }

@@ -61,8 +61,8 @@ public final class ResponseFilter<Q, R> extends SimpleForwardingServerCall<Q, R>
     }
 
     /**
-     * Ratis renews a leader's lease with each response that matches a call, even a refusal. A deposed leader would
-     * answer reads in the moment before it steps down.
+     * Leaders of releases up to 0.2.0 read under a lease. Ratis renews it with each response that matches a call, even
+     * a refusal, so a deposed leader would answer reads in the moment before it steps down.
      */
     private static AppendEntriesReplyProto clearCallIdIfNotLeader(AppendEntriesReplyProto append) {
         if (append.getResult() != AppendEntriesReplyProto.AppendResult.NOT_LEADER) {

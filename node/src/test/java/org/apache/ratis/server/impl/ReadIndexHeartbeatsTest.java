@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.reflect.Reflection;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -84,6 +85,36 @@ final class ReadIndexHeartbeatsTest {
         replaced.reply(earlier, AppendResult.SUCCESS);
 
         assertThat(read).isNotDone();
+    }
+
+    @Test
+    void readsThatBeginDuringAHeartbeatShareTheNextOne() {
+        long append = first.send();
+        var unused = read();
+        long heartbeat = first.send();
+        List<CompletableFuture<Long>> later = List.of(read(), read());
+        first.reply(append, AppendResult.SUCCESS);
+        assertThat(first.triggered).isFalse();
+
+        first.reply(heartbeat, AppendResult.SUCCESS);
+        assertThat(first.triggered).isTrue();
+        first.reply(first.send(), AppendResult.SUCCESS);
+        second.reply(second.send(), AppendResult.SUCCESS);
+
+        assertThat(later).allSatisfy(read -> assertThat(read).isCompletedWithValue(INDEX));
+        assertThat(List.of(first, second)).noneMatch(follower -> follower.triggered);
+    }
+
+    @Test
+    void aReadThatNoMajorityConfirmsFailsAndIsForgotten() {
+        var unused = read();
+        long heartbeat = first.send();
+        CompletableFuture<Long> read = read();
+
+        assertThat(read).failsWithin(Duration.ofSeconds(30)).withThrowableThat().withMessageContaining("no majority");
+
+        first.reply(heartbeat, AppendResult.SUCCESS);
+        assertThat(first.triggered).isFalse();
     }
 
     @Test

@@ -1,0 +1,45 @@
+package io.sluice.node.raft.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.node.command.Query;
+import io.sluice.node.command.QueueQuery;
+import io.sluice.node.command.Reply;
+import io.sluice.node.model.NodeId;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.raft.TestCluster;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("ci")
+final class ConfirmedReadsTest {
+    private static final Query COUNT = new QueueQuery.Peek(new ResourceId(1));
+
+    /** With a heartbeat every two seconds, waiting for one in each round would take several times the timeout. */
+    @Test
+    @Timeout(60)
+    void oneFollowerConfirmsReadsWithoutWaitingForTheNextHeartbeat(@TempDir Path folder) throws Exception {
+        try (TestCluster cluster =
+                new TestCluster(folder, TestCluster::withLongTimeouts).startAll(TestCluster.LIMITS)) {
+            cluster.proposeAnywhere();
+            NodeId leader = cluster.leader();
+            cluster.stop(cluster.followers().get(0));
+            for (int round = 0; round < 200; round++) {
+                var write = cluster.propose(leader, 10);
+                cluster.host(leader).query(TestCluster.TABLET, COUNT).get();
+                Reply written = write.get();
+
+                // The first may be confirmed by the notice of the commit, the second needs a request of its own.
+                for (int read = 0; read < 2; read++) {
+                    assertThat(cluster.host(leader)
+                                    .query(TestCluster.TABLET, COUNT)
+                                    .get())
+                            .isEqualTo(written);
+                }
+            }
+        }
+    }
+}
