@@ -13,6 +13,7 @@ import io.sluice.node.edge.stream.shard.LocalShards;
 import io.sluice.node.edge.stream.shard.ShardMap;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamRouting;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.ShardPosition;
 import io.sluice.node.raft.api.ProposeFailure;
@@ -47,6 +48,9 @@ final class PageFiller {
     /** The shards on other nodes whose leaders have said that they are worth reading. */
     private final Set<Integer> readable = ConcurrentHashMap.newKeySet();
 
+    /** Forgotten at the start of each pass over the pages. */
+    private final Map<TabletId, ShardEnds> ends = new ConcurrentHashMap<>();
+
     private int reached;
     private int count;
     private long bytes;
@@ -78,6 +82,7 @@ final class PageFiller {
 
     /** Reads each page, and then asks the leader for the rest of it where needed. */
     CompletableFuture<Void> fill(Predicate<RecordPage> needsLeader) {
+        ends.clear();
         return fillFrom(0, needsLeader);
     }
 
@@ -110,7 +115,7 @@ final class PageFiller {
         Map<TabletId, List<ShardPosition>> positions = new TreeMap<>();
         pages.forEach(page -> positions
                 .computeIfAbsent(tablet(page), any -> new ArrayList<>())
-                .add(new ShardPosition(page.shard(), page.nextRead().from())));
+                .add(position(page)));
         return positions.entrySet().stream()
                 .filter(tablet -> local.remote().test(tablet.getKey()))
                 .map(tablet -> routing.watch(
@@ -150,11 +155,41 @@ final class PageFiller {
             if (reply instanceof StreamReply.Tiered tiered) {
                 return readTiered(page, tiered, needsLeader);
             }
-            if (!page.hasEnded() && page.failure().isEmpty() && needsLeader.test(page)) {
-                return readAtLeader(page).thenCompose(done -> fillFrom(reached, needsLeader));
+            if (!page.hasEnded() && page.failure().isEmpty() && needsLeader.test(page) && !isAtEnd(page)) {
+                return confirmEnds(tablet(page), pages.subList(i, pages.size()))
+                        .thenCompose(confirmed -> isAtEnd(page) ? done() : readAtLeader(page))
+                        .thenCompose(done -> fillFrom(reached, needsLeader));
             }
         }
         return done();
+    }
+
+    /** Asks about all further shards of a tablet at once, unless there is only one. */
+    private CompletableFuture<Void> confirmEnds(TabletId tablet, List<RecordPage> further) {
+        if (ends.putIfAbsent(tablet, ShardEnds.UNKNOWN) != null || routing.format(tablet) < Format.EIGHTH) {
+            return done();
+        }
+        List<ShardPosition> positions = further.stream()
+                .filter(page -> tablet(page).equals(tablet))
+                .map(PageFiller::position)
+                .toList();
+        if (positions.size() == 1) {
+            return done();
+        }
+        return ShardEnds.confirm(
+                        map.stream().id(),
+                        positions,
+                        lag -> local.read(tablet, lag, StreamReply.Lag.class),
+                        watch -> routing.query(call, tablet, watch))
+                .thenAccept(confirmed -> ends.put(tablet, confirmed));
+    }
+
+    private boolean isAtEnd(RecordPage page) {
+        return ends.getOrDefault(tablet(page), ShardEnds.UNKNOWN).isAtEnd(position(page));
+    }
+
+    private static ShardPosition position(RecordPage page) {
+        return new ShardPosition(page.shard(), page.nextRead().from());
     }
 
     private Reply readHere(RecordPage page) {
