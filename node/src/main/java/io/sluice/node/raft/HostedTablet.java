@@ -27,6 +27,7 @@ import io.sluice.node.raft.propose.LogSubmit;
 import io.sluice.node.raft.propose.Proposer;
 import io.sluice.node.raft.propose.TabletMeters;
 import io.sluice.node.raft.ratis.LogLoads;
+import io.sluice.node.raft.read.ReadThreads;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +56,7 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
     private final ReplicaFailures failures;
     private final LogSubmit submit;
     private final CallbackThread channel;
-    private final ScanExecutor scans;
+    private final ReadThreads reads;
     private final DiskGuard guard;
     private final LogClock clock;
     private final Machine machine;
@@ -79,7 +80,7 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
             LogSubmit submit,
             CallbackThread callbacks,
             Executor fetching,
-            ScanExecutor scans,
+            ReadThreads reads,
             FreeSpace space,
             LogLoads loads) {
         this.tablet = tablet;
@@ -88,7 +89,7 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
         this.parts = parts.withFatal(failures);
         this.submit = submit;
         this.channel = callbacks;
-        this.scans = scans;
+        this.reads = reads;
         this.progress = new ReplicaProgress(tablet, submit);
         this.guard = new DiskGuard(space, this::votingNodes, this::queryStale, this::answered);
         this.clock = new LogClock(parts.clockMillis(), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
@@ -238,21 +239,19 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
         } catch (IOException | RuntimeException e) {
             return CompletableFuture.failedFuture(Failures.ofRead(null, e));
         }
-        if (query.scans()) {
-            CompletableFuture<Reply> answer = new CompletableFuture<>();
-            var unused = barrier.whenComplete((reply, thrown) -> {
-                if (Failures.cause(reply, thrown) == null) {
-                    scans.run(answer, goesOn -> scan(query, goesOn));
-                } else {
-                    answer.completeExceptionally(Failures.ofRead(reply, thrown));
-                }
-            });
-            return answer;
+        if (barrier.isDone() && !query.scans()) {
+            return barrier.handle((reply, thrown) -> answer(query, reply, thrown));
         }
-        // The barrier of a single voter can be complete already; otherwise it completes on a Ratis thread.
-        return barrier.isDone()
-                ? barrier.handle((reply, thrown) -> answer(query, reply, thrown))
-                : barrier.handleAsync((reply, thrown) -> answer(query, reply, thrown), channel);
+        CompletableFuture<Reply> answer = new CompletableFuture<>();
+        // The barrier completes on a thread of Ratis, which may hold locks, so failures leave that thread too.
+        var unused = barrier.whenComplete((reply, thrown) -> {
+            if (query.scans() && Failures.cause(reply, thrown) == null) {
+                reads.scan(answer, goesOn -> scan(query, goesOn));
+            } else {
+                reads.run(answer, () -> answer(query, reply, thrown));
+            }
+        });
+        return answer;
     }
 
     private Reply answer(Query query, @Nullable RaftClientReply reply, @Nullable Throwable thrown) {

@@ -25,6 +25,7 @@ import io.sluice.node.raft.ratis.PeerResolver;
 import io.sluice.node.raft.ratis.RaftSettings;
 import io.sluice.node.raft.ratis.RatisMeters;
 import io.sluice.node.raft.ratis.RatisReplacements;
+import io.sluice.node.raft.read.ReadThreads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -91,7 +92,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
     private final ReplicaCopies copies;
     private final Set<RaftGroupId> creating = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean closed = new AtomicBoolean();
-    private final ScanExecutor scans;
+    private final ReadThreads reads;
     private final FreeSpace space;
     private final LogLoads loads = new LogLoads();
     private final PeerConnections connections = new PeerConnections();
@@ -117,7 +118,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
         this.callbackses = IntStream.range(0, config.limits().replyThreads())
                 .mapToObj(number -> new CallbackThread("raft-lane-" + number, parts.fatal()))
                 .toList();
-        this.scans = new ScanExecutor(parts.meters(), new Processors()::haveRoom);
+        this.reads = new ReadThreads(parts.meters(), new Processors()::haveRoom);
         this.space = new FreeSpace(config.directory(), config.limits().freeBytesMin(), config.node());
         RaftProperties settings = RaftSettings.of(config);
         Parameters parameters = RaftSettings.parameters(
@@ -388,7 +389,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
                                 "stopping while still leading tablets, because no other node took over reason={}",
                                 reason),
                         RaftHost::awaitFirstEntries);
-        scans.close();
+        reads.close();
         try {
             server.close();
         } catch (IOException | RuntimeException e) {
@@ -465,7 +466,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
                         .filter(voters -> !voters.contains(config.peers().get().self()))
                         .isPresent());
         HostedTablet made =
-                new HostedTablet(tablet, group, config, parts, submit, callbacks, fetches, scans, space, loads);
+                new HostedTablet(tablet, group, config, parts, submit, callbacks, fetches, reads, space, loads);
         hosted.put(tablet, made);
         return made.stateMachine();
     }

@@ -1,4 +1,4 @@
-/** Replaces the way in which a leader without a lease confirms a read. */
+/** Replaces the way in which a leader confirms a read. */
 @NullMarked
 package org.apache.ratis.server.impl;
 

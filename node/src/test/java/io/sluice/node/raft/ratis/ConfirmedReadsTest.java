@@ -9,6 +9,8 @@ import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.raft.TestCluster;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,6 +42,33 @@ final class ConfirmedReadsTest {
                             .isEqualTo(written);
                 }
             }
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void aSlowReadHoldsUpNoWrite(@TempDir Path folder) throws Exception {
+        Thread caller = Thread.currentThread();
+        CompletableFuture<Boolean> held = new CompletableFuture<>();
+        CompletableFuture<Boolean> released = new CompletableFuture<>();
+        try (TestCluster cluster =
+                new TestCluster(folder, TestCluster::withLongTimeouts).startAll(TestCluster.LIMITS)) {
+            cluster.proposeAnywhere();
+            NodeId leader = cluster.leader();
+            // A read that has ended before its callback is added holds no thread of the node.
+            while (!held.isDone()) {
+                var read = cluster.host(leader).query(TestCluster.TABLET, COUNT).thenRun(() -> {
+                    if (!Thread.currentThread().equals(caller)) {
+                        held.complete(true);
+                        released.join();
+                    }
+                });
+                CompletableFuture.anyOf(read, held).get();
+            }
+
+            assertThat(cluster.propose(leader, 10)).succeedsWithin(Duration.ofSeconds(20));
+        } finally {
+            released.complete(true);
         }
     }
 }

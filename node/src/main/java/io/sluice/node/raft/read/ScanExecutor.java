@@ -1,4 +1,4 @@
-package io.sluice.node.raft;
+package io.sluice.node.raft.read;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;

@@ -1,4 +1,4 @@
-package io.sluice.node.raft;
+package io.sluice.node.raft.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
