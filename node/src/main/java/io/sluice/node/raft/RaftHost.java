@@ -88,7 +88,6 @@ public final class RaftHost implements Tablets, AutoCloseable {
     private final ExecutorService flushing = Executors.newSingleThreadExecutor(new ContextThreads("raft-flush"));
 
     private final ConcurrentSkipListMap<TabletId, HostedTablet> hosted = new ConcurrentSkipListMap<>();
-
     private final ReplicaCopies copies;
     private final Set<RaftGroupId> creating = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -389,7 +388,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
                                 "stopping while still leading tablets, because no other node took over reason={}",
                                 reason),
                         RaftHost::awaitFirstEntries);
-        reads.close();
+        reads.endScans();
         try {
             server.close();
         } catch (IOException | RuntimeException e) {
@@ -399,6 +398,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
         NameResolverRegistry.getDefaultRegistry().deregister(resolver);
         hosted.values().forEach(HostedTablet::close);
         callbackses.forEach(CallbackThread::close);
+        reads.close();
         fetching.close();
         flushing.shutdownNow();
         RatisMeters.inUse().detach(config.node(), parts.meters());

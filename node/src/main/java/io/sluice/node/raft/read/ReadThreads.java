@@ -56,6 +56,11 @@ public final class ReadThreads implements AutoCloseable {
         scans.run(reply, query);
     }
 
+    /** Ends the scans, which keep replicas from closing. */
+    public void endScans() {
+        scans.close();
+    }
+
     /** Ends the scans. Other queries that wait still run. */
     @Override
     public void close() {
