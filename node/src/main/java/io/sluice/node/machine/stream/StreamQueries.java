@@ -171,8 +171,12 @@ final class StreamQueries implements StreamQuery.Rules<ReadContext, Reply> {
                         journal.next() - from,
                         context.nowMillis() - tiered.get().firstMillis());
             }
-            long first = Math.min(
-                    journal.next(), Math.max(query.from(), journal.seek(hosted.horizonMillis(context.nowMillis()))));
+            long horizonMillis = hosted.horizonMillis(context.nowMillis());
+            long first = Math.min(journal.next(), Math.max(query.from(), journal.first()));
+            // Most readers are near the end, and need no search of the whole shard.
+            if (first < journal.next() && journal.millisOf(first) < horizonMillis) {
+                first = journal.seek(horizonMillis);
+            }
             long records = journal.next() - first;
             return new StreamReply.Lag(
                     first, records, records == 0 ? 0 : context.nowMillis() - journal.millisOf(first));
