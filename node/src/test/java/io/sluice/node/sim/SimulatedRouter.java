@@ -45,6 +45,9 @@ final class SimulatedRouter implements Router, ReplyChecker {
     /** Only reported; the tablets serve all the same, as they may when a report is stale. */
     List<TabletId> unavailable = List.of();
 
+    /** How many queries were sent to the leaders of data tablets. */
+    int dataQueries;
+
     private final History history = new History(tasks);
     private final List<SimulatedCluster> tablets = new ArrayList<>();
     private final Set<RequestId> applied = new HashSet<>();
@@ -158,6 +161,7 @@ final class SimulatedRouter implements Router, ReplyChecker {
     @Override
     public CompletableFuture<Reply> query(TabletId tablet, Query query, long deadlineNanos) {
         CompletableFuture<Reply> reply = new CompletableFuture<>();
+        dataQueries += tablet.equals(TabletId.CATALOG) ? 0 : 1;
         Query sent = QueryCodec.decode(QueryCodec.encode(query));
         retry(
                 reply,

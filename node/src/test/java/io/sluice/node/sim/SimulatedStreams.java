@@ -13,6 +13,7 @@ import io.sluice.api.v1.Shard;
 import io.sluice.api.v1.ShardFilter;
 import io.sluice.api.v1.StreamServiceGrpc;
 import io.sluice.node.cluster.memory.MemoryBudget;
+import io.sluice.node.command.Reply;
 import io.sluice.node.edge.EdgeConfig;
 import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.call.CallIds;
@@ -28,7 +29,9 @@ import io.sluice.node.leader.stream.tier.MeteredStore;
 import io.sluice.node.leader.stream.tier.TierReader;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +42,8 @@ import java.util.function.Function;
 final class SimulatedStreams {
     final LocalShards local;
     private final ServerServiceDefinition api;
+    private final Map<List<Object>, Reply> frozenAnswers = new HashMap<>();
+    private boolean frozen;
 
     SimulatedStreams(SimulatedRouter router, int node) {
         this(router, node, new MeteredStore(Optional.empty(), new SimpleMeterRegistry()));
@@ -50,7 +55,10 @@ final class SimulatedStreams {
         local = new LocalShards(
                 (tablet, query) -> CompletableFuture.completedFuture(Optional.of(replica.apply(tablet))
                         .filter(SimulatedReplica::up)
-                        .map(up -> up.query(query, router.tasks.nowMillis()))),
+                        .map(up -> up.query(query, router.tasks.nowMillis()))
+                        .map(reply -> frozen
+                                ? frozenAnswers.computeIfAbsent(List.of(tablet, query), first -> reply)
+                                : reply)),
                 tablet -> false,
                 (tablet, id) -> replica.apply(tablet).answered(id),
                 (stream, shard, millis) -> router.pause(1 + router.random.below((int) millis)),
@@ -70,6 +78,11 @@ final class SimulatedStreams {
                 MemoryBudget.ofHeap(),
                 new PayloadCipher());
         api = new StreamEndpoint(parts, local, new SimpleMeterRegistry()).bindService();
+    }
+
+    /** From now on the node's replicas repeat their first answer to each query, like followers that fall behind. */
+    void freezeReplicas() {
+        frozen = true;
     }
 
     @SuppressWarnings("unchecked") // the service binds each method to calls of its own types

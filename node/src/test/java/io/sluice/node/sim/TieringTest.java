@@ -144,6 +144,19 @@ final class TieringTest {
     }
 
     @Test
+    void aReadThatEndsInTheTierGetsWhatOnlyTheLeaderHas() throws IOException {
+        put(20);
+        tier("own");
+        String oldest = router.await(node.oldest("shardId-000000000000"));
+        node.freezeReplicas();
+        assertThat(router.await(node.records(oldest, 10)).getRecordsCount()).isOne();
+
+        put(20);
+
+        assertThat(router.await(node.records(oldest, 10)).getRecordsCount()).isEqualTo(2);
+    }
+
+    @Test
     void aLateCommitIsRefusedAndTrimsNothing() throws IOException {
         put(20);
         aroundCommands = command -> pass(command instanceof StreamCommand.CommitObject ? 2 * HOUR : 0);

@@ -155,13 +155,21 @@ final class PageFiller {
             if (reply instanceof StreamReply.Tiered tiered) {
                 return readTiered(page, tiered, needsLeader);
             }
-            if (!page.hasEnded() && page.failure().isEmpty() && needsLeader.test(page) && !isAtEnd(page)) {
-                return confirmEnds(tablet(page), pages.subList(i, pages.size()))
-                        .thenCompose(confirmed -> isAtEnd(page) ? done() : readAtLeader(page))
-                        .thenCompose(done -> fillFrom(reached, needsLeader));
+            if (needsLeader.test(page) && mayHaveMore(page)) {
+                return finishAtLeader(page, needsLeader);
             }
         }
         return done();
+    }
+
+    /** Has the leader complete the page that was reached last, and goes on to the next. */
+    private CompletableFuture<Void> finishAtLeader(RecordPage page, Predicate<RecordPage> needsLeader) {
+        CompletableFuture<Void> confirmed = readable.contains(page.shard())
+                ? done()
+                : confirmEnds(tablet(page), pages.subList(reached - 1, pages.size()));
+        return confirmed
+                .thenCompose(known -> mayHaveMore(page) ? readAtLeader(page) : done())
+                .thenCompose(done -> fillFrom(reached, needsLeader));
     }
 
     /** Asks about all further shards of a tablet at once, unless there is only one. */
@@ -184,8 +192,10 @@ final class PageFiller {
                 .thenAccept(confirmed -> ends.put(tablet, confirmed));
     }
 
-    private boolean isAtEnd(RecordPage page) {
-        return ends.getOrDefault(tablet(page), ShardEnds.UNKNOWN).isAtEnd(position(page));
+    private boolean mayHaveMore(RecordPage page) {
+        return !page.hasEnded()
+                && page.failure().isEmpty()
+                && !ends.getOrDefault(tablet(page), ShardEnds.UNKNOWN).isAtEnd(position(page));
     }
 
     private static ShardPosition position(RecordPage page) {
@@ -199,6 +209,9 @@ final class PageFiller {
     private CompletableFuture<Void> readTiered(
             RecordPage page, StreamReply.Tiered tiered, Predicate<RecordPage> needsLeader) {
         return addFrom(page, tiered).thenCompose(more -> {
+            if (page.unread() == 0 && !page.isFull() && needsLeader.test(page) && mayHaveMore(page)) {
+                return finishAtLeader(page, needsLeader);
+            }
             return more && local.pacer().holds(page.ageMillis())
                     ? local.pacer().turn(bytes, heldMillisMax(page))
                     : fillFrom(more ? reached - 1 : reached, needsLeader);
