@@ -31,6 +31,7 @@ final class SuitesTest {
             "FaultyNodeTest",
             "HealthyRunTest",
             "PipelineTest",
+            "ReleasedDataTest.itsBackupIsRestoredWithItsKeysAndItsTier",
             // Operators can install, watch, upgrade and restore.
             "InstallTest",
             "ConsoleTest",
