@@ -7,6 +7,7 @@ import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
+import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.sluice.api.v1.GetRecordsRequest;
 import io.sluice.api.v1.GetRecordsResponse;
@@ -23,6 +24,8 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -42,6 +45,7 @@ final class SlowReadersTest {
     /** Their responses of 2 MiB would be more than the direct memory of a node. */
     private static final int HANGING = 200;
 
+    private final List<Status> hangingFailures = new CopyOnWriteArrayList<>();
     private final Cluster cluster = CLUSTER.get();
     private final StreamServiceGrpc.StreamServiceBlockingStub stub =
             StreamServiceGrpc.newBlockingStub(cluster.endpoints().get(0).channel());
@@ -78,6 +82,7 @@ final class SlowReadersTest {
             next = request(page.getNextShardIterator());
         }
         assertThat(bufferedBytes()).isLessThan(80 * MIB);
+        assertThat(hangingFailures).isEmpty();
 
         hanging.shutdownNow();
         awaitNothingBuffered();
@@ -90,7 +95,16 @@ final class SlowReadersTest {
     private void askAndHang(GetRecordsRequest request) {
         ClientCall<GetRecordsRequest, GetRecordsResponse> call =
                 hanging.newCall(StreamServiceGrpc.getGetRecordsMethod(), CallOptions.DEFAULT);
-        call.start(new ClientCall.Listener<>() {}, new Metadata());
+        call.start(
+                new ClientCall.Listener<>() {
+                    @Override
+                    public void onClose(Status status, Metadata trailers) {
+                        if (!status.isOk()) {
+                            hangingFailures.add(status);
+                        }
+                    }
+                },
+                new Metadata());
         call.sendMessage(request);
         call.halfClose();
     }

@@ -1,10 +1,12 @@
 package io.sluice.node.cluster.routing;
 
+import com.google.common.util.concurrent.MoreExecutors;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.sluice.node.cluster.peer.Failures;
 import io.sluice.node.cluster.peer.ForwardedCommand;
+import io.sluice.node.cluster.routing.PostponedQueries.Postponed;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.EntryCodec;
@@ -21,15 +23,18 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /**
  * The calls that one peer forwards to this node over one stream. gRPC would buffer without limit the responses that a
  * peer does not read. So they are queued here, and when the queue is full, further results are replaced by short
- * failures.
+ * failures. Large responses to queries take only half of the queue, so that readers cannot stop writers.
  */
 public final class ForwardedCalls implements StreamObserver<ForwardRequest> {
     /**
@@ -54,6 +59,11 @@ public final class ForwardedCalls implements StreamObserver<ForwardRequest> {
     /** Size of the queued responses; changed only under the same lock. */
     private final AtomicLong waitingBytes = new AtomicLong();
 
+    private final PostponedQueries postponed = new PostponedQueries(ANSWER_BYTES_MAX / 2, waitingBytes::get);
+
+    /** Runs on the calling thread, but without recursion: a query can complete at once, and resume the next. */
+    private final Executor resuming = MoreExecutors.newSequentialExecutor(MoreExecutors.directExecutor());
+
     /**
      * A call that is not answered yet.
      *
@@ -70,29 +80,46 @@ public final class ForwardedCalls implements StreamObserver<ForwardRequest> {
         this.local = local;
         this.responses = responses;
         responses.setOnReadyThreshold(READY_BYTES);
-        responses.setOnReadyHandler(this::answerMore);
+        responses.setOnReadyHandler(this::onReady);
         responses.setOnCancelHandler(this::abandon);
     }
 
     @Override
     public void onNext(ForwardRequest request) {
+        long correlation = request.getCorrelation();
         if (request.getCancel()) {
-            PendingCall call = calls.get(request.getCorrelation());
-            if (call != null) {
-                call.leave();
-            }
-            return;
+            cancel(correlation);
+        } else if (isFull()) {
+            send(failure(
+                    correlation,
+                    ProposeFailure.overloaded(
+                            "more than " + ANSWER_BYTES_MAX + " bytes of answers wait for one node to read them")));
+        } else if (request.hasQuery()) {
+            run(request, response -> sendOrPostpone(request, response));
+        } else {
+            run(request, this::send);
         }
-        PendingCall call = isFull()
-                ? failed(ProposeFailure.overloaded(
-                        "more than " + ANSWER_BYTES_MAX + " bytes of answers wait for one node to read them"))
-                : begin(request);
+    }
+
+    private void cancel(long correlation) {
+        PendingCall call = calls.get(correlation);
+        if (call != null) {
+            call.leave();
+        } else if (postponed.remove(correlation)) {
+            // The peer counts a call until its response arrives.
+            send(failure(correlation, new CancellationException()));
+        }
+    }
+
+    private void run(ForwardRequest request, Consumer<ForwardResponse> onResponse) {
+        long correlation = request.getCorrelation();
+        PendingCall call = begin(request);
         if (!call.reply().isDone()) {
-            calls.put(request.getCorrelation(), call);
+            calls.put(correlation, call);
         }
-        var unused = call.reply().whenComplete((reply, failure) -> {
-            calls.remove(request.getCorrelation());
-            answer(request.getCorrelation(), reply, failure);
+        var unused = call.reply().whenComplete((reply, thrown) -> {
+            calls.remove(correlation);
+            onResponse.accept(thrown == null ? result(correlation, reply) : failure(correlation, thrown));
         });
     }
 
@@ -121,21 +148,69 @@ public final class ForwardedCalls implements StreamObserver<ForwardRequest> {
         }
     }
 
-    private void answer(long correlation, Reply reply, Throwable failure) {
-        ForwardResponse.Builder response = ForwardResponse.newBuilder().setCorrelation(correlation);
-        if (failure != null) {
-            response.setFailure(Failures.toRecord(Failures.of(failure)));
-        } else if (isFull()) {
-            response.setFailure(Failures.toRecord(ProposeFailure.unknown("the answer found too many before it")));
-        } else {
-            response.setReply(UnsafeByteOperations.unsafeWrap(ReplyCodec.encode(reply)));
+    private ForwardResponse result(long correlation, Reply reply) {
+        if (isFull()) {
+            return failure(correlation, ProposeFailure.unknown("the answer found too many before it"));
         }
-        ForwardResponse built = response.build();
+        return ForwardResponse.newBuilder()
+                .setCorrelation(correlation)
+                .setReply(UnsafeByteOperations.unsafeWrap(ReplyCodec.encode(reply)))
+                .build();
+    }
+
+    private static ForwardResponse failure(long correlation, Throwable thrown) {
+        return ForwardResponse.newBuilder()
+                .setCorrelation(correlation)
+                .setFailure(Failures.toRecord(Failures.of(thrown)))
+                .build();
+    }
+
+    private void sendOrPostpone(ForwardRequest query, ForwardResponse response) {
+        // Under the lock, so that two responses cannot take the same room.
         synchronized (responses) {
-            waiting.add(built);
-            waitingBytes.addAndGet(built.getSerializedSize());
+            if (!postponed.postponeIfNoRoom(query, response.getSerializedSize())) {
+                enqueue(response);
+            }
+        }
+        resumePostponed();
+    }
+
+    private void send(ForwardResponse response) {
+        enqueue(response);
+        resumePostponed();
+    }
+
+    private void enqueue(ForwardResponse response) {
+        synchronized (responses) {
+            waiting.add(response);
+            waitingBytes.addAndGet(response.getSerializedSize());
             answerMore();
         }
+    }
+
+    private void onReady() {
+        answerMore();
+        resumePostponed();
+    }
+
+    /** Must follow each step that postpones a query or can free room. */
+    private void resumePostponed() {
+        if (!postponed.isEmpty()) {
+            resuming.execute(this::repeatWhileRoom);
+        }
+    }
+
+    private void repeatWhileRoom() {
+        for (Optional<Postponed> next = postponed.reserveNext(); next.isPresent(); next = postponed.reserveNext()) {
+            Postponed query = next.get();
+            run(query.request(), response -> sendRepeated(query, response));
+        }
+    }
+
+    private void sendRepeated(Postponed query, ForwardResponse response) {
+        enqueue(response);
+        postponed.release(query);
+        resumePostponed();
     }
 
     private boolean isFull() {
@@ -177,6 +252,7 @@ public final class ForwardedCalls implements StreamObserver<ForwardRequest> {
      * Cancels all calls after the peer has gone, so that waiting long polls take no messages for callers that are gone.
      */
     private void abandon() {
+        postponed.clear();
         calls.values().forEach(call -> call.reply().cancel(false));
         calls.clear();
     }

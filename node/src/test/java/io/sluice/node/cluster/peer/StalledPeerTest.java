@@ -43,6 +43,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -64,10 +65,15 @@ final class StalledPeerTest {
 
     private static final Reply ANSWER = new Reply.Rejected(RejectionCode.RESOURCE_MISSING, "x".repeat(MIB));
 
+    private final List<CompletableFuture<Reply>> parked = new CopyOnWriteArrayList<>();
+    private final AtomicInteger handled = new AtomicInteger();
+    private final Reader reader = new Reader();
     private Optional<Server> server = Optional.empty();
+    private Optional<ManagedChannel> channel = Optional.empty();
 
     @AfterEach
     void stop() {
+        channel.ifPresent(ManagedChannel::shutdownNow);
         server.ifPresent(Server::shutdownNow);
     }
 
@@ -98,43 +104,102 @@ final class StalledPeerTest {
 
     @Test
     void answersThatAPeerDoesNotReadAreLeftOutBeyondABoundInBytes() throws Exception {
-        List<CompletableFuture<Reply>> parked = new CopyOnWriteArrayList<>();
-        AtomicInteger handled = new AtomicInteger();
+        StreamObserver<ForwardRequest> requests = forwardWithoutReading();
+        IntStream.range(0, CALLS).forEach(number -> requests.onNext(command(number)));
+        await().until(() -> parked.size() == CALLS);
+
+        parked.forEach(call -> call.complete(ANSWER));
+        requests.onNext(command(CALLS));
+        requests.onNext(query(CALLS + 1));
+        await().until(() -> handled.get() == CALLS + 2);
+        readResponses(CALLS + 2);
+
+        assertThat(parked.size()).isEqualTo(CALLS);
+        long answered = Collections.frequency(reader.kinds, "answer");
+        assertThat(answered).isBetween(ForwardedCalls.ANSWER_BYTES_MAX / MIB, CALLS - 1L);
+        assertThat(reader.kinds.subList((int) answered, CALLS)).containsOnly(FailureKind.FAILURE_KIND_UNKNOWN.name());
+        assertThat(reader.kinds.subList(CALLS, CALLS + 2)).containsOnly(FailureKind.FAILURE_KIND_OVERLOADED.name());
+
+        requests.onNext(query(CALLS + 2));
+        await().until(() -> parked.size() == CALLS + 1);
+        parked.get(CALLS).complete(ANSWER);
+        await().until(() -> reader.kinds.size() == CALLS + 3);
+        assertThat(reader.kinds.get(CALLS + 2)).isEqualTo("answer");
+    }
+
+    @Test
+    void largeResponsesToQueriesLeaveRoomForOtherCalls() throws Exception {
+        StreamObserver<ForwardRequest> requests = overflowWithQueries();
+
+        requests.onNext(command(CALLS));
+        requests.onNext(query(CALLS + 1));
+        await().until(() -> handled.get() == CALLS + 2);
+        assertThat(parked.size()).isEqualTo(CALLS + 2);
+        parked.get(CALLS).complete(ANSWER);
+        parked.get(CALLS + 1).complete(Reply.Done.DONE);
+        reader.toPeer.join().request(Integer.MAX_VALUE);
+
+        await().until(() -> reader.correlations.containsAll(List.of((long) CALLS, CALLS + 1L)));
+        assertThat(reader.kinds).containsOnly("answer");
+    }
+
+    @Test
+    void queriesWhoseResponsesFoundNoRoomRunOnceMoreAsThePeerReads() throws Exception {
+        overflowWithQueries();
+
+        reader.toPeer.join().request(Integer.MAX_VALUE);
+        await().atMost(20, TimeUnit.SECONDS).until(() -> {
+            List<CompletableFuture<Reply>> running =
+                    parked.stream().filter(call -> !call.isDone()).toList();
+            assertThat((long) running.size()).isLessThanOrEqualTo(ForwardedCalls.ANSWER_BYTES_MAX / MIB / 2);
+            running.forEach(call -> call.complete(ANSWER));
+            return Set.copyOf(reader.correlations).size() == CALLS;
+        });
+
+        assertThat(reader.kinds).hasSize(CALLS).containsOnly("answer");
+        assertThat(parked.size()).isBetween(CALLS + 1, 2 * CALLS);
+    }
+
+    @Test
+    void aPostponedQueryThatIsCancelledIsAnsweredAndDoesNotRunAgain() throws Exception {
+        StreamObserver<ForwardRequest> requests = overflowWithQueries();
+
+        IntStream.range(0, CALLS)
+                .forEach(number -> requests.onNext(ForwardRequest.newBuilder()
+                        .setCorrelation(number)
+                        .setCancel(true)
+                        .build()));
+        await().until(() -> handled.get() == 2 * CALLS);
+        readResponses(CALLS);
+
+        assertThat(reader.kinds).containsOnly("answer", FailureKind.FAILURE_KIND_UNKNOWN.name());
+        assertThat(parked.size()).isEqualTo(CALLS);
+    }
+
+    /** Sends a burst of queries, which all complete at once with twice as many bytes as the queue holds. */
+    private StreamObserver<ForwardRequest> overflowWithQueries() throws IOException {
+        StreamObserver<ForwardRequest> requests = forwardWithoutReading();
+        IntStream.range(0, CALLS).forEach(number -> requests.onNext(query(number)));
+        await().until(() -> handled.get() == CALLS);
+        parked.forEach(call -> call.complete(ANSWER));
+        return requests;
+    }
+
+    /** Opens a stream to a leader that parks each call. */
+    private StreamObserver<ForwardRequest> forwardWithoutReading() throws IOException {
         NodeAddress address =
                 serve(responses -> new Counting(new ForwardedCalls(new Parking(parked), responses), handled));
-        ManagedChannel channel = NettyChannelBuilder.forAddress(address.host(), address.peerPort())
+        ManagedChannel opened = NettyChannelBuilder.forAddress(address.host(), address.peerPort())
                 .usePlaintext()
                 .build();
-        try {
-            Reader reader = new Reader();
-            StreamObserver<ForwardRequest> requests =
-                    PeerServiceGrpc.newStub(channel).forward(reader);
-            IntStream.range(0, CALLS).forEach(number -> requests.onNext(query(number)));
-            await().until(() -> parked.size() == CALLS);
+        channel = Optional.of(opened);
+        return PeerServiceGrpc.newStub(opened).forward(reader);
+    }
 
-            parked.forEach(call -> call.complete(ANSWER));
-            requests.onNext(query(CALLS));
-            requests.onNext(query(CALLS + 1));
-            await().until(() -> handled.get() == CALLS + 2);
-            reader.toPeer.join().request(Integer.MAX_VALUE);
-            await().atMost(20, TimeUnit.SECONDS)
-                    .untilAsserted(() -> assertThat(reader.kinds).hasSize(CALLS + 2));
-
-            assertThat(parked).hasSize(CALLS);
-            long answered = Collections.frequency(reader.kinds, "answer");
-            assertThat(answered).isBetween(ForwardedCalls.ANSWER_BYTES_MAX / MIB, CALLS - 1L);
-            assertThat(reader.kinds.subList((int) answered, CALLS))
-                    .containsOnly(FailureKind.FAILURE_KIND_UNKNOWN.name());
-            assertThat(reader.kinds.subList(CALLS, CALLS + 2)).containsOnly(FailureKind.FAILURE_KIND_OVERLOADED.name());
-
-            requests.onNext(query(CALLS + 2));
-            await().until(() -> parked.size() == CALLS + 1);
-            parked.get(CALLS).complete(ANSWER);
-            await().until(() -> reader.kinds.size() == CALLS + 3);
-            assertThat(reader.kinds.get(CALLS + 2)).isEqualTo("answer");
-        } finally {
-            channel.shutdownNow();
-        }
+    private void readResponses(int count) {
+        reader.toPeer.join().request(Integer.MAX_VALUE);
+        await().atMost(20, TimeUnit.SECONDS)
+                .untilAsserted(() -> assertThat(reader.kinds).hasSize(count));
     }
 
     private NodeAddress serve(Function<ServerCallStreamObserver<ForwardResponse>, StreamObserver<ForwardRequest>> calls)
@@ -161,12 +226,24 @@ final class StalledPeerTest {
     }
 
     private static CompletableFuture<Reply> call(PeerLink link) {
-        Command command = new QueueCommand.Send(
-                new ResourceId(1), List.of(new Outgoing(new Bytes(new byte[MIB]), MIB, OptionalLong.empty())));
+        Command command = send(MIB);
         Bytes item = new Bytes(EntryCodec.encodeItem(RequestId.NONE, command));
         long deadlineNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
         return link.execute(
                 TABLET, new ForwardedCommand(RequestId.NONE, command, item, deadlineNanos, OptionalLong.empty()));
+    }
+
+    private static Command send(int bytes) {
+        return new QueueCommand.Send(
+                new ResourceId(1), List.of(new Outgoing(new Bytes(new byte[bytes]), bytes, OptionalLong.empty())));
+    }
+
+    private static ForwardRequest command(long correlation) {
+        return ForwardRequest.newBuilder()
+                .setCorrelation(correlation)
+                .setTablet(TABLET.value())
+                .setCommand(ByteString.copyFrom(EntryCodec.encodeItem(RequestId.NONE, send(1))))
+                .build();
     }
 
     private static ForwardRequest query(long correlation) {
@@ -232,11 +309,15 @@ final class StalledPeerTest {
 
         @Override
         public CompletableFuture<Reply> execute(TabletId tablet, ForwardedCommand call) {
-            throw new UnsupportedOperationException();
+            return park();
         }
 
         @Override
         public CompletableFuture<Reply> query(TabletId tablet, Query query) {
+            return park();
+        }
+
+        private CompletableFuture<Reply> park() {
             CompletableFuture<Reply> call = new CompletableFuture<>();
             parked.add(call);
             return call;
@@ -247,6 +328,7 @@ final class StalledPeerTest {
     private static final class Reader implements ClientResponseObserver<ForwardRequest, ForwardResponse> {
         private final CompletableFuture<ClientCallStreamObserver<ForwardRequest>> toPeer = new CompletableFuture<>();
         private final List<String> kinds = new CopyOnWriteArrayList<>();
+        private final List<Long> correlations = new CopyOnWriteArrayList<>();
 
         @Override
         public void beforeStart(ClientCallStreamObserver<ForwardRequest> requests) {
@@ -260,6 +342,7 @@ final class StalledPeerTest {
                     response.hasReply()
                             ? "answer"
                             : response.getFailure().getKind().name());
+            correlations.add(response.getCorrelation());
         }
 
         @Override

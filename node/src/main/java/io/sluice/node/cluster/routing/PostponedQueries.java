@@ -1,0 +1,78 @@
+package io.sluice.node.cluster.routing;
+
+import io.sluice.peer.v1.ForwardRequest;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/**
+ * A peer's queries whose large responses found no room in its queue. One heartbeat confirms a whole burst of reads, so
+ * they complete together, and their size is known only then. Such a response is dropped, and its query runs once more
+ * when that many bytes can be reserved. This is safe because a query changes nothing. The peer limits the number of
+ * its calls. Thread-safe.
+ */
+final class PostponedQueries {
+    /** Smaller responses are never postponed, so ordinary queries do not wait for the readers of a backlog. */
+    private static final int SMALL_RESPONSE_BYTES_MAX = 64 << 10;
+
+    private final long bytesMax;
+    private final LongSupplier queuedBytes;
+
+    /** By correlation, oldest first. */
+    private final Map<Long, Postponed> waiting = new LinkedHashMap<>();
+
+    private long reservedBytes;
+
+    /** A query, and the size of the response that was dropped. */
+    record Postponed(ForwardRequest request, int responseBytes) {}
+
+    /** Large responses have room while the queued and the reserved bytes are less than {@code bytesMax}. */
+    PostponedQueries(long bytesMax, LongSupplier queuedBytes) {
+        this.bytesMax = bytesMax;
+        this.queuedBytes = queuedBytes;
+    }
+
+    /** Keeps a query whose response has no room, or would overtake others. Returns whether it did. */
+    synchronized boolean postponeIfNoRoom(ForwardRequest query, int responseBytes) {
+        if (responseBytes <= SMALL_RESPONSE_BYTES_MAX || (waiting.isEmpty() && hasRoom())) {
+            return false;
+        }
+        waiting.put(query.getCorrelation(), new Postponed(query, responseBytes));
+        return true;
+    }
+
+    /** Takes the oldest query if there is room, and reserves its bytes until {@link #release}. */
+    synchronized Optional<Postponed> reserveNext() {
+        if (waiting.isEmpty() || !hasRoom()) {
+            return Optional.empty();
+        }
+        Iterator<Postponed> oldestFirst = waiting.values().iterator();
+        Postponed next = oldestFirst.next();
+        oldestFirst.remove();
+        reservedBytes += next.responseBytes();
+        return Optional.of(next);
+    }
+
+    synchronized void release(Postponed answered) {
+        reservedBytes -= answered.responseBytes();
+    }
+
+    /** Returns whether the query was waiting. */
+    synchronized boolean remove(long correlation) {
+        return waiting.remove(correlation) != null;
+    }
+
+    synchronized boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
+    synchronized void clear() {
+        waiting.clear();
+    }
+
+    private boolean hasRoom() {
+        return queuedBytes.getAsLong() + reservedBytes < bytesMax;
+    }
+}
