@@ -70,6 +70,21 @@ final class ManyShardsAtTheLeaderTest {
         assertThat(pages.subList(10, 12)).allMatch(page -> page.getChildShardsCount() == 1);
     }
 
+    @Test
+    void aFullResponseOfANodeThatIsBehindCountsTheRecordsThatFollow() {
+        put(shards.get(0));
+        node.freezeReplicas();
+        assertThat(router.await(node.records(iterators.get(0), 1)).getRecordsBehindLatest())
+                .isZero();
+        put(shards.get(0));
+
+        GetRecordsResponse response = router.await(node.records(iterators.get(0), 1));
+
+        assertThat(response.getRecordsCount()).isOne();
+        assertThat(response.getRecordsBehindLatest()).isOne();
+        assertThat(response.getMillisBehindLatest()).isPositive();
+    }
+
     private void put(Shard shard) {
         router.await(node.call(
                 StreamServiceGrpc.getPutRecordMethod(),

@@ -55,6 +55,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tiering with a real directory, on a simulated clock. */
@@ -143,17 +144,20 @@ final class TieringTest {
         assertThat(readFrom(0)).isEqualTo(written);
     }
 
-    @Test
-    void aReadThatEndsInTheTierGetsWhatOnlyTheLeaderHas() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"10, 2, 0", "1, 1, 1"})
+    void aReadThatEndsInTheTierGetsOrCountsWhatOnlyTheLeaderHas(int limit, int read, long behind) throws IOException {
         put(20);
         tier("own");
         String oldest = router.await(node.oldest("shardId-000000000000"));
         node.freezeReplicas();
-        assertThat(router.await(node.records(oldest, 10)).getRecordsCount()).isOne();
+        assertThat(router.await(node.records(oldest, limit)).getRecordsCount()).isOne();
 
         put(20);
 
-        assertThat(router.await(node.records(oldest, 10)).getRecordsCount()).isEqualTo(2);
+        var response = router.await(node.records(oldest, limit));
+        assertThat(response.getRecordsCount()).isEqualTo(read);
+        assertThat(response.getRecordsBehindLatest()).isEqualTo(behind);
     }
 
     @Test

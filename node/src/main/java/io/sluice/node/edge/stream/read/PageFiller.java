@@ -209,7 +209,7 @@ final class PageFiller {
     private CompletableFuture<Void> readTiered(
             RecordPage page, StreamReply.Tiered tiered, Predicate<RecordPage> needsLeader) {
         return addFrom(page, tiered).thenCompose(more -> {
-            if (page.unread() == 0 && !page.isFull() && needsLeader.test(page) && mayHaveMore(page)) {
+            if (page.unread() == 0 && needsLeader.test(page) && mayHaveMore(page)) {
                 return finishAtLeader(page, needsLeader);
             }
             return more && local.pacer().holds(page.ageMillis())

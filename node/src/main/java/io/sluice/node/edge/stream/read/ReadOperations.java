@@ -23,7 +23,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * GetRecords. If this node's replica does not fill the response, the leader adds the rest: a reader sees what was
+ * GetRecords. If a read reaches the end of this node's replica, the leader adds the rest: a reader sees what was
  * acknowledged before its call. A reader that waits is content with any records.
  */
 public final class ReadOperations {
@@ -121,7 +121,7 @@ public final class ReadOperations {
                 call,
                 map,
                 pages,
-                filler -> waitMillis == 0 ? filler.fill(page -> !page.isFull()) : filler.await(waitMillis));
+                filler -> waitMillis == 0 ? filler.fill(RecordPage::needsLeader) : filler.await(waitMillis));
     }
 
     private CompletableFuture<GetRecordsResponse> read(

@@ -66,6 +66,11 @@ public final class RecordPage {
         return full;
     }
 
+    /** Whether a replica that is behind could have left out records, or reported the reader as caught up too early. */
+    boolean needsLeader() {
+        return !full || unread == 0;
+    }
+
     StreamQuery.Read nextRead() {
         return new StreamQuery.Read(start.id(), start.shard(), next, room - count);
     }
