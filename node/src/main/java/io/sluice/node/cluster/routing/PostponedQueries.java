@@ -1,5 +1,7 @@
 package io.sluice.node.cluster.routing;
 
+import io.sluice.node.command.codec.QueryCodec;
+import io.sluice.node.model.Limits;
 import io.sluice.peer.v1.ForwardRequest;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -20,12 +22,15 @@ final class PostponedQueries {
     private final long bytesMax;
     private final LongSupplier queuedBytes;
 
-    /** By correlation, oldest first. */
-    private final Map<Long, Postponed> waiting = new LinkedHashMap<>();
+    /**
+     * By type of query, and then by correlation, oldest first. The types take turns, so that received messages,
+     * whose visibility timeout is running, do not wait for all readers of streams.
+     */
+    private final Map<Class<?>, Map<Long, Postponed>> waiting = new LinkedHashMap<>();
 
     private long reservedBytes;
 
-    /** A query, and the size of the response that was dropped. */
+    /** A query, and the bytes to reserve for its next response. */
     record Postponed(ForwardRequest request, int responseBytes) {}
 
     /** Large responses have room while the queued and the reserved bytes are less than {@code bytesMax}. */
@@ -39,18 +44,23 @@ final class PostponedQueries {
         if (responseBytes <= SMALL_RESPONSE_BYTES_MAX || (waiting.isEmpty() && hasRoom())) {
             return false;
         }
-        waiting.put(query.getCorrelation(), new Postponed(query, responseBytes));
+        // A read of a shard can grow to that limit while it waits.
+        int expectedBytes = Math.max(responseBytes, Limits.JOURNAL_READ_BYTES_MAX);
+        waiting.computeIfAbsent(QueryCodec.decode(query.getQuery()).getClass(), type -> new LinkedHashMap<>())
+                .put(query.getCorrelation(), new Postponed(query, expectedBytes));
         return true;
     }
 
-    /** Takes the oldest query if there is room, and reserves its bytes until {@link #release}. */
+    /** Takes the query whose turn it is if there is room, and reserves its bytes until {@link #release}. */
     synchronized Optional<Postponed> reserveNext() {
         if (waiting.isEmpty() || !hasRoom()) {
             return Optional.empty();
         }
-        Iterator<Postponed> oldestFirst = waiting.values().iterator();
-        Postponed next = oldestFirst.next();
-        oldestFirst.remove();
+        Map.Entry<Class<?>, Map<Long, Postponed>> turn = removeFirst(waiting);
+        Postponed next = removeFirst(turn.getValue()).getValue();
+        if (!turn.getValue().isEmpty()) {
+            waiting.put(turn.getKey(), turn.getValue());
+        }
         reservedBytes += next.responseBytes();
         return Optional.of(next);
     }
@@ -61,7 +71,13 @@ final class PostponedQueries {
 
     /** Returns whether the query was waiting. */
     synchronized boolean remove(long correlation) {
-        return waiting.remove(correlation) != null;
+        for (Map<Long, Postponed> ofOneType : waiting.values()) {
+            if (ofOneType.remove(correlation) != null) {
+                waiting.values().removeIf(Map::isEmpty);
+                return true;
+            }
+        }
+        return false;
     }
 
     synchronized boolean isEmpty() {
@@ -74,5 +90,12 @@ final class PostponedQueries {
 
     private boolean hasRoom() {
         return queuedBytes.getAsLong() + reservedBytes < bytesMax;
+    }
+
+    private static <K, V> Map.Entry<K, V> removeFirst(Map<K, V> ordered) {
+        Iterator<Map.Entry<K, V>> entries = ordered.entrySet().iterator();
+        Map.Entry<K, V> first = Map.Entry.copyOf(entries.next());
+        entries.remove();
+        return first;
     }
 }

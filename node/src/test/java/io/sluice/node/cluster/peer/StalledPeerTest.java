@@ -191,6 +191,7 @@ final class StalledPeerTest {
                 serve(responses -> new Counting(new ForwardedCalls(new Parking(parked), responses), handled));
         ManagedChannel opened = NettyChannelBuilder.forAddress(address.host(), address.peerPort())
                 .usePlaintext()
+                .flowControlWindow(64 << 10) // less than one response, so that none leaves the queue unread
                 .build();
         channel = Optional.of(opened);
         return PeerServiceGrpc.newStub(opened).forward(reader);
