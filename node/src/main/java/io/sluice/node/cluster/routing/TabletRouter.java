@@ -236,7 +236,7 @@ public final class TabletRouter implements Router {
         private long triedNanos;
         private long troubledNanos;
         private boolean retriedAtReachableLeader;
-        private volatile String trouble = "no leader is known";
+        private volatile String trouble = "its leader has not responded";
         /** Set before the start; empty for calls that are simply cancelled when their caller goes. */
         private Optional<AbandonedPoll> unheard = Optional.empty();
 

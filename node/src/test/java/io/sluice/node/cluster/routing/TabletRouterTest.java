@@ -85,6 +85,41 @@ final class TabletRouterTest {
         }
     }
 
+    @Test
+    void aCallThatTimesOutAtAKnownLeaderSaysSo() {
+        SilentLeader tablets = new SilentLeader();
+        Reachability reachability = new Reachability(MEMBERS, () -> 0);
+        HashedWheelTimer timer = new HashedWheelTimer();
+        try (PeerLinks links = new PeerLinks(MEMBERS, Optional.empty())) {
+            TabletRouter router =
+                    new TabletRouter(MEMBERS, tablets, tablets, links, new CatalogCache(tablets), reachability, timer);
+
+            CompletableFuture<Reply> answer = router.query(
+                    TabletId.CATALOG,
+                    new CatalogQuery.DescribeCluster(),
+                    System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(200));
+
+            assertThat(answer)
+                    .failsWithin(1, TimeUnit.MINUTES)
+                    .withThrowableThat()
+                    .withMessageContaining("its leader has not responded");
+        } finally {
+            timer.stop();
+        }
+    }
+
+    private static final class SilentLeader extends Leaderless {
+        @Override
+        public boolean leads(TabletId tablet) {
+            return true;
+        }
+
+        @Override
+        public CompletableFuture<Reply> query(TabletId tablet, Query query) {
+            return new CompletableFuture<>();
+        }
+    }
+
     /** Three leaders in a row hold the call and lose their leadership; the fourth answers. */
     private static final class ChangingLeaders extends Leaderless {
         private final Queue<Long> heldMillis = new ConcurrentLinkedQueue<>(List.of(0L, 2_600L, 2_600L));
