@@ -12,10 +12,8 @@ import io.sluice.api.v1.PutRecordRequest;
 import io.sluice.api.v1.ShardRecord;
 import io.sluice.api.v1.StreamServiceGrpc;
 import io.sluice.api.v1.UpdateStreamOptionsRequest;
-import io.sluice.node.command.Command;
-import io.sluice.node.command.Query;
-import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamCommand;
+import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.leader.stream.tier.ClusterBlocks;
 import io.sluice.node.leader.stream.tier.MeteredStore;
@@ -29,7 +27,6 @@ import io.sluice.node.leader.stream.tier.TierReport;
 import io.sluice.node.leader.stream.tier.TierScrubber;
 import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.machine.part.Journal;
-import io.sluice.node.model.Format;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
@@ -49,8 +46,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,7 +69,7 @@ final class TieringTest {
     private final List<ShardRecord> written = new ArrayList<>();
     private final Map<String, Tier> clusters = new HashMap<>();
     private final Map<NodeId, TierStatus> peers = new HashMap<>();
-    private Consumer<Command> aroundCommands = command -> {};
+    private final SimulatedTierLog log = new SimulatedTierLog(router, TABLET);
 
     TieringTest(@TempDir Path root) {
         this.folder = root.resolve("tier");
@@ -97,7 +94,7 @@ final class TieringTest {
     @ValueSource(longs = {1, 2, 3})
     void stepsThatAreCutOffLoseNoRecordAndLeaveNoObject(long seed) throws IOException {
         Random random = new Random(seed);
-        aroundCommands = command -> {
+        log.aroundCommands = command -> {
             if (random.nextInt(8) == 0) {
                 throw ProposeFailure.unknown("killed");
             }
@@ -122,7 +119,7 @@ final class TieringTest {
                     .as("round %d", round)
                     .isTrue();
         }
-        aroundCommands = command -> {};
+        log.aroundCommands = command -> {};
         tier("own");
         assertThat(localRecords()).isZero();
         deleteStream("own");
@@ -161,9 +158,23 @@ final class TieringTest {
     }
 
     @Test
+    void anUploadReadsItsRecordsWithoutWaitingForHeartbeats() throws IOException {
+        IntStream.range(0, 8).forEach(any -> put(400_000));
+
+        upload("own");
+
+        assertThat(log.confirmedQueries)
+                .filteredOn(StreamQuery.Read.class::isInstance)
+                .isEmpty();
+        tier("own");
+        assertThat(localRecords()).isZero();
+        assertThat(readFrom(0)).isEqualTo(written);
+    }
+
+    @Test
     void aLateCommitIsRefusedAndTrimsNothing() throws IOException {
         put(20);
-        aroundCommands = command -> pass(command instanceof StreamCommand.CommitObject ? 2 * HOUR : 0);
+        log.aroundCommands = command -> pass(command instanceof StreamCommand.CommitObject ? 2 * HOUR : 0);
         tier("own");
         assertThat(localRecords()).isOne();
         assertThat(objects()).isEmpty();
@@ -187,11 +198,11 @@ final class TieringTest {
         tier("own");
         put(20);
         Path away = folder.resolveSibling("away");
-        aroundCommands =
+        log.aroundCommands =
                 command -> assertThat(Files.exists(away) || folder.toFile().renameTo(away.toFile()))
                         .isTrue();
         assertThatThrownBy(() -> tier("own")).as("lost during an upload").hasMessageContaining("is not the store");
-        aroundCommands = command -> {};
+        log.aroundCommands = command -> {};
         clusters.clear();
         assertThatThrownBy(() -> tier("own")).as("after a restart").hasMessageContaining("is not the store");
 
@@ -362,7 +373,7 @@ final class TieringTest {
 
     private TabletTier upload(String cluster) throws IOException {
         cluster(cluster).identity().requireShared();
-        TabletTier tier = new TabletTier(new Log(), cluster(cluster));
+        TabletTier tier = new TabletTier(log, cluster(cluster));
         for (TierShard shard : tier.shards(false).toList()) {
             tier.upload(shard);
         }
@@ -467,30 +478,5 @@ final class TieringTest {
 
     private void pass(long millis) {
         router.await(router.pause(millis));
-    }
-
-    private final class Log implements TabletTier.Log {
-        @Override
-        public Reply query(Query query) {
-            return router.await(router.query(TABLET, query, 0));
-        }
-
-        @Override
-        public Reply execute(Command command) {
-            aroundCommands.accept(command);
-            Reply reply = router.await(router.send(TABLET, command));
-            aroundCommands.accept(command);
-            return reply;
-        }
-
-        @Override
-        public long millis() {
-            return router.tasks.nowMillis();
-        }
-
-        @Override
-        public int format() {
-            return Format.NEWEST;
-        }
     }
 }

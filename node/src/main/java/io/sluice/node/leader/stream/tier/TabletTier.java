@@ -35,9 +35,16 @@ public record TabletTier(Log log, Tier tier) {
     /** A segment file goes with its last record, so quiet shards must upload too. */
     private static final long WAITING_MILLIS_MAX = 3_600_000;
 
-    /** The tablet. Its methods throw once this node no longer leads it, and never repeat a command. */
+    /** The tablet. Queries and commands throw once this node no longer leads it. No command is repeated. */
     public interface Log {
         Reply query(Query query);
+
+        /**
+         * Reads this node's replica without the round of heartbeats that a query waits for. It may lack the newest
+         * records, and works on a former leader too. That is safe because stored records never change, and an object
+         * counts only once the log has accepted its commit.
+         */
+        Reply readReplica(StreamQuery.Read read);
 
         Reply execute(Command command);
 
@@ -101,7 +108,7 @@ public record TabletTier(Log log, Tier tier) {
     private void fill(TierObject object, TierShard shard, UnaryOperator<Bytes> encryptor) throws IOException {
         long next = shard.waitingFrom();
         while (!object.isFull()
-                && log.query(new StreamQuery.Read(shard.stream(), shard.shard(), next, Integer.MAX_VALUE))
+                && log.readReplica(new StreamQuery.Read(shard.stream(), shard.shard(), next, Integer.MAX_VALUE))
                         instanceof StreamReply.Batches read
                 && !read.batches().isEmpty()
                 && (read.batches().get(0).first() == next || next == shard.waitingFrom())) {

@@ -15,6 +15,7 @@ import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.StreamSetting;
 import io.sluice.node.model.stream.TierShard;
+import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.node.raft.api.Tablets;
 import io.sluice.objects.ObjectStore;
 import java.io.IOException;
@@ -256,6 +257,12 @@ public final class TierDuty {
         @Override
         public Reply query(Query query) {
             return tablets.query(tablet, query).join();
+        }
+
+        @Override
+        public Reply readReplica(StreamQuery.Read read) {
+            return tablets.queryStale(tablet, read)
+                    .orElseThrow(() -> ProposeFailure.notLeader("the replica is closed", Optional.empty()));
         }
 
         @Override
