@@ -16,6 +16,7 @@ import io.sluice.cluster.harness.NodeProcess;
 import io.sluice.cluster.harness.Operator;
 import io.sluice.cluster.harness.S3Server;
 import io.sluice.cluster.harness.SmallDisk;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,6 +43,10 @@ final class TieredStorageTest {
     private static final int RECORD_BYTES = 10_000;
     private static final int RECORDS = 200_000;
     private static final int BATCH = 200;
+
+    /** A third of what a disk takes. The rest is for the log, and for records that are uploaded but not yet trimmed. */
+    private static final long NOT_UPLOADED_BYTES_MAX = 250_000_000;
+
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private final AtomicInteger written = new AtomicInteger();
@@ -100,8 +105,8 @@ final class TieredStorageTest {
         assertThat(Metrics.of(cluster).sum("sluice_tier_requests_total", "operation=\"get\""))
                 .isZero();
 
-        CompletableFuture<Void> writing =
-                CompletableFuture.runAsync(() -> putUpTo(client, RECORDS - 10_000), task -> new Thread(task).start());
+        CompletableFuture<Void> writing = CompletableFuture.runAsync(
+                () -> putBehindUploads(cluster, client, RECORDS - 10_000), task -> new Thread(task).start());
         for (String step : List.of("planned", "uploaded", "committed")) {
             killAt(step + " an object", cluster);
         }
@@ -141,7 +146,23 @@ final class TieredStorageTest {
                         Metrics.of(cluster).sum("sluice_tier_stored_bytes") >= (double) written.get() * RECORD_BYTES);
     }
 
-    /** The client waits while the disk guard refuses puts. */
+    /** A writer that outruns the uploads would fill the disks, and its puts would be refused. */
+    private void putBehindUploads(Cluster cluster, SluiceClient client, int end) {
+        while (written.get() < end) {
+            long recordsMax = await("room on the disks")
+                    .atMost(PATIENCE)
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(500))
+                    .ignoreException(UncheckedIOException.class) // a killed node has no metrics
+                    .until(() -> writableRecords(cluster), records -> records > written.get());
+            putUpTo(client, (int) Math.min(end, recordsMax));
+        }
+    }
+
+    private static long writableRecords(Cluster cluster) throws InterruptedException {
+        return ((long) Metrics.of(cluster).sum("sluice_tier_stored_bytes") + NOT_UPLOADED_BYTES_MAX) / RECORD_BYTES;
+    }
+
     private void putUpTo(SluiceClient client, int end) {
         for (; written.get() < end; written.addAndGet(BATCH)) {
             client.streams()
