@@ -43,6 +43,7 @@ public final class TabletRouter implements Router {
     private static final long PAUSE_MILLIS_FIRST = 10;
     private static final long PAUSE_MILLIS_MAX = 200;
     private static final long RETRY_MILLIS = 500;
+    private static final String AWAITING_LEADER = "its leader has not responded";
 
     /** Longer than an election. If no leader is reachable for this long, the caller should try another node. */
     private static final long LEADERLESS_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -236,7 +237,7 @@ public final class TabletRouter implements Router {
         private long triedNanos;
         private long troubledNanos;
         private boolean retriedAtReachableLeader;
-        private volatile String trouble = "its leader has not responded";
+        private volatile String trouble = AWAITING_LEADER;
         /** Set before the start; empty for calls that are simply cancelled when their caller goes. */
         private Optional<AbandonedPoll> unheard = Optional.empty();
 
@@ -295,6 +296,7 @@ public final class TabletRouter implements Router {
                 pause("its format is being raised");
                 return;
             }
+            trouble = AWAITING_LEADER;
             CompletableFuture<Reply> reply = step.apply(leader.get());
             current = reply;
             if (!leader.get().equals(members.self())) {

@@ -28,6 +28,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class TabletRouterTest {
     private static final Members MEMBERS = new Members(
@@ -85,9 +87,10 @@ final class TabletRouterTest {
         }
     }
 
-    @Test
-    void aCallThatTimesOutAtAKnownLeaderSaysSo() {
-        SilentLeader tablets = new SilentLeader();
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aCallThatTimesOutAtAKnownLeaderSaysSo(int earlierRefusals) {
+        SilentLeader tablets = new SilentLeader(earlierRefusals);
         Reachability reachability = new Reachability(MEMBERS, () -> 0);
         HashedWheelTimer timer = new HashedWheelTimer();
         try (PeerLinks links = new PeerLinks(MEMBERS, Optional.empty())) {
@@ -97,7 +100,7 @@ final class TabletRouterTest {
             CompletableFuture<Reply> answer = router.query(
                     TabletId.CATALOG,
                     new CatalogQuery.DescribeCluster(),
-                    System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(200));
+                    System.nanoTime() + TimeUnit.SECONDS.toNanos(3));
 
             assertThat(answer)
                     .failsWithin(1, TimeUnit.MINUTES)
@@ -109,6 +112,12 @@ final class TabletRouterTest {
     }
 
     private static final class SilentLeader extends Leaderless {
+        private final AtomicLong refusalsLeft;
+
+        SilentLeader(int refusals) {
+            refusalsLeft = new AtomicLong(refusals);
+        }
+
         @Override
         public boolean leads(TabletId tablet) {
             return true;
@@ -116,7 +125,7 @@ final class TabletRouterTest {
 
         @Override
         public CompletableFuture<Reply> query(TabletId tablet, Query query) {
-            return new CompletableFuture<>();
+            return refusalsLeft.getAndDecrement() > 0 ? refused() : new CompletableFuture<>();
         }
     }
 
