@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 
@@ -261,8 +262,10 @@ public final class TierDuty {
 
         @Override
         public Reply readReplica(StreamQuery.Read read) {
+            // Wrapped like the failure of a query, which the periodic task logs as routine.
             return tablets.queryStale(tablet, read)
-                    .orElseThrow(() -> ProposeFailure.notLeader("the replica is closed", Optional.empty()));
+                    .orElseThrow(() -> new CompletionException(
+                            ProposeFailure.notLeader("the replica is closed", Optional.empty())));
         }
 
         @Override
