@@ -149,13 +149,14 @@ final class TieredStorageTest {
     /** A writer that outruns the uploads would fill the disks, and its puts would be refused. */
     private void putBehindUploads(Cluster cluster, SluiceClient client, int end) {
         while (written.get() < end) {
-            long recordsMax = await("room on the disks")
+            await("room on the disks")
                     .atMost(PATIENCE)
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(500))
                     .ignoreException(UncheckedIOException.class) // a killed node has no metrics
                     .until(() -> writableRecords(cluster), records -> records > written.get());
-            putUpTo(client, (int) Math.min(end, recordsMax));
+            // In small steps, because two nodes can count a tablet for a moment after its leader has changed.
+            putUpTo(client, Math.min(end, written.get() + 10 * BATCH));
         }
     }
 
