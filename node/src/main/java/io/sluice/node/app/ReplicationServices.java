@@ -77,6 +77,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -267,7 +268,8 @@ final class ReplicationServices {
         SpareTablets spares = new SpareTablets(leadership, config.cluster().dedicatedTabletsPerAccount());
         disk.measure(host); // the planner would take a replica without a size for empty
         peers.join(host, spares, host.copies(), segments, repair, digests);
-        TabletRouter router = new TabletRouter(members, host, spares, links, catalog, reachability, timer);
+        Duration election = config.raft().electionTimeoutMax();
+        TabletRouter router = new TabletRouter(members, host, spares, links, catalog, reachability, timer, election);
         routerLater.complete(router);
 
         shutdown.add("leadership", leadership::close);

@@ -24,6 +24,7 @@ import io.sluice.node.model.catalog.KnownTablet;
 import io.sluice.node.model.catalog.ReplicaSet;
 import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.node.raft.api.Tablets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -45,8 +46,10 @@ public final class TabletRouter implements Router {
     private static final long RETRY_MILLIS = 500;
     private static final String AWAITING_LEADER = "its leader has not responded";
 
-    /** Longer than an election. If no leader is reachable for this long, the caller should try another node. */
-    private static final long LEADERLESS_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long LEADERLESS_NANOS_MIN = TimeUnit.SECONDS.toNanos(5);
+
+    /** One timeout to miss the leader, one for a split vote, and one to spare. */
+    private static final int TIMEOUTS_PER_ELECTION = 3;
 
     /** An attempt at a reachable leader that lasts this long was held by it, as long polls are. */
     private static final long LONG_ATTEMPT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -60,6 +63,9 @@ public final class TabletRouter implements Router {
     private final Timer timer;
     private final TabletOutages outages = new TabletOutages();
 
+    /** Longer than an election. If no leader is reachable for this long, the caller should try another node. */
+    private final long leaderlessNanos;
+
     /**
      * @param timer ends calls at their deadline
      */
@@ -70,7 +76,8 @@ public final class TabletRouter implements Router {
             PeerLinks links,
             CatalogCache catalog,
             Reachability reachability,
-            Timer timer) {
+            Timer timer,
+            Duration electionTimeoutMax) {
         this.members = members;
         this.tablets = tablets;
         this.local = local;
@@ -78,6 +85,7 @@ public final class TabletRouter implements Router {
         this.catalog = catalog;
         this.reachability = reachability;
         this.timer = timer;
+        this.leaderlessNanos = Math.max(LEADERLESS_NANOS_MIN, TIMEOUTS_PER_ELECTION * electionTimeoutMax.toNanos());
     }
 
     @Override
@@ -351,11 +359,11 @@ public final class TabletRouter implements Router {
         private void pause(String why) {
             long nowNanos = System.nanoTime();
             // The time without a leader counts from the first failure, or from the last leader that held the call.
-            long longAttemptNanos = retriedAtReachableLeader ? LONG_ATTEMPT_NANOS : LEADERLESS_NANOS;
+            long longAttemptNanos = retriedAtReachableLeader ? LONG_ATTEMPT_NANOS : leaderlessNanos;
             if (!isRetry() || nowNanos - triedNanos >= longAttemptNanos) {
                 troubledNanos = nowNanos;
             }
-            if (reachability.cutOff() || nowNanos - troubledNanos >= LEADERLESS_NANOS) {
+            if (reachability.cutOff() || nowNanos - troubledNanos >= leaderlessNanos) {
                 result.completeExceptionally(ProposeFailure.cutOff("this node cannot reach the leader of " + tablet
                         + "; it reaches " + reachability.reached() + ": " + why));
                 return;

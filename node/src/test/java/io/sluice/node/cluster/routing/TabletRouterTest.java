@@ -19,6 +19,7 @@ import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.NodeAddress;
 import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.node.raft.api.Tablets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -29,9 +30,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class TabletRouterTest {
+    private static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofMillis(900);
     private static final Members MEMBERS = new Members(
             new NodeId("n1"),
             Stream.of("n1", "n2", "n3")
@@ -46,8 +49,7 @@ final class TabletRouterTest {
         Leaderless tablets = new Leaderless();
         HashedWheelTimer timer = new HashedWheelTimer();
         try (PeerLinks links = new PeerLinks(MEMBERS, Optional.empty())) {
-            TabletRouter router =
-                    new TabletRouter(MEMBERS, tablets, tablets, links, new CatalogCache(tablets), reachability, timer);
+            TabletRouter router = router(tablets, links, reachability, timer, DEFAULT_ELECTION_TIMEOUT);
 
             CompletableFuture<Reply> answer = router.query(
                     TabletId.CATALOG,
@@ -73,8 +75,7 @@ final class TabletRouterTest {
         Reachability reachability = new Reachability(MEMBERS, () -> 0);
         HashedWheelTimer timer = new HashedWheelTimer();
         try (PeerLinks links = new PeerLinks(MEMBERS, Optional.empty())) {
-            TabletRouter router =
-                    new TabletRouter(MEMBERS, tablets, tablets, links, new CatalogCache(tablets), reachability, timer);
+            TabletRouter router = router(tablets, links, reachability, timer, DEFAULT_ELECTION_TIMEOUT);
 
             CompletableFuture<Reply> answer = router.query(
                     TabletId.CATALOG,
@@ -94,8 +95,7 @@ final class TabletRouterTest {
         Reachability reachability = new Reachability(MEMBERS, () -> 0);
         HashedWheelTimer timer = new HashedWheelTimer();
         try (PeerLinks links = new PeerLinks(MEMBERS, Optional.empty())) {
-            TabletRouter router =
-                    new TabletRouter(MEMBERS, tablets, tablets, links, new CatalogCache(tablets), reachability, timer);
+            TabletRouter router = router(tablets, links, reachability, timer, DEFAULT_ELECTION_TIMEOUT);
 
             CompletableFuture<Reply> answer = router.query(
                     TabletId.CATALOG,
@@ -109,6 +109,43 @@ final class TabletRouterTest {
         } finally {
             timer.stop();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"900, 3600, CUT_OFF", "60000, 7, TIMED_OUT"})
+    void aCallWaitsForALeaderAsLongAsAnElectionMayTake(
+            long electionTimeoutMillis, long deadlineSeconds, ProposeFailure.Kind expected) {
+        Reachability reachability = new Reachability(MEMBERS, () -> 0);
+        HashedWheelTimer timer = new HashedWheelTimer();
+        try (PeerLinks links = new PeerLinks(MEMBERS, Optional.empty())) {
+            TabletRouter router =
+                    router(new Leaderless(), links, reachability, timer, Duration.ofMillis(electionTimeoutMillis));
+
+            CompletableFuture<Reply> answer = router.query(
+                    TabletId.CATALOG,
+                    new CatalogQuery.DescribeCluster(),
+                    System.nanoTime() + TimeUnit.SECONDS.toNanos(deadlineSeconds));
+
+            assertThat(answer)
+                    .failsWithin(1, TimeUnit.MINUTES)
+                    .withThrowableThat()
+                    .havingCause()
+                    .isInstanceOfSatisfying(
+                            ProposeFailure.class,
+                            failure -> assertThat(failure.kind()).isEqualTo(expected));
+        } finally {
+            timer.stop();
+        }
+    }
+
+    private static TabletRouter router(
+            Leaderless tablets,
+            PeerLinks links,
+            Reachability reachability,
+            HashedWheelTimer timer,
+            Duration electionTimeout) {
+        return new TabletRouter(
+                MEMBERS, tablets, tablets, links, new CatalogCache(tablets), reachability, timer, electionTimeout);
     }
 
     private static final class SilentLeader extends Leaderless {

@@ -23,6 +23,7 @@ import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.NodeAddress;
 import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.model.queue.WaitMode;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -57,7 +58,8 @@ final class UnheardPollTest {
             new PeerLinks(members, Optional.empty()),
             catalog,
             new Reachability(members, () -> 0),
-            timer);
+            timer,
+            Duration.ofMillis(900));
     private final Deque<Runnable> answers = new ArrayDeque<>();
     private long calls;
 

@@ -2,9 +2,17 @@ package io.sluice.node.raft.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.node.model.NodeId;
+import io.sluice.node.raft.api.RaftConfig;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.retry.RetryPolicy;
+import org.apache.ratis.server.RaftServerConfigKeys.LeaderElection;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class RaftSettingsTest {
@@ -16,5 +24,26 @@ final class RaftSettingsTest {
 
         assertThat(action.shouldRetry()).isTrue();
         assertThat(action.getSleepTime().toLong(TimeUnit.MILLISECONDS)).isBetween(1L, 1_000L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 1000", "600, 1000", "3000, 3000", "60000, 60000"})
+    void aPausedLeaderDoesNotStepDownWhileItsFollowersStillWaitForIt(long electionMinMillis, long stepDownMillis) {
+        NodeId node = new NodeId("n1");
+        RaftConfig defaults = RaftConfig.of(node, "cluster", new TreeMap<>(Map.of(node, "127.0.0.1:1")), Path.of("."));
+        RaftConfig config = new RaftConfig(
+                node,
+                defaults.clusterId(),
+                defaults.peers(),
+                defaults.bindHost(),
+                defaults.directory(),
+                Duration.ofMillis(electionMinMillis),
+                Duration.ofMillis(2 * electionMinMillis),
+                defaults.limits(),
+                defaults.tls());
+
+        assertThat(LeaderElection.leaderStepDownWaitTime(RaftSettings.of(config))
+                        .toLong(TimeUnit.MILLISECONDS))
+                .isEqualTo(stepDownMillis);
     }
 }
