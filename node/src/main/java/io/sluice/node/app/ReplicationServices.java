@@ -41,7 +41,6 @@ import io.sluice.node.cluster.placement.ServingState;
 import io.sluice.node.cluster.placement.SpareTablets;
 import io.sluice.node.cluster.replica.PeerCheckpoints;
 import io.sluice.node.cluster.replica.ReplicaComparison;
-import io.sluice.node.cluster.replica.ReplicaDigest;
 import io.sluice.node.cluster.replica.ReplicaDigests;
 import io.sluice.node.cluster.routing.CatalogCache;
 import io.sluice.node.cluster.routing.Router;
@@ -69,7 +68,6 @@ import io.sluice.node.raft.api.LostData;
 import io.sluice.node.raft.api.PeerTls;
 import io.sluice.node.raft.api.RaftParts;
 import io.sluice.node.raft.api.Tablets;
-import io.sluice.node.state.StateDigest;
 import io.sluice.node.storage.SegmentTransfer;
 import io.sluice.node.storage.StoreEngine;
 import io.sluice.peer.v1.StatusResponse;
@@ -84,7 +82,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -263,13 +260,14 @@ final class ReplicationServices {
         tabletsLater.complete(host);
         joinCatalog(formation, host, members);
         repair.start(host, reachability, shutdown);
-        ReplicaDigests digests = new ReplicaDigests((tablet, wanted) -> digest(host, tablet, wanted));
+        ReplicaDigests digests = new ReplicaDigests(new ReplicaDigestSource(host));
         shutdown.add("replica-digests", digests::close);
         SpareTablets spares = new SpareTablets(leadership, config.cluster().dedicatedTabletsPerAccount());
         disk.measure(host); // the planner would take a replica without a size for empty
         peers.join(host, spares, host.copies(), segments, repair, digests);
-        Duration election = config.raft().electionTimeoutMax();
-        TabletRouter router = new TabletRouter(members, host, spares, links, catalog, reachability, timer, election);
+        Duration electionTimeoutMax = config.raft().electionTimeoutMax();
+        TabletRouter router =
+                new TabletRouter(members, host, spares, links, catalog, reachability, timer, electionTimeoutMax);
         routerLater.complete(router);
 
         shutdown.add("leadership", leadership::close);
@@ -447,15 +445,6 @@ final class ReplicationServices {
 
     private long uptimeMillis() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
-    }
-
-    private static Optional<ReplicaDigest> digest(RaftHost host, TabletId tablet, BooleanSupplier wanted)
-            throws IOException {
-        return host.copies()
-                .readCopy(
-                        tablet,
-                        (position, rows) -> StateDigest.of(rows, Machines.TABLES, wanted)
-                                .map(state -> new ReplicaDigest(position, state)));
     }
 
     private boolean pollsQuickly(Started on) {

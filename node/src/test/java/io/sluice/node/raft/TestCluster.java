@@ -92,14 +92,18 @@ public final class TestCluster implements AutoCloseable {
 
     /** Heartbeats are rare, and a leader outlasts the stalls of a busy machine. */
     public static RaftConfig withLongTimeouts(RaftConfig usual) {
+        return withElectionTimeout(usual, Duration.ofSeconds(4), Duration.ofSeconds(6));
+    }
+
+    public static RaftConfig withElectionTimeout(RaftConfig usual, Duration min, Duration max) {
         return new RaftConfig(
                 usual.node(),
                 usual.clusterId(),
                 usual.peers(),
                 usual.bindHost(),
                 usual.directory(),
-                Duration.ofSeconds(4),
-                Duration.ofSeconds(6),
+                min,
+                max,
                 usual.limits(),
                 usual.tls());
     }

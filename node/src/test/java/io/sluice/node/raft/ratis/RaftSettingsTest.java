@@ -3,6 +3,7 @@ package io.sluice.node.raft.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.node.model.NodeId;
+import io.sluice.node.raft.TestCluster;
 import io.sluice.node.raft.api.RaftConfig;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,16 +32,8 @@ final class RaftSettingsTest {
     void aPausedLeaderDoesNotStepDownWhileItsFollowersStillWaitForIt(long electionMinMillis, long stepDownMillis) {
         NodeId node = new NodeId("n1");
         RaftConfig defaults = RaftConfig.of(node, "cluster", new TreeMap<>(Map.of(node, "127.0.0.1:1")), Path.of("."));
-        RaftConfig config = new RaftConfig(
-                node,
-                defaults.clusterId(),
-                defaults.peers(),
-                defaults.bindHost(),
-                defaults.directory(),
-                Duration.ofMillis(electionMinMillis),
-                Duration.ofMillis(2 * electionMinMillis),
-                defaults.limits(),
-                defaults.tls());
+        RaftConfig config = TestCluster.withElectionTimeout(
+                defaults, Duration.ofMillis(electionMinMillis), Duration.ofMillis(2 * electionMinMillis));
 
         assertThat(LeaderElection.leaderStepDownWaitTime(RaftSettings.of(config))
                         .toLong(TimeUnit.MILLISECONDS))
