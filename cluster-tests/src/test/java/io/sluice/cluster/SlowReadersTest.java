@@ -71,7 +71,9 @@ final class SlowReadersTest {
                         .build())
                 .getShardIterator());
 
-        IntStream.range(0, HANGING).forEach(any -> askAndHang(fromStart));
+        List<ClientCall<GetRecordsRequest, GetRecordsResponse>> calls = IntStream.range(0, HANGING)
+                .mapToObj(any -> askAndHang(fromStart))
+                .toList();
         await().atMost(Cluster.HEALTHY_WITHIN).until(() -> bufferedBytes() >= 64 * MIB);
 
         int read = 0;
@@ -86,13 +88,15 @@ final class SlowReadersTest {
 
         hanging.shutdownNow();
         awaitNothingBuffered();
+        // gRPC releases a response that has arrived whole only when it is asked for.
+        calls.forEach(call -> call.request(1));
         assertThat(stub.getRecords(fromStart).getRecordsCount()).isEqualTo(RECORDS);
         assertThat(overHttp(fromStart)).hasSizeGreaterThan(2 * MIB);
         awaitNothingBuffered();
         client.streams().deleteStream(STREAM);
     }
 
-    private void askAndHang(GetRecordsRequest request) {
+    private ClientCall<GetRecordsRequest, GetRecordsResponse> askAndHang(GetRecordsRequest request) {
         ClientCall<GetRecordsRequest, GetRecordsResponse> call =
                 hanging.newCall(StreamServiceGrpc.getGetRecordsMethod(), CallOptions.DEFAULT);
         call.start(
@@ -107,6 +111,7 @@ final class SlowReadersTest {
                 new Metadata());
         call.sendMessage(request);
         call.halfClose();
+        return call;
     }
 
     private String overHttp(GetRecordsRequest request) throws IOException, InterruptedException {
