@@ -26,18 +26,25 @@ public final class Reachability implements AutoCloseable {
     /** A node that has not answered for this long counts as unreachable; meanwhile the others elect a new leader. */
     public static final long SILENT_MILLIS = 2_500;
 
+    /** A gap between two rounds of requests that only a pause of this process explains. */
+    private static final long PAUSE_MILLIS = 3 * ASK_MILLIS;
+
     private final Members members;
     private final LongSupplier nanoClock;
     private final Map<NodeId, Long> heardNanos = new ConcurrentHashMap<>();
     private final Map<NodeId, StatusResponse> statuses = new ConcurrentHashMap<>();
     private final Set<NodeId> asking = ConcurrentHashMap.newKeySet();
     private final ReportedTablets tablets = new ReportedTablets();
+    private volatile long askedNanos;
+    private volatile long resumedNanos;
     private volatile boolean closed;
 
     /** Initially considers every node reachable. */
     public Reachability(Members members, LongSupplier nanoClock) {
         this.members = members;
         this.nanoClock = nanoClock;
+        this.askedNanos = nanoClock.getAsLong();
+        this.resumedNanos = askedNanos;
         members.others().forEach(this::answered);
     }
 
@@ -50,6 +57,7 @@ public final class Reachability implements AutoCloseable {
         if (closed) {
             return;
         }
+        roundBegins();
         heardNanos.keySet().retainAll(members.others());
         statuses.keySet().retainAll(heardNanos.keySet());
         members.others().stream().filter(asking::add).forEach(node -> ask(node, links, clocks, listener));
@@ -76,6 +84,22 @@ public final class Reachability implements AutoCloseable {
                         link.restartIfConnecting();
                     }
                 });
+    }
+
+    /** Records that a round of requests begins. */
+    void roundBegins() {
+        long nowNanos = nanoClock.getAsLong();
+        if (TimeUnit.NANOSECONDS.toMillis(nowNanos - askedNanos) >= PAUSE_MILLIS) {
+            resumedNanos = nowNanos;
+        }
+        askedNanos = nowNanos;
+    }
+
+    /** True if this process was paused so recently that the other nodes may seem silent only for that reason. */
+    public boolean wasPaused() {
+        long nowNanos = nanoClock.getAsLong();
+        return TimeUnit.NANOSECONDS.toMillis(nowNanos - askedNanos) >= PAUSE_MILLIS
+                || TimeUnit.NANOSECONDS.toMillis(nowNanos - resumedNanos) < SILENT_MILLIS;
     }
 
     /** Records an answer of a node. */

@@ -48,7 +48,7 @@ public final class TabletRouter implements Router {
 
     private static final long LEADERLESS_NANOS_MIN = TimeUnit.SECONDS.toNanos(5);
 
-    /** One timeout to miss the leader, one for a split vote, and one to spare. */
+    /** Ratis takes up to two timeouts to miss the leader, and a split vote takes one more. */
     private static final int TIMEOUTS_PER_ELECTION = 3;
 
     /** An attempt at a reachable leader that lasts this long was held by it, as long polls are. */
@@ -363,7 +363,8 @@ public final class TabletRouter implements Router {
             if (!isRetry() || nowNanos - triedNanos >= longAttemptNanos) {
                 troubledNanos = nowNanos;
             }
-            if (reachability.cutOff() || nowNanos - troubledNanos >= leaderlessNanos) {
+            boolean cutOff = reachability.cutOff() && !reachability.wasPaused();
+            if (cutOff || nowNanos - troubledNanos >= leaderlessNanos) {
                 result.completeExceptionally(ProposeFailure.cutOff("this node cannot reach the leader of " + tablet
                         + "; it reaches " + reachability.reached() + ": " + why));
                 return;

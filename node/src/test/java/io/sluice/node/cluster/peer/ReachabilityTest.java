@@ -44,6 +44,29 @@ final class ReachabilityTest {
     }
 
     @Test
+    void aPauseExplainsSilenceUntilTheOthersHadTimeToAnswer() {
+        askFor(Reachability.SILENT_MILLIS);
+        assertThat(reachability.wasPaused()).isFalse();
+
+        pass(4_000);
+        assertThat(reachability.wasPaused()).isTrue();
+
+        askFor(Reachability.SILENT_MILLIS - 500);
+        assertThat(reachability.wasPaused()).isTrue();
+
+        askFor(500);
+        assertThat(reachability.wasPaused()).isFalse();
+        assertThat(reachability.cutOff()).isTrue();
+    }
+
+    private void askFor(long millis) {
+        for (long passed = 0; passed < millis; passed += 500) {
+            reachability.roundBegins();
+            pass(500);
+        }
+    }
+
+    @Test
     void aSingleNodeIsNeverCutOff() {
         Reachability alone = new Reachability(members("n1"), nanos::get);
 

@@ -126,16 +126,40 @@ final class TabletRouterTest {
                     new CatalogQuery.DescribeCluster(),
                     System.nanoTime() + TimeUnit.SECONDS.toNanos(deadlineSeconds));
 
-            assertThat(answer)
-                    .failsWithin(1, TimeUnit.MINUTES)
-                    .withThrowableThat()
-                    .havingCause()
-                    .isInstanceOfSatisfying(
-                            ProposeFailure.class,
-                            failure -> assertThat(failure.kind()).isEqualTo(expected));
+            assertFails(answer, expected);
         } finally {
             timer.stop();
         }
+    }
+
+    @Test
+    void aNodeThatWakesFromAPauseKeepsWaitingForALeader() {
+        AtomicLong nanos = new AtomicLong();
+        Reachability reachability = new Reachability(MEMBERS, nanos::get);
+        HashedWheelTimer timer = new HashedWheelTimer();
+        try (PeerLinks links = new PeerLinks(MEMBERS, Optional.empty())) {
+            TabletRouter router = router(new Leaderless(), links, reachability, timer, Duration.ofMinutes(1));
+            nanos.set(TimeUnit.SECONDS.toNanos(4));
+
+            CompletableFuture<Reply> answer = router.query(
+                    TabletId.CATALOG,
+                    new CatalogQuery.DescribeCluster(),
+                    System.nanoTime() + TimeUnit.SECONDS.toNanos(1));
+
+            assertFails(answer, ProposeFailure.Kind.TIMED_OUT);
+        } finally {
+            timer.stop();
+        }
+    }
+
+    private static void assertFails(CompletableFuture<Reply> answer, ProposeFailure.Kind expected) {
+        assertThat(answer)
+                .failsWithin(1, TimeUnit.MINUTES)
+                .withThrowableThat()
+                .havingCause()
+                .isInstanceOfSatisfying(
+                        ProposeFailure.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(expected));
     }
 
     private static TabletRouter router(
