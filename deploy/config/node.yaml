@@ -117,7 +117,7 @@ raft:
   electionTimeoutMin: 600ms
 
   # Longest such time, at least 100ms above electionTimeoutMin, up to 120s. Each follower waits a random time between
-  # the two, so that candidates do not collide.
+  # the two, so that candidates do not collide. Noticing a dead leader can take two such waits.
   electionTimeoutMax: 900ms
 
   # Maximum size of pending commands per tablet that this node leads, 4MB to 1GB. Above it the node rejects calls and

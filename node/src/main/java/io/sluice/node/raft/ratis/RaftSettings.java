@@ -104,10 +104,10 @@ public final class RaftSettings {
         // Only triggers notifications that there is no leader, after several elections; /readyz and the replica lag
         // show this anyway.
         RaftServerConfigKeys.Notification.setNoLeaderTimeout(settings, millis(5_000));
-        // Also how long a leader may be isolated, or paused by its JVM, before it steps down. Never below the election
-        // timeout: the followers would wait out the rest of it without a leader.
+        // Also how long a leader may be isolated, or paused by its JVM, before it steps down. Never below the longest
+        // election timeout: the followers would wait out the rest of it without a leader.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
-                settings, millis(Math.max(1_000, config.electionMin().toMillis())));
+                settings, millis(Math.max(1_000, config.electionMax().toMillis())));
         // Ask the others before starting a term, so that a node which was isolated does not depose the leader when it
         // returns.
         RaftServerConfigKeys.LeaderElection.setPreVote(settings, true);

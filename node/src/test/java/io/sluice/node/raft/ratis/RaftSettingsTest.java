@@ -28,12 +28,12 @@ final class RaftSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"100, 1000", "600, 1000", "3000, 3000", "60000, 60000"})
-    void aPausedLeaderDoesNotStepDownWhileItsFollowersStillWaitForIt(long electionMinMillis, long stepDownMillis) {
+    @CsvSource({"200, 1000", "900, 1000", "4000, 4000", "120000, 120000"})
+    void aLeaderStepsDownOnlyAfterAPauseAboveTheLongestElectionTimeout(long electionMaxMillis, long stepDownMillis) {
         NodeId node = new NodeId("n1");
         RaftConfig defaults = RaftConfig.of(node, "cluster", new TreeMap<>(Map.of(node, "127.0.0.1:1")), Path.of("."));
         RaftConfig config = TestCluster.withElectionTimeout(
-                defaults, Duration.ofMillis(electionMinMillis), Duration.ofMillis(2 * electionMinMillis));
+                defaults, Duration.ofMillis(electionMaxMillis / 2), Duration.ofMillis(electionMaxMillis));
 
         assertThat(LeaderElection.leaderStepDownWaitTime(RaftSettings.of(config))
                         .toLong(TimeUnit.MILLISECONDS))
