@@ -41,6 +41,7 @@ import io.sluice.node.cluster.placement.ServingState;
 import io.sluice.node.cluster.placement.SpareTablets;
 import io.sluice.node.cluster.replica.PeerCheckpoints;
 import io.sluice.node.cluster.replica.ReplicaComparison;
+import io.sluice.node.cluster.replica.ReplicaDigestSource;
 import io.sluice.node.cluster.replica.ReplicaDigests;
 import io.sluice.node.cluster.routing.CatalogCache;
 import io.sluice.node.cluster.routing.Router;

@@ -1,7 +1,5 @@
-package io.sluice.node.app;
+package io.sluice.node.cluster.replica;
 
-import io.sluice.node.cluster.replica.ReplicaDigest;
-import io.sluice.node.cluster.replica.ReplicaDigests;
 import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.RaftHost;
@@ -11,7 +9,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Computes the digest of a replica from a copy of its rows. */
-record ReplicaDigestSource(RaftHost host) implements ReplicaDigests.Source {
+public record ReplicaDigestSource(RaftHost host) implements ReplicaDigests.Source {
     @Override
     public Optional<ReplicaDigest> digest(TabletId tablet, BooleanSupplier wanted) throws IOException {
         return host.copies()
