@@ -87,8 +87,8 @@ public final class RaftSettings {
     }
 
     private static void elections(RaftProperties settings, RaftConfig config) {
-        // A dead leader is detected after one such timeout, which keeps the interruption below 3 s on a busy small
-        // machine.
+        // A dead leader is detected after one or two such timeouts, which keeps the interruption below 3 s on a busy
+        // small machine.
         Rpc.setTimeoutMin(settings, time(config.electionMin()));
         Rpc.setTimeoutMax(settings, time(config.electionMax()));
         // At startup there is no leader to disturb, so the first election may begin earlier.
@@ -104,8 +104,9 @@ public final class RaftSettings {
         // Only triggers notifications that there is no leader, after several elections; /readyz and the replica lag
         // show this anyway.
         RaftServerConfigKeys.Notification.setNoLeaderTimeout(settings, millis(5_000));
-        // Also how long a leader may be isolated, or paused by its JVM, before it steps down. Never below the longest
-        // election timeout: the followers would wait out the rest of it without a leader.
+        // How long a leader may be paused by its JVM before it steps down. Never below the longest election timeout:
+        // the followers would wait out the rest of it without a leader. The price is that a leader which lost its
+        // majority waits equally long before it stands for election again.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
                 settings, millis(Math.max(1_000, config.electionMax().toMillis())));
         // Ask the others before starting a term, so that a node which was isolated does not depose the leader when it
