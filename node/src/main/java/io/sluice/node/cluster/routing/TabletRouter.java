@@ -15,6 +15,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Format;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
@@ -50,6 +51,9 @@ public final class TabletRouter implements Router {
 
     /** Ratis takes up to two timeouts to miss the leader, and a split vote takes one more. */
     private static final int TIMEOUTS_PER_ELECTION = 3;
+
+    /** A command ends while its reply is still kept, because a later retry could execute it twice. */
+    private static final long COMMAND_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(Limits.REPLY_KEPT_MILLIS - 10_000);
 
     /** An attempt at a reachable leader that lasts this long was held by it, as long polls are. */
     private static final long LONG_ATTEMPT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -99,7 +103,7 @@ public final class TabletRouter implements Router {
             TabletId tablet,
             RequestId given,
             Command command,
-            long deadlineNanos,
+            long callDeadlineNanos,
             OptionalLong waitMillis,
             CompletableFuture<Void> endWait) {
         RequestId requestId = format(tablet) >= Format.CHECKED_REQUEST_IDS ? given : given.bare();
@@ -108,6 +112,7 @@ public final class TabletRouter implements Router {
         }
         Bytes item = new Bytes(EntryCodec.encodeItem(requestId, command));
         long begunNanos = System.nanoTime();
+        long deadlineNanos = begunNanos + Math.min(callDeadlineNanos - begunNanos, COMMAND_NANOS_MAX);
         Attempt attempt = new Attempt(tablet, command.formatMin(), deadlineNanos, leader -> {
             long spentMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos);
             OptionalLong waitLeft = waitMillis.isPresent()

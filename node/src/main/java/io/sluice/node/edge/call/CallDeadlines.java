@@ -10,8 +10,7 @@ import java.util.concurrent.TimeUnit;
  *
  * @param defaultTime timeout of a call without a deadline
  * @param pollGrace added to the wait time of a long poll without a deadline
- * @param longestTime upper bound of every timeout. It must be less than the time for which replies are kept for retries
- *     ({@code Limits.REPLY_KEPT_MILLIS}), or a late internal retry could execute twice
+ * @param longestTime upper bound of every timeout
  */
 public record CallDeadlines(Duration defaultTime, Duration pollGrace, Duration longestTime) {
     /** The deadline of a call that starts now, on {@link System#nanoTime()}. */

@@ -51,19 +51,16 @@ final class ReachabilityTest {
         pass(4_000);
         assertThat(reachability.wasPaused()).isTrue();
 
-        askFor(Reachability.SILENT_MILLIS - 500);
+        askFor(Reachability.SILENT_MILLIS - StatusRounds.ROUND_MILLIS);
         assertThat(reachability.wasPaused()).isTrue();
 
-        askFor(500);
+        askFor(StatusRounds.ROUND_MILLIS);
         assertThat(reachability.wasPaused()).isFalse();
         assertThat(reachability.cutOff()).isTrue();
     }
 
     private void askFor(long millis) {
-        for (long passed = 0; passed < millis; passed += 500) {
-            reachability.roundBegins();
-            pass(500);
-        }
+        StatusRounds.passWithoutAnswers(reachability, nanos, millis);
     }
 
     @Test

@@ -7,12 +7,15 @@ import io.sluice.node.cluster.peer.ForwardedCommand;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.peer.PeerLinks;
 import io.sluice.node.cluster.peer.Reachability;
+import io.sluice.node.cluster.peer.StatusRounds;
+import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.Format;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
@@ -22,6 +25,7 @@ import io.sluice.node.raft.api.Tablets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -45,11 +49,11 @@ final class TabletRouterTest {
     void aNodeThatIsCutOffRefusesACallLongBeforeItsDeadline() {
         AtomicLong nanos = new AtomicLong();
         Reachability reachability = new Reachability(MEMBERS, nanos::get);
-        nanos.set(TimeUnit.MILLISECONDS.toNanos(Reachability.SILENT_MILLIS));
+        StatusRounds.passWithoutAnswers(reachability, nanos, Reachability.SILENT_MILLIS);
         Leaderless tablets = new Leaderless();
         HashedWheelTimer timer = new HashedWheelTimer();
         try (PeerLinks links = new PeerLinks(MEMBERS, Optional.empty())) {
-            TabletRouter router = router(tablets, links, reachability, timer, DEFAULT_ELECTION_TIMEOUT);
+            TabletRouter router = router(tablets, links, reachability, timer, Duration.ofMinutes(1));
 
             CompletableFuture<Reply> answer = router.query(
                     TabletId.CATALOG,
@@ -147,6 +151,41 @@ final class TabletRouterTest {
                     System.nanoTime() + TimeUnit.SECONDS.toNanos(1));
 
             assertFails(answer, ProposeFailure.Kind.TIMED_OUT);
+        } finally {
+            timer.stop();
+        }
+    }
+
+    @Test
+    void aCommandEndsBeforeARetryCouldExecuteItTwice() {
+        AtomicLong deadlineNanos = new AtomicLong();
+        Leaderless leader = new Leaderless() {
+            @Override
+            public boolean leads(TabletId tablet) {
+                return true;
+            }
+
+            @Override
+            public CompletableFuture<Reply> execute(TabletId tablet, ForwardedCommand call) {
+                deadlineNanos.set(call.deadlineNanos());
+                return CompletableFuture.completedFuture(Reply.Done.DONE);
+            }
+        };
+        HashedWheelTimer timer = new HashedWheelTimer();
+        try (PeerLinks links = new PeerLinks(MEMBERS, Optional.empty())) {
+            TabletRouter router =
+                    router(leader, links, new Reachability(MEMBERS, () -> 0), timer, DEFAULT_ELECTION_TIMEOUT);
+
+            CompletableFuture<Reply> answer = router.execute(
+                    TabletId.CATALOG,
+                    new RequestId(1, 1),
+                    new CatalogCommand.AddTablets(1),
+                    System.nanoTime() + TimeUnit.HOURS.toNanos(1),
+                    OptionalLong.empty());
+
+            assertThat(answer).isCompletedWithValue(Reply.Done.DONE);
+            assertThat(TimeUnit.NANOSECONDS.toMillis(deadlineNanos.get() - System.nanoTime()))
+                    .isLessThan(Limits.REPLY_KEPT_MILLIS);
         } finally {
             timer.stop();
         }
