@@ -24,6 +24,7 @@ final class RandomOperations implements AutoCloseable {
     private final List<String> keys;
     private final Operator operator;
     private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final PendingRemovals removals = new PendingRemovals();
     private CompletableFuture<?> backup = CompletableFuture.allOf();
     private CompletableFuture<?> memberChange = CompletableFuture.allOf();
 
@@ -65,11 +66,23 @@ final class RandomOperations implements AutoCloseable {
     }
 
     private void changeMembers(NodeProcess chosen) {
-        if (view.stayingMembers().contains(chosen.id()) && view.activeMembers().size() > 3) {
-            memberChange = start("node remove --no-wait " + chosen);
+        if (view.stayingMembers().contains(chosen.id()) && removals.allow(chosen.id(), view.activeMembers())) {
+            remove(chosen.id());
         } else {
-            outsiders().findFirst().ifPresent(node -> memberChange = start("node add --no-wait " + node.place()));
+            outsiders()
+                    .findFirst()
+                    .ifPresentOrElse(this::add, () -> removals.any().ifPresent(this::remove));
         }
+    }
+
+    private void remove(String node) {
+        removals.requested(node);
+        memberChange = start("node remove --no-wait " + node);
+    }
+
+    private void add(NodeProcess outsider) {
+        removals.seen(outsider.id());
+        memberChange = start("node add --no-wait " + outsider.place());
     }
 
     /** Waits for the running commands, and makes every node a member again. */
