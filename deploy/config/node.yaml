@@ -185,8 +185,8 @@ edge:
   # Time that a poll without a client deadline gets in addition to its wait time, 100ms to 5m.
   pollGrace: 10s
 
-  # Maximum time that the node works on a call, 30s to 1h, even if the client sets a longer deadline. A write ends after
-  # 110s at the latest, because the node could otherwise repeat it after the cluster has forgotten its request id.
+  # Maximum time that the node works on a call, 30s to 1h, even if the client sets a longer deadline. The node retries
+  # each step of a write for at most 110s, because the cluster remembers a request id for only two minutes.
   deadlineMax: 1m
 
   # Maximum size of a request, 2MB to 64MB. The largest PutRecords, 10MB of data, needs 14MB as JSON.
