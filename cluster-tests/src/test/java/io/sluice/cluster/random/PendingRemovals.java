@@ -20,16 +20,16 @@ final class PendingRemovals {
     }
 
     /** The view shows that this node leaves or has left. */
-    void seen(String node) {
+    void confirmed(String node) {
         nodes.remove(node);
     }
 
     /** A removal that is safe to request again. */
-    Optional<String> any() {
-        return nodes.stream().findFirst();
+    Optional<String> toRepeat(List<String> activeMembers) {
+        return nodes.stream().filter(node -> mayRemove(node, activeMembers)).findFirst();
     }
 
-    boolean allow(String node, List<String> activeMembers) {
+    boolean mayRemove(String node, List<String> activeMembers) {
         long remaining = activeMembers.stream()
                 .filter(member -> !member.equals(node) && !nodes.contains(member))
                 .count();

@@ -14,19 +14,26 @@ final class PendingRemovalsTest {
 
     @Test
     void threeMembersRemainAlthoughTheViewDoesNotShowARemovalYet() {
-        assertThat(removals.allow("n2", ACTIVE)).isTrue();
+        assertThat(removals.mayRemove("n2", ACTIVE)).isTrue();
 
         removals.requested("n2");
 
-        assertThat(removals.allow("n3", ACTIVE)).isFalse();
-        assertThat(removals.any()).contains("n2");
+        assertThat(removals.mayRemove("n3", ACTIVE)).isFalse();
+        assertThat(removals.toRepeat(ACTIVE)).contains("n2");
+    }
+
+    @Test
+    void aRemovalIsNotRepeatedWhileAnotherMemberIsSuspended() {
+        removals.requested("n2");
+
+        assertThat(removals.toRepeat(List.of("n1", "n2", "n4"))).isEmpty();
     }
 
     @Test
     void aNodeThatHasLeftAndJoinedAgainCounts() {
         removals.requested("n2");
-        removals.seen("n2");
+        removals.confirmed("n2");
 
-        assertThat(removals.allow("n3", ACTIVE)).isTrue();
+        assertThat(removals.mayRemove("n3", ACTIVE)).isTrue();
     }
 }

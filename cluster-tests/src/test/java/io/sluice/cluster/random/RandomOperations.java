@@ -66,12 +66,14 @@ final class RandomOperations implements AutoCloseable {
     }
 
     private void changeMembers(NodeProcess chosen) {
-        if (view.stayingMembers().contains(chosen.id()) && removals.allow(chosen.id(), view.activeMembers())) {
+        if (view.stayingMembers().contains(chosen.id()) && removals.mayRemove(chosen.id(), view.activeMembers())) {
             remove(chosen.id());
         } else {
             outsiders()
                     .findFirst()
-                    .ifPresentOrElse(this::add, () -> removals.any().ifPresent(this::remove));
+                    .ifPresentOrElse(
+                            this::add,
+                            () -> removals.toRepeat(view.activeMembers()).ifPresent(this::remove));
         }
     }
 
@@ -81,7 +83,7 @@ final class RandomOperations implements AutoCloseable {
     }
 
     private void add(NodeProcess outsider) {
-        removals.seen(outsider.id());
+        removals.confirmed(outsider.id());
         memberChange = start("node add --no-wait " + outsider.place());
     }
 
