@@ -221,7 +221,7 @@ final class SubscriptionSender implements Sender {
                         message.payload().getNotification().getUnsubscribeUrl()));
     }
 
-    /** A new leader that repeats the last attempt uses the same request id, so the queue gets one copy. */
+    /** A repeat of the last attempt uses the same request id, so within two minutes it adds no second copy. */
     private CompletableFuture<Boolean> deadLetter(
             ResourceName queue, OutboundDelivery delivery, @Nullable Bytes payload) {
         if (payload == null) {
