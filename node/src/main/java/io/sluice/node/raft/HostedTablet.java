@@ -19,6 +19,7 @@ import io.sluice.node.raft.api.RaftConfig;
 import io.sluice.node.raft.api.RaftParts;
 import io.sluice.node.raft.api.TabletStore;
 import io.sluice.node.raft.api.Tablets;
+import io.sluice.node.raft.log.Follower;
 import io.sluice.node.raft.log.LogRetention;
 import io.sluice.node.raft.propose.Batch;
 import io.sluice.node.raft.propose.Failures;
@@ -38,7 +39,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -314,10 +314,9 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
         if (division == null || !division.getInfo().isLeader()) {
             return OptionalLong.empty();
         }
-        return division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
-                .filter(info ->
-                        PeerId.parse(info.getId().getId().toStringUtf8()).node().equals(follower))
-                .mapToLong(ServerRpcProto::getLastRpcElapsedTimeMs)
+        return Follower.of(division.getInfo()).stream()
+                .filter(each -> each.node().equals(follower))
+                .mapToLong(Follower::silentMillis)
                 .findFirst();
     }
 

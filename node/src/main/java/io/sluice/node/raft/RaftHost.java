@@ -1,5 +1,6 @@
 package io.sluice.node.raft;
 
+import com.google.common.base.Throwables;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
@@ -37,7 +38,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
@@ -189,7 +189,8 @@ public final class RaftHost implements Tablets, AutoCloseable {
             if (found.size() > damaged.size()) {
                 return start(config, parts, placedVoters, found);
             }
-            throw new IOException("cannot start the replicas: " + root(e).getMessage(), e);
+            throw new IOException(
+                    "cannot start the replicas: " + Throwables.getRootCause(e).getMessage(), e);
         }
     }
 
@@ -307,6 +308,10 @@ public final class RaftHost implements Tablets, AutoCloseable {
 
     public ReplicaLifecycle lifecycle() {
         return lifecycle;
+    }
+
+    ReplicaWatchdog watchdog() {
+        return watchdog;
     }
 
     public ReplicaReplacement replacement() {
@@ -488,13 +493,5 @@ public final class RaftHost implements Tablets, AutoCloseable {
         } catch (IOException e) {
             throw new IOException("cannot listen on " + config.bindHost() + ":" + config.port() + " for Raft", e);
         }
-    }
-
-    private static Throwable root(Throwable thrown) {
-        Throwable inner = thrown;
-        while (inner.getCause() != null && (inner instanceof CompletionException || inner.getCause() != inner)) {
-            inner = inner.getCause();
-        }
-        return inner;
     }
 }

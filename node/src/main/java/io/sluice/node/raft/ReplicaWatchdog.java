@@ -65,10 +65,15 @@ final class ReplicaWatchdog {
 
     /** @param upkeep runs as often as the checks, and may block without delaying them */
     void start(ReplicaStore.Action upkeep) {
-        for (ReplicaStore.Action task : List.<ReplicaStore.Action>of(() -> check(System.nanoTime()), upkeep)) {
-            ScheduledFuture<?> unused = clock.scheduleWithFixedDelay(
-                    () -> guarded(task), PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        for (Runnable task : List.<Runnable>of(this::checkNow, () -> guarded(upkeep))) {
+            ScheduledFuture<?> unused =
+                    clock.scheduleWithFixedDelay(task, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
         }
+    }
+
+    /** Checks all replicas once, on the caller's thread. An exception ends the node. */
+    void checkNow() {
+        guarded(() -> check(System.nanoTime()));
     }
 
     void stop() {

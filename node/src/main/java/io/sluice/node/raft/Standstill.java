@@ -1,9 +1,10 @@
 package io.sluice.node.raft;
 
+import io.sluice.node.raft.ratis.RoleInfo;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
-import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
+import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.server.RaftServer;
 
 /**
@@ -48,9 +49,10 @@ final class Standstill {
      */
     private static OptionalLong known(RaftServer.Division division) {
         LongStream here = LongStream.of(division.getRaftLog().getLastCommittedIndex());
-        RoleInfoProto role = division.getInfo().getRoleInfoProto();
-        boolean hearsLeader = role.hasFollowerInfo()
-                && role.getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs() < LEADER_MILLIS_MAX;
+        // For a follower without a leader, Ratis reports one that has no id and was heard this moment.
+        ServerRpcProto leader =
+                RoleInfo.read(division.getInfo()).getFollowerInfo().getLeaderInfo();
+        boolean hearsLeader = leader.hasId() && leader.getLastRpcElapsedTimeMs() < LEADER_MILLIS_MAX;
         return hearsLeader
                 ? LongStream.concat(here, division.getCommitInfos().stream().mapToLong(CommitInfoProto::getCommitIndex))
                         .max()

@@ -67,6 +67,14 @@ final class TidyTest {
     }
 
     @Test
+    void ratisIsAskedForARoleOnlyWhereAnElectionIsExpected() {
+        assertThat(sources.stream()
+                        .filter(source -> source.isMainJava() && source.text().contains("getRoleInfoProto"))
+                        .map(Source::name))
+                .containsExactly("RoleInfo.java");
+    }
+
+    @Test
     void everyDecisionIsInTheIndex() {
         List<Source> records =
                 Source.under(Source.root().resolve("node/docs/adr")).toList();

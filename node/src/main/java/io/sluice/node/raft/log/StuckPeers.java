@@ -27,11 +27,8 @@ public final class StuckPeers {
             voters.forEach(voter -> next.put(voter, longer(voter, -1)));
         }
         RaftLog log = replica.getRaftLog();
-        long[] sending = replica.getInfo().getFollowerNextIndices();
-        List<Follower> followers = Follower.of(replica.getInfo());
-        for (int i = 0; sending != null && i < Math.min(sending.length, followers.size()); i++) {
-            Follower follower = followers.get(i);
-            boolean needsSnapshot = sending[i] <= log.getStartIndex();
+        for (Follower follower : Follower.of(replica.getInfo())) {
+            boolean needsSnapshot = follower.next() <= log.getStartIndex();
             if (!needsSnapshot && follower.match() < log.getNextIndex() - 1 && voters.contains(follower.node())) {
                 next.put(follower.node(), longer(follower.node(), follower.match()));
             }

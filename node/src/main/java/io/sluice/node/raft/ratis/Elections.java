@@ -84,10 +84,7 @@ public final class Elections {
                 || (info.isFollower()
                         && info.getLeaderId() != null
                         && !isWaiting(replica)
-                        && info.getRoleInfoProto()
-                                        .getFollowerInfo()
-                                        .getLeaderInfo()
-                                        .getLastRpcElapsedTimeMs()
+                        && RoleInfo.read(info).getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs()
                                 < replica.properties().minRpcTimeoutMs());
     }
 

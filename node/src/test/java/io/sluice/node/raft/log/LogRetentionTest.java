@@ -116,7 +116,7 @@ class LogRetentionTest {
     }
 
     private static Follower follower(long silentMillis, long match) {
-        return new Follower(new NodeId("n2"), silentMillis, match);
+        return new Follower(new NodeId("n2"), silentMillis, match, match + 1);
     }
 
     /** Closed segments, by the hundreds that they hold. */
