@@ -167,6 +167,10 @@ final class PlanSource implements Source<PlannedBatch>, PipeShare {
 
         private long end;
         private long oldestMillis;
+
+        /** How far the oldest record's log time was ahead of the clock, as it is after clocks were set back. */
+        private long aheadMillis;
+
         private long expiryCheckedMillis;
         private long retryNanos;
         private boolean repeated;
@@ -252,6 +256,9 @@ final class PlanSource implements Source<PlannedBatch>, PipeShare {
                 first = number;
                 end = number;
                 oldestMillis = records.get(0).getApproximateArrivalTimestamp();
+                aheadMillis = Math.max(
+                        0,
+                        oldestMillis - context.services().parts().clockMillis().getAsLong());
             }
             int counted = number == end
                     ? (int) records.stream().takeWhile(counter::add).count()
@@ -269,7 +276,7 @@ final class PlanSource implements Source<PlannedBatch>, PipeShare {
                 countExpired();
             }
             boolean idle = step == Step.WAITING || step == Step.CAUGHT_UP;
-            if ((idle && first < end && nowMillis >= counter.dueMillis())
+            if ((idle && first < end && nowMillis + aheadMillis >= counter.dueMillis())
                     || (step == Step.FAILED && System.nanoTime() - retryNanos > 0)) {
                 endBatch();
             } else if (step == Step.CAUGHT_UP) {

@@ -70,6 +70,9 @@ final class StreamSource implements Source<ShardRecord>, PipeShare {
         /** Number of the record that the next page should begin with; 0 if unknown. */
         private long expected;
 
+        /** When the next page began to wait for more records; the greatest value while none waits. */
+        private long fillingSinceMillis = Long.MAX_VALUE;
+
         private final ShardRetries retries = new ShardRetries();
         private CompletableFuture<Void> checkpoint = CompletableFuture.allOf();
     }
@@ -198,12 +201,13 @@ final class StreamSource implements Source<ShardRecord>, PipeShare {
         if (cut) {
             session.get().rewind(sent.getLease(), number(records.get(repeated)));
         }
-        long waitMillis = repeated > 0 ? 0 : millisToFill(sent);
+        long waitMillis = repeated > 0 ? 0 : millisToFill(shard, sent);
         if (waitMillis > 0) {
             session.get().rewind(sent.getLease(), number(records.get(0)));
             pollAfter(sent.getLease(), Math.min(waitMillis, REFILL_MILLIS));
             return;
         }
+        shard.fillingSinceMillis = Long.MAX_VALUE;
         Page page = new Page(
                 sent.getLease(),
                 shard,
@@ -218,16 +222,19 @@ final class StreamSource implements Source<ShardRecord>, PipeShare {
     }
 
     /** How long a page may still wait for more records. */
-    private long millisToFill(ShardRecords page) {
+    private long millisToFill(Shard shard, ShardRecords page) {
         if (settings.window().isZero()
                 || page.getEndOfShard()
                 || page.getRecordsBehindLatest() > 0
                 || page.getRecordsCount() >= settings.batchSize()) {
             return 0;
         }
-        return page.getRecords(0).getApproximateArrivalTimestamp()
+        long nowMillis = services.parts().clockMillis().getAsLong();
+        shard.fillingSinceMillis = Math.min(shard.fillingSinceMillis, nowMillis);
+        // The arrival is a log time, which is ahead of the clock after clocks were set back.
+        return Math.min(page.getRecords(0).getApproximateArrivalTimestamp(), shard.fillingSinceMillis)
                 + settings.window().toMillis()
-                - services.parts().clockMillis().getAsLong();
+                - nowMillis;
     }
 
     private static long number(ShardRecord record) {
