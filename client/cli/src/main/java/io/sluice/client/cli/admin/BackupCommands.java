@@ -252,27 +252,32 @@ public final class BackupCommands {
                         "backup", newest.id(), "bytes", bytes, "incomplete_tablets", newest.incompleteTablets());
                 fields.put("missing", needs.missing());
                 fields.put("unchecked", needs.unchecked());
-                location.global().output().print(() -> fields, () -> verdict(newest, needs, bytes));
+                location.global()
+                        .output()
+                        .print(() -> fields, () -> verdict(newest, needs.missing(), needs.unchecked(), bytes));
                 return newest.incompleteTablets().isEmpty() && needs.missing().isEmpty()
                         ? ExitCode.OK
                         : ExitCode.CONDITION;
             }
         }
 
-        private static String verdict(RestoreChoice point, BackupNeeds needs, long bytes) {
+        static String verdict(RestoreChoice point, List<String> missing, List<String> unchecked, long bytes) {
             String backup = "backup " + point.id();
+            List<String> findings = new ArrayList<>();
             if (!point.incompleteTablets().isEmpty()) {
-                return point.shortfall();
+                findings.add(point.shortfall());
             }
-            if (!needs.missing().isEmpty()) {
-                return backup + " lacks " + String.join(" and ", needs.missing());
+            if (!missing.isEmpty()) {
+                findings.add(backup + " lacks " + String.join(" and ", missing));
             }
-            if (!needs.unchecked().isEmpty()) {
-                return backup + " has all its files: " + size(bytes)
-                        + ". Not checked (see --key-file and --tier): a restore also needs "
-                        + String.join("; ", needs.unchecked());
+            if (findings.isEmpty()) {
+                findings.add(backup + (unchecked.isEmpty() ? " is whole: " : " has all its files: ") + size(bytes));
             }
-            return backup + " is whole: " + size(bytes);
+            return String.join("\n", findings)
+                    + (unchecked.isEmpty()
+                            ? ""
+                            : ". Not checked (see --key-file and --tier): a restore also needs "
+                                    + String.join("; ", unchecked));
         }
     }
 
@@ -334,7 +339,8 @@ public final class BackupCommands {
                                 () -> dataDir + " holds backup " + id + " as of " + restored
                                         + (share.count() == 1
                                                 ? "; start its node, and the others with empty data directories"
-                                                : "; restore the other parts from the same backup and time, then start all nodes"));
+                                                : "; restore the other parts from the same backup and time,"
+                                                        + " then start all nodes"));
                 return ExitCode.OK;
             }
         }
