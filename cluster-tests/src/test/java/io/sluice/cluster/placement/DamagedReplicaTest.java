@@ -47,11 +47,7 @@ final class DamagedReplicaTest {
                 .toList();
         try (SluiceClient client = cluster.client()) {
             bodies.forEach(body -> client.queues().send(queue, OutgoingMessage.of(body)));
-            placements.until(
-                    "a flush",
-                    () -> cluster.busiest().getReplicasList().stream()
-                            .allMatch(replica -> replica.getLagEntries() == 0
-                                    && replica.getSnapshotIndex() == replica.getCommitIndex()));
+            awaitFlush(cluster);
             NodeProcess victim = cluster.leader();
             // Nothing may move the leadership before the receive.
             Operator operator = new Operator(cluster);
@@ -61,7 +57,7 @@ final class DamagedReplicaTest {
             if (anotherNodeIsDown) {
                 others.get(0).kill();
             }
-            alter(victim, queue + "20x");
+            alter(victim, ".*\\.blob", queue + "20x");
             long replaced = placements.logged("replaced a damaged replica");
 
             assertThat(Topics.drain(client, queue))
@@ -76,18 +72,31 @@ final class DamagedReplicaTest {
         }
     }
 
-    private static void alter(NodeProcess node, String text) throws IOException {
+    static void awaitFlush(Cluster cluster) {
+        new Placements(cluster)
+                .until(
+                        "a flush",
+                        () -> cluster.busiest().getReplicasList().stream()
+                                .allMatch(replica -> replica.getLagEntries() == 0
+                                        && replica.getSnapshotIndex() == replica.getCommitIndex()));
+    }
+
+    /** Changes one byte of a text in the files with these names, and returns in how many. */
+    static int alter(NodeProcess node, String names, String text) throws IOException {
+        int altered = 0;
         try (Stream<Path> files = Files.walk(node.dataDirectory())) {
-            for (Path blob :
-                    files.filter(file -> file.toString().endsWith(".blob")).toList()) {
-                int place = Files.readString(blob, StandardCharsets.ISO_8859_1).indexOf(text);
+            for (Path found : files.filter(file -> file.getFileName().toString().matches(names))
+                    .toList()) {
+                int place = Files.readString(found, StandardCharsets.ISO_8859_1).indexOf(text);
                 if (place >= 0) {
-                    try (RandomAccessFile file = new RandomAccessFile(blob.toFile(), "rw")) {
+                    try (RandomAccessFile file = new RandomAccessFile(found.toFile(), "rw")) {
                         file.seek(place);
                         file.write('!');
                     }
+                    altered++;
                 }
             }
         }
+        return altered;
     }
 }

@@ -21,6 +21,7 @@ import io.sluice.node.cluster.LogEnds;
 import io.sluice.node.cluster.MemberAdministration;
 import io.sluice.node.cluster.MemberDiscovery;
 import io.sluice.node.cluster.PeerServer;
+import io.sluice.node.cluster.ShrinkGuard;
 import io.sluice.node.cluster.StatusPoll;
 import io.sluice.node.cluster.TicklessTimer;
 import io.sluice.node.cluster.memory.MemoryBudget;
@@ -43,6 +44,8 @@ import io.sluice.node.cluster.replica.PeerCheckpoints;
 import io.sluice.node.cluster.replica.ReplicaComparison;
 import io.sluice.node.cluster.replica.ReplicaDigestSource;
 import io.sluice.node.cluster.replica.ReplicaDigests;
+import io.sluice.node.cluster.replica.ReplicaFileCheck;
+import io.sluice.node.cluster.replica.ReplicaVerifier;
 import io.sluice.node.cluster.routing.CatalogCache;
 import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.cluster.routing.TabletRouter;
@@ -263,9 +266,11 @@ final class ReplicationServices {
         repair.start(host, reachability, shutdown);
         ReplicaDigests digests = new ReplicaDigests(new ReplicaDigestSource(host));
         shutdown.add("replica-digests", digests::close);
+        ReplicaVerifier verifier = new ReplicaVerifier(new ReplicaFileCheck(host.copies(), segments, repair));
+        shutdown.add("replica-verifier", verifier::close);
         SpareTablets spares = new SpareTablets(leadership, config.cluster().dedicatedTabletsPerAccount());
         disk.measure(host); // the planner would take a replica without a size for empty
-        peers.join(host, spares, host.copies(), segments, repair, digests);
+        peers.join(host, spares, host.copies(), segments, repair, digests, verifier);
         Duration electionTimeoutMax = config.raft().electionTimeoutMax();
         TabletRouter router =
                 new TabletRouter(members, host, spares, links, catalog, reachability, timer, electionTimeoutMax);
@@ -278,7 +283,8 @@ final class ReplicationServices {
         tasks.every(METERS_MILLIS, "queue-meters", new QueueMeters(leadership, host, meters)::measure);
         tasks.every(METERS_MILLIS, "journal-meters", new JournalMeters(host, meters)::measure);
         tasks.every(METERS_MILLIS, "group-lag-meters", new GroupLagMeters(host, router, meters)::measure);
-        Started started = new Started(formation, links, reachability, timer, host, catalog, router, spares, tasks);
+        var started =
+                new Started(formation, links, reachability, timer, host, catalog, router, spares, tasks, verifier);
         followMembers(started, clocks);
         BackupSnapshots snapshots = new BackupSnapshots(dataDir.resolve("snapshots"), host, segments, repair);
         return startDuties(started, new StatusPoll(members, links, peers, reachability), snapshots, digests, clock);
@@ -317,7 +323,8 @@ final class ReplicationServices {
             CatalogCache catalog,
             Router router,
             SpareTablets spares,
-            PeriodicTasks tasks) {}
+            PeriodicTasks tasks,
+            ReplicaVerifier verifier) {}
 
     static StartException removed(Members members) {
         return new StartException(
@@ -400,12 +407,13 @@ final class ReplicationServices {
     private PlacementAdministration startPlacement(Started on, StatusPoll status, MemberAdministration changes) {
         NodeSurvey survey = new NodeSurvey(members, config.cluster().repairAfter(), System::nanoTime);
         var placement = new PlacementAdministration(new PlacementCatalog(on.router), status, survey);
-        new PlacementTasks(members, on.host, on.catalog, placement)
+        ShrinkGuard shrinks = new ShrinkGuard(members, on.links, on.verifier);
+        new PlacementTasks(members, on.host, on.catalog, placement, shrinks)
                 .start(on.tasks::every, on.tasks::once, on.spares, on.formation.foundingFormat(), meters);
         Supplier<List<PeerId>> deadWithoutReplicas =
                 () -> on.catalog.cluster().map(placement::deadWithoutReplicas).orElse(List.of());
-        on.tasks.every(
-                MEMBERS_MILLIS, "members", new MemberDuty(members, on.host, changes, deadWithoutReplicas)::round);
+        MemberDuty duty = new MemberDuty(members, on.host, changes, deadWithoutReplicas, shrinks);
+        on.tasks.every(MEMBERS_MILLIS, "members", duty::round);
         return placement;
     }
 

@@ -14,6 +14,7 @@ import io.sluice.node.cluster.replica.CheckpointSender;
 import io.sluice.node.cluster.replica.CheckpointTransfers;
 import io.sluice.node.cluster.replica.Repairs;
 import io.sluice.node.cluster.replica.ReplicaDigests;
+import io.sluice.node.cluster.replica.ReplicaVerifier;
 import io.sluice.node.cluster.routing.ForwardedCalls;
 import io.sluice.node.cluster.routing.LocalTablets;
 import io.sluice.node.command.codec.MembershipCodec;
@@ -119,7 +120,8 @@ public final class PeerServer implements AutoCloseable {
             ReplicaCopies copies,
             SegmentTransfer segments,
             Repairs repairs,
-            ReplicaDigests digests) {
+            ReplicaDigests digests,
+            ReplicaVerifier verifier) {
         service.join(new PeerService.Joined() {
             @Override
             public StreamObserver<ForwardRequest> forward(ServerCallStreamObserver<ForwardResponse> responses) {
@@ -139,6 +141,11 @@ public final class PeerServer implements AutoCloseable {
             @Override
             public ReplicaDigests digests() {
                 return digests;
+            }
+
+            @Override
+            public ReplicaVerifier verifier() {
+                return verifier;
             }
 
             @Override

@@ -7,6 +7,7 @@ import io.grpc.stub.StreamObserver;
 import io.sluice.node.cluster.peer.Failures;
 import io.sluice.node.cluster.replica.ReplicaDigest;
 import io.sluice.node.cluster.replica.ReplicaDigests;
+import io.sluice.node.cluster.replica.ReplicaVerifier;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.MembershipCodec;
@@ -33,6 +34,8 @@ import io.sluice.peer.v1.StatusRequest;
 import io.sluice.peer.v1.StatusResponse;
 import io.sluice.peer.v1.TransferLeadRequest;
 import io.sluice.peer.v1.TransferLeadResponse;
+import io.sluice.peer.v1.VerifyReplicaRequest;
+import io.sluice.peer.v1.VerifyReplicaResponse;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -78,6 +81,11 @@ final class PeerService extends PeerServiceGrpc.PeerServiceImplBase {
                 throw notYet();
             }
 
+            @Override
+            public ReplicaVerifier verifier() {
+                throw notYet();
+            }
+
             private RuntimeException notYet() {
                 return Status.UNAVAILABLE
                         .withDescription("this node has not joined its cluster yet")
@@ -99,6 +107,8 @@ final class PeerService extends PeerServiceGrpc.PeerServiceImplBase {
 
         /** Digests of this node's replicas. */
         ReplicaDigests digests();
+
+        ReplicaVerifier verifier();
     }
 
     void join(Joined with) {
@@ -173,6 +183,13 @@ final class PeerService extends PeerServiceGrpc.PeerServiceImplBase {
                         .asRuntimeException());
             }
         });
+    }
+
+    @Override
+    public void verifyReplica(VerifyReplicaRequest request, StreamObserver<VerifyReplicaResponse> responses) {
+        boolean whole = joined.verifier().isWhole(new TabletId(request.getTablet()), request.getChange());
+        responses.onNext(VerifyReplicaResponse.newBuilder().setWhole(whole).build());
+        responses.onCompleted();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.sluice.node.leader;
 
 import io.sluice.node.cluster.MemberAdministration;
 import io.sluice.node.cluster.MemberChanges;
+import io.sluice.node.cluster.ShrinkGuard;
 import io.sluice.node.cluster.Statuses;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.command.CatalogReply;
@@ -38,13 +39,16 @@ public final class MemberDuty {
     private final RaftHost host;
     private final Supplier<List<PeerId>> deadWithoutReplicas;
     private final MemberAdministration administration;
+    private final ShrinkGuard shrinks;
 
     /** {@code deadWithoutReplicas} gives the dead members that hold no data tablet any more. */
     public MemberDuty(
             Members members,
             RaftHost host,
             MemberAdministration administration,
-            Supplier<List<PeerId>> deadWithoutReplicas) {
+            Supplier<List<PeerId>> deadWithoutReplicas,
+            ShrinkGuard shrinks) {
+        this.shrinks = shrinks;
         this.deadWithoutReplicas = deadWithoutReplicas;
         this.members = members;
         this.host = host;
@@ -99,6 +103,7 @@ public final class MemberDuty {
         // A leaving leader is relieved by the balancer, and then removed by its successor.
         nextVoters(replica.tablet(), replica.voters(), now, placement)
                 .filter(next -> next.contains(members.peer()))
+                .filter(next -> shrinks.allows(replica.tablet(), replica.voters(), next, now.statuses()))
                 .ifPresent(next -> {
                     LOG.info("changing voters tablet={} from={} to={}", replica.tablet(), replica.voters(), next);
                     var unused = host.changeVoters(replica.tablet(), replica.voters(), next)

@@ -4,7 +4,9 @@ import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.api.CheckpointSource;
 import io.sluice.node.raft.api.CopyReader;
+import io.sluice.node.raft.api.DamagedLogException;
 import io.sluice.node.raft.log.LoggedEntry;
+import io.sluice.node.raft.log.StoredLog;
 import io.sluice.node.raft.ratis.VotersRecord;
 import io.sluice.node.storage.file.StoreFiles;
 import java.io.IOException;
@@ -64,6 +66,32 @@ public final class ReplicaCopies {
         }
     }
 
+    /** Creates a checkpoint for a check of its files, also on a low disk. It exists until {@code use} returns. */
+    public <R> R inspectCheckpoint(TabletId tablet, CheckpointSource.Use<R> use) throws IOException {
+        return find(tablet).withCheckpoint(use);
+    }
+
+    /**
+     * Reads the files of a replica's log, and returns whether they are whole. A damaged replica is closed and copied
+     * again, but only if the others are a majority: otherwise its tablet would stop for good.
+     */
+    public boolean verifyLog(TabletId tablet) throws IOException {
+        HostedTablet found = find(tablet);
+        RaftServer.Division division = running(found);
+        StoredLog log = new StoredLog(
+                division.getRaftStorage().getStorageDir().getCurrentDir().toPath());
+        // Twice, because a listing can miss a file that is being renamed.
+        for (int attempt = 0; attempt < 2; attempt++) {
+            if (log.isWholeThrough(found.stateMachine().applied().index())) {
+                return true;
+            }
+        }
+        if (found.votingNodes().size() > 2) {
+            found.failures().recordDamage(new DamagedLogException("a file of the log is damaged or missing"));
+        }
+        return false;
+    }
+
     /**
      * Creates a checkpoint that the caller must delete, and keeps the log after it for a reader.
      *
@@ -86,10 +114,7 @@ public final class ReplicaCopies {
     public Optional<List<LoggedEntry>> readLog(TabletId tablet, long from, boolean unapplied, String reader)
             throws IOException {
         HostedTablet found = find(tablet);
-        RaftServer.Division division = found.stateMachine().division();
-        if (division == null) {
-            throw new IOException("the replica of " + tablet + " is not running");
-        }
+        RaftServer.Division division = running(found);
         if (!unapplied) {
             found.retention().readers().needs(reader, from);
         }
@@ -117,11 +142,7 @@ public final class ReplicaCopies {
 
     /** The last configuration that a replica has applied, as Ratis stores it. */
     public byte[] configuration(TabletId tablet) throws IOException {
-        RaftServer.Division division = find(tablet).stateMachine().division();
-        if (division == null) {
-            throw new IOException("the replica of " + tablet + " is not running");
-        }
-        return Files.readAllBytes(VotersRecord.file(division));
+        return Files.readAllBytes(VotersRecord.file(running(find(tablet))));
     }
 
     /** Replaces the rows of a replica with a copy of another node's while it serves. Does not block. */
@@ -140,6 +161,14 @@ public final class ReplicaCopies {
             throw new IOException("the disk is nearly full");
         }
         return found;
+    }
+
+    private static RaftServer.Division running(HostedTablet replica) throws IOException {
+        RaftServer.Division division = replica.stateMachine().division();
+        if (division == null) {
+            throw new IOException("the replica of " + replica.tablet() + " is not running");
+        }
+        return division;
     }
 
     private HostedTablet find(TabletId tablet) throws IOException {

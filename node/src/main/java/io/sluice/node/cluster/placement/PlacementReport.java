@@ -59,7 +59,7 @@ public record PlacementReport(
             }
         }
         if (set.incoming().isEmpty()) {
-            return set.isCancelled() ? "cancelling" : "removing the replica";
+            return set.isCancelled() ? "cancelling" : "verifying the other replicas, then removing the replica";
         }
         PeerId receiver = set.incoming().orElseThrow();
         if (!layout.node(receiver).isRunning()) {

@@ -1,6 +1,7 @@
 package io.sluice.node.cluster.placement;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.node.cluster.ShrinkGuard;
 import io.sluice.node.cluster.StatusPoll;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.routing.CatalogCache;
@@ -9,7 +10,11 @@ import java.util.function.BiConsumer;
 
 /** Starts the periodic work of planning and moving on one node. */
 public record PlacementTasks(
-        Members members, RaftHost host, CatalogCache local, PlacementAdministration administration) {
+        Members members,
+        RaftHost host,
+        CatalogCache local,
+        PlacementAdministration administration,
+        ShrinkGuard shrinks) {
     /** How soon each step of a move follows the one before. */
     private static final long STEP_MILLIS = 500;
 
@@ -33,8 +38,8 @@ public record PlacementTasks(
             spares.round(administration);
             duty.round();
         });
-        ReplicaMover mover =
-                new ReplicaMover(members, host, local, catalog, statuses, round -> once.accept("replica-mover", round));
+        ReplicaMover mover = new ReplicaMover(
+                members, host, local, catalog, statuses, shrinks, round -> once.accept("replica-mover", round));
         tasks.every(STEP_MILLIS, "replica-mover", mover::round);
     }
 }

@@ -1,5 +1,6 @@
 package io.sluice.node.cluster.placement;
 
+import io.sluice.node.cluster.ShrinkGuard;
 import io.sluice.node.cluster.StatusPoll;
 import io.sluice.node.cluster.Statuses;
 import io.sluice.node.cluster.peer.Members;
@@ -36,6 +37,7 @@ public record ReplicaMover(
         CatalogCache local,
         PlacementCatalog catalog,
         StatusPoll statusPoll,
+        ShrinkGuard shrinks,
         Executor extraRounds) {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaMover.class);
 
@@ -80,7 +82,8 @@ public record ReplicaMover(
             }
         } else if (Statuses.hasMajority(set.target(), statuses)
                 && set.incoming().stream()
-                        .allMatch(peer -> set.created().contains(peer) && Statuses.isRunning(peer, statuses))) {
+                        .allMatch(peer -> set.created().contains(peer) && Statuses.isRunning(peer, statuses))
+                && shrinks.allows(set.tablet(), set.voters(), set.target(), statuses)) {
             var unused = begin(set, replica, statuses).whenComplete((done, thrown) -> stepEnded(set, thrown));
         }
     }

@@ -4,53 +4,89 @@ import io.sluice.node.raft.api.LogPosition;
 import io.sluice.node.raft.ratis.RaftSettings;
 import io.sluice.node.storage.file.StoreFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 
-/** The log files of a closed replica. */
+/** The log files of a replica. */
 public record StoredLog(Path directory) {
     /**
-     * Reads the position of each entry in order. Returns false at the first gap or unreadable entry.
+     * Reads the position of each entry of a closed replica. Returns false at the first gap or unreadable entry.
      *
      * @param tornTail whether the last file may end in an incomplete entry, as it does after a crash
      */
     public boolean read(boolean tornTail, Consumer<LogPosition> consumer) throws IOException {
         long next = -1;
         for (LogSegmentPath file : files()) {
+            if (next >= 0 && start(file) != next) {
+                return false;
+            }
+            OptionalLong end = read(file, tornTail, consumer);
+            if (end.isEmpty()) {
+                return false;
+            }
+            next = end.getAsLong();
+        }
+        return true;
+    }
 
-            String[] bounds = file.getPath()
-                    .getFileName()
-                    .toString()
-                    .replaceAll("[a-z_]", "")
-                    .split("-", 2);
-            boolean open = bounds.length == 1;
-            long start = Long.parseLong(bounds[0]);
-            if (next >= 0 && start != next) {
-                return false;
-            }
-            try {
-                next = start
-                        + LogSegment.readSegmentFile(
-                                file.getPath().toFile(),
-                                file.getStartEnd(),
-                                RaftSettings.APPEND_BYTES_MAX,
-                                open && tornTail ? CorruptionPolicy.WARN_AND_RETURN : CorruptionPolicy.EXCEPTION,
-                                null,
-                                entry -> consumer.accept(new LogPosition(entry.getTerm(), entry.getIndex())));
-            } catch (IOException | IllegalStateException unreadable) {
-                return false;
-            }
-            if (!open && next != Long.parseLong(bounds[1]) + 1) {
+    /**
+     * Whether a running replica could open its log again. Files that are purged or renamed meanwhile are left out.
+     *
+     * @param applied an index that the replica had applied before this call; later entries may be half written
+     */
+    public boolean isWholeThrough(long applied) throws IOException {
+        List<LogSegmentPath> files = files();
+        // The newest first, because the open file is the next to be renamed.
+        for (int i = files.size() - 1; i >= 0; i--) {
+            LogSegmentPath file = files.get(i);
+            long needed = i + 1 < files.size() ? start(files.get(i + 1)) : applied + 1;
+            boolean last = i + 1 == files.size();
+            long end = read(file, true, entry -> {}).orElse(-1);
+            // After a snapshot was installed, a closed last file may end before it.
+            if ((end < 0 || (end < needed && (!last || isOpen(file)))) && Files.exists(file.getPath())) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** Returns the index after the file's last entry; empty if it cannot be read, or lacks one that its name has. */
+    private static OptionalLong read(LogSegmentPath file, boolean tornTail, Consumer<LogPosition> consumer) {
+        try {
+            long end = start(file)
+                    + LogSegment.readSegmentFile(
+                            file.getPath().toFile(),
+                            file.getStartEnd(),
+                            RaftSettings.APPEND_BYTES_MAX,
+                            isOpen(file) && tornTail ? CorruptionPolicy.WARN_AND_RETURN : CorruptionPolicy.EXCEPTION,
+                            null,
+                            entry -> consumer.accept(new LogPosition(entry.getTerm(), entry.getIndex())));
+            return isOpen(file) || end == Long.parseLong(bounds(file)[1]) + 1
+                    ? OptionalLong.of(end)
+                    : OptionalLong.empty();
+        } catch (IOException | IllegalStateException unreadable) {
+            return OptionalLong.empty();
+        }
+    }
+
+    private static long start(LogSegmentPath file) {
+        return Long.parseLong(bounds(file)[0]);
+    }
+
+    private static boolean isOpen(LogSegmentPath file) {
+        return bounds(file).length == 1;
+    }
+
+    private static String[] bounds(LogSegmentPath file) {
+        return file.getPath().getFileName().toString().replaceAll("[a-z_]", "").split("-", 2);
     }
 
     /** The files in the order of their entries. */

@@ -100,7 +100,9 @@ final class NodeProgress {
                         : "waiting for it to run with an empty data directory at " + member.grpcAddress();
             case "JOINING" -> (member.reachable() ? "copying" : "not answering") + "; it has " + votes;
             case "SUSPENDED" -> "without a vote until it returns";
-            default -> "taking away its votes; it still votes on " + votes;
+            default ->
+                (member.reachable() ? "verifying the remaining replicas and " : "")
+                        + "taking away its votes; it still votes on " + votes;
         };
     }
 }
