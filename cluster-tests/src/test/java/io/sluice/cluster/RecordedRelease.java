@@ -87,6 +87,20 @@ record RecordedRelease(Release release) {
         return Facts.of(answers);
     }
 
+    /** Resumes all deliveries and handlers. Each does what was left, and repeats nothing. */
+    void assertResumed(Cluster cluster, SluiceClient client) throws IOException {
+        if (release.hasDeliveries()) {
+            new StoredDeliveries(cluster, client, directory()).assertResumed();
+        }
+        if (release.hasRecordedUnfinishedWork()) {
+            unfinishedWork(cluster, client).assertFinished();
+        }
+    }
+
+    private StoredUnfinishedWork unfinishedWork(Cluster cluster, SluiceClient client) {
+        return new StoredUnfinishedWork(cluster, client, directory().resolve(StoredDeliveries.BUCKETS));
+    }
+
     /** Gives nodes the recorded key file, tier and buckets. */
     ClusterPlan configure(ClusterPlan nodes) {
         ClusterPlan plan = StoredPlacement.configure(nodes, directory());
@@ -100,8 +114,9 @@ record RecordedRelease(Release release) {
     private void record() throws IOException {
         assertThat(release).as("earlier recordings are never made again").isEqualTo(Release.newest());
         ClusterPlan plan = plan().running(release.node())
-                // Nodes and backups store this path, so it must not name the folder of the machine that records.
+                // Nodes and backups store these paths, so they must not name the folder of the machine that records.
                 .with("SLUICE_TIER_LOCATION", "/proc/self/cwd/tier")
+                .with("SLUICE_FIREHOSE_DIRECTORY", "/proc/self/cwd/" + StoredDeliveries.BUCKETS)
                 .with("LD_PRELOAD", "/usr/$LIB/faketime/libfaketimeMT.so.1")
                 .with("FAKETIME", "+" + CLOCK_AHEAD.toDays() + "d")
                 .with("FAKETIME_DONT_FAKE_MONOTONIC", "1")
@@ -117,6 +132,7 @@ record RecordedRelease(Release release) {
             fanout.store();
             new StoredPlacement(cluster, client).store();
             new StoredDeliveries(cluster, client, directory()).store();
+            unfinishedWork(cluster, client).store();
             operator.run("backup create " + backups());
             cluster.nodes().forEach(NodeProcess::stop);
             operator.awaitSettled();

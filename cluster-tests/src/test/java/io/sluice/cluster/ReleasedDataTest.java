@@ -13,6 +13,7 @@ import io.sluice.cluster.harness.StoredFanout;
 import io.sluice.cluster.harness.StoredThings;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 final class ReleasedDataTest {
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FORMAT_10")
     @Tag("verify")
     void everythingThatAReleaseStoredIsThere(Release release) throws Exception {
         RecordedRelease recorded = new RecordedRelease(release);
@@ -44,9 +45,7 @@ final class ReleasedDataTest {
                 fanout.assertPassedOn(
                         "before the split", "after the split", RecordedRelease.IN_THE_LOG, "after the upgrade");
             }
-            if (release.hasDeliveries()) {
-                new StoredDeliveries(cluster, client, recorded.directory()).assertResumed();
-            }
+            recorded.assertResumed(cluster, client);
             if (release.hasPlacement()) {
                 new StoredPlacement(cluster, client).assertReadable();
                 assertThat(cluster.awaitConverged()).isEmpty();
@@ -55,8 +54,16 @@ final class ReleasedDataTest {
         Directories.delete(recorded.directory());
     }
 
+    /** The release after it has the same format, and is opened by every build. */
+    @Test
+    @Tag("release")
+    void theFirstReleaseOfFormat10OpensAndIsRestored() throws Exception {
+        everythingThatAReleaseStoredIsThere(Release.FORMAT_10);
+        itsBackupIsRestoredWithItsKeysAndItsTier(Release.FORMAT_10);
+    }
+
     static Stream<Release> withBackups() {
-        return Stream.of(Release.values()).filter(Release::hasPlacement);
+        return Stream.of(Release.values()).filter(release -> release.hasPlacement() && release != Release.FORMAT_10);
     }
 
     @ParameterizedTest
@@ -71,9 +78,7 @@ final class ReleasedDataTest {
                 SluiceClient client = restored.client()) {
             new StoredPlacement(restored, client).assertReadable();
             new StoredFanout(restored, client).assertPassedOn("before the split", "after the split");
-            if (release.hasDeliveries()) {
-                new StoredDeliveries(restored, client, recorded.directory()).assertResumed();
-            }
+            recorded.assertResumed(restored, client);
         }
         Directories.delete(recorded.directory());
     }

@@ -11,10 +11,12 @@ import io.sluice.cluster.harness.ClusterPlan;
 import io.sluice.cluster.harness.DeliveredFiles;
 import io.sluice.cluster.harness.DeliveryLoad;
 import io.sluice.cluster.harness.Operator;
+import io.sluice.cluster.harness.StopSignal;
 import io.sluice.cluster.harness.StreamQueue;
 import io.sluice.cluster.harness.TestHandler;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +30,7 @@ record StoredDeliveries(Cluster cluster, SluiceClient client, Path directory) {
     private static final String QUEUE = "kept-jobs";
     private static final String PIPE = "work";
     private static final String JOB = "a waiting job";
-    private static final String BUCKETS = "buckets";
+    static final String BUCKETS = "buckets";
     private static final int RECORDS_DONE = 2;
     private static final int RECORDS = 5;
 
@@ -52,7 +54,7 @@ record StoredDeliveries(Cluster cluster, SluiceClient client, Path directory) {
         try (StreamQueue queue = new StreamQueue(cluster, client, STREAM)) {
             take(queue, RECORDS_DONE);
         }
-        client.firehose().setPaused(DELIVERY, true);
+        pause(client, DELIVERY);
         DeliveryLoad.putNumbers(client, STREAM, RECORDS_DONE, RECORDS);
         client.firehose().putSchema("kept.numbers", "n bigint", false);
 
@@ -63,6 +65,13 @@ record StoredDeliveries(Cluster cluster, SluiceClient client, Path directory) {
         }
         operator.run("role create kept-role --issuer test --subject repo:shop/* --allow sqs:* --on *");
         client.queues().send(QUEUE, OutgoingMessage.of(JOB));
+        assertThat(files().lines()).hasSize(RECORDS_DONE);
+    }
+
+    /** Nothing tells when the node that runs a delivery has heard of its pause, which takes about a second. */
+    static void pause(SluiceClient client, String delivery) {
+        client.firehose().setPaused(delivery, true);
+        new StopSignal().within(Duration.ofSeconds(5));
     }
 
     SortedMap<String, Object> described() {

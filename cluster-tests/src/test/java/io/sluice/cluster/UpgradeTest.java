@@ -27,13 +27,13 @@ final class UpgradeTest {
 
     @ParameterizedTest
     @MethodSource("olderReleases")
-    @Tag("operations")
+    @Tag("release")
     void fromAnOlderRelease(Release release) throws Exception {
         upgrade(release);
     }
 
     private static void upgrade(Release release) throws Exception {
-        Path directory = Path.of("target", "clusters", "upgrade-from-format-" + release.format());
+        Path directory = Path.of("target", "clusters", "upgrade-from-" + release);
         try (Cluster cluster = Cluster.start(ClusterPlan.ofThree().running(release.node()), directory)) {
             new RollingUpgrade(cluster, release).run();
         }

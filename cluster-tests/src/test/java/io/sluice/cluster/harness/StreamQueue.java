@@ -70,16 +70,14 @@ public final class StreamQueue implements AutoCloseable {
         return Transports.open(config, config.addresses());
     }
 
+    /** Receives once, acknowledges nothing, and returns the data. */
+    public List<String> lease() {
+        return data(receive());
+    }
+
     /** Receives once, acknowledges, and returns the data. */
     public List<String> take() {
-        var receive = ReceiveQueueRecordsRequest.newBuilder()
-                .setQueueArn(arn)
-                .setWaitTimeSeconds(1)
-                .setRequestId(transport.nextRequestId());
-        List<QueueRecord> records = transport
-                .call(StreamQueueServiceGrpc.getReceiveQueueRecordsMethod(), receive.build(), CALL)
-                .join()
-                .getQueueRecordsList();
+        List<QueueRecord> records = receive();
         if (!records.isEmpty()) {
             var settle = SettleQueueRecordsRequest.newBuilder().setQueueArn(arn);
             records.forEach(record -> settle.addEntriesBuilder().setReceiptHandle(record.getReceiptHandle()));
@@ -89,6 +87,21 @@ public final class StreamQueue implements AutoCloseable {
                             .getFailedList())
                     .isEmpty();
         }
+        return data(records);
+    }
+
+    private List<QueueRecord> receive() {
+        var receive = ReceiveQueueRecordsRequest.newBuilder()
+                .setQueueArn(arn)
+                .setWaitTimeSeconds(1)
+                .setRequestId(transport.nextRequestId());
+        return transport
+                .call(StreamQueueServiceGrpc.getReceiveQueueRecordsMethod(), receive.build(), CALL)
+                .join()
+                .getQueueRecordsList();
+    }
+
+    private static List<String> data(List<QueueRecord> records) {
         return records.stream().map(record -> record.getData().toStringUtf8()).toList();
     }
 

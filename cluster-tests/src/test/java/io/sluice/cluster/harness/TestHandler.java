@@ -33,12 +33,12 @@ public final class TestHandler implements AutoCloseable {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final int port = Ports.free(1).get(0);
     private final Function<Request, Response> behaviour;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
     private final AtomicInteger running = new AtomicInteger();
     private final AtomicInteger peak = new AtomicInteger();
+    private int port;
     private Optional<HttpServer> server = Optional.empty();
 
     /** One message or record of an event. {@code key} is its message group or its partition key. */
@@ -94,17 +94,24 @@ public final class TestHandler implements AutoCloseable {
     }
 
     public TestHandler(Function<Request, Response> behaviour) throws IOException {
-        this.behaviour = behaviour;
+        this(behaviour, Ports.free(1).get(0));
     }
 
+    private TestHandler(Function<Request, Response> behaviour, int port) {
+        this.behaviour = behaviour;
+        this.port = port;
+    }
+
+    /** On a port that the system chooses, because one that was free a moment ago may not be any more. */
     public static TestHandler started(Function<Request, Response> behaviour) throws IOException {
-        TestHandler handler = new TestHandler(behaviour);
+        TestHandler handler = new TestHandler(behaviour, 0);
         handler.start();
         return handler;
     }
 
     public void start() throws IOException {
         HttpServer opened = HttpServer.create(new InetSocketAddress(InetAddresses.forString(Member.HOST), port), 1_000);
+        port = opened.getAddress().getPort();
         opened.createContext("/", this::serve);
         opened.setExecutor(threads);
         opened.start();
