@@ -36,6 +36,11 @@ final class RandomClusterTest {
     private static final int EVENTS_PER_ROUND = 10;
     private static final int PAUSE_MILLIS_MAX = 500;
 
+    private final Moments moments = new Moments();
+
+    /** Whether rounds also aim at the moments that chance has missed, and end once none is left. */
+    private boolean aimsAtMissedMoments;
+
     @Test
     @Tag("ci")
     @Timeout(600)
@@ -48,13 +53,31 @@ final class RandomClusterTest {
     Stream<DynamicTest> newSeeds() {
         long start = Long.getLong("random.start", new Random().nextInt(Integer.MAX_VALUE));
         long end = start + Integer.getInteger("random.rounds", 3 * ROUNDS_PER_CLUSTER);
-        return LongStream.iterate(start, seed -> seed < end, seed -> seed + ROUNDS_PER_CLUSTER)
+        Stream<DynamicTest> clusters = LongStream.iterate(start, seed -> seed < end, seed -> seed + ROUNDS_PER_CLUSTER)
                 .mapToObj(seed -> DynamicTest.dynamicTest(
                         "from seed " + seed,
                         () -> run(3 + (int) (seed % 3), seed, Math.min(ROUNDS_PER_CLUSTER, end - seed))));
+        // The rounds of a failure that is being repeated are too few for every moment.
+        return System.getProperty("random.start") != null
+                ? clusters
+                : Stream.concat(
+                        clusters,
+                        Stream.of(DynamicTest.dynamicTest(
+                                "a fault has fired at every moment", () -> assertEveryMomentWasHit(end))));
     }
 
-    private static void run(int size, long firstSeed, long rounds) throws Exception {
+    private void assertEveryMomentWasHit(long nextSeed) throws Exception {
+        if (!moments.missed().isEmpty()) {
+            aimsAtMissedMoments = true;
+            run(5, nextSeed, ROUNDS_PER_CLUSTER);
+        }
+        System.out.println(moments);
+        assertThat(moments.missed())
+                .as("moments at which no fault fired; does a node still log these lines? %s", moments)
+                .isEmpty();
+    }
+
+    private void run(int size, long firstSeed, long rounds) throws Exception {
         Path directory = Path.of("target/clusters/random-" + firstSeed).toAbsolutePath();
         try (EmbeddedCluster nodes = new EmbeddedCluster(plan(size, directory), directory);
                 ClusterView view = new ClusterView(nodes.nodes())) {
@@ -99,7 +122,7 @@ final class RandomClusterTest {
         }
     }
 
-    private static void play(EmbeddedCluster nodes, ClusterView view, MajorityCheck check, long[] seeds) {
+    private void play(EmbeddedCluster nodes, ClusterView view, MajorityCheck check, long[] seeds) {
         try (RandomOperations operations = new RandomOperations(nodes, view, "random-group")) {
             for (long seed : seeds) {
                 nodes.note("round with seed " + seed);
@@ -110,9 +133,15 @@ final class RandomClusterTest {
                     nodes.network().heal(nodes.nodes());
                 }
                 view.refresh();
-                drawEvents(new RandomFaults(nodes, random), operations, random);
+                if (aimsAtMissedMoments) {
+                    new RandomFaults(nodes, moments, new Random(seed)).aimAtMissedMoments();
+                }
+                drawEvents(new RandomFaults(nodes, moments, random), operations, random);
                 nodes.clearTriggers();
                 check.run(random);
+                if (aimsAtMissedMoments && moments.missed().isEmpty()) {
+                    break;
+                }
             }
             nodes.note("heal all, and check the loads");
             nodes.network().heal(nodes.nodes());

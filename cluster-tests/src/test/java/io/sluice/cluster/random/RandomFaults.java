@@ -15,22 +15,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Draws faults. None blocks, and each lasts until the end of its round unless it says otherwise. */
-record RandomFaults(EmbeddedCluster nodes, Random random) {
-    /** What a node logs at an election, a first entry, a snapshot, and each step of a move. */
-    private static final List<String> MOMENTS = List.of(
-            "FOLLOWER to CANDIDATE",
-            "CANDIDATE to LEADER",
-            "CANDIDATE to LEADER",
-            "became leader",
-            "fetching a snapshot",
-            "fetched a snapshot",
-            "planning a move",
-            "created a replica",
-            "changing voters",
-            "old=peers",
-            "old=peers",
-            "ended a move");
-
+record RandomFaults(EmbeddedCluster nodes, Moments moments, Random random) {
     private static final List<String> FILES =
             List.of(".*\\.sst", ".*\\.blob", ".*\\.seg", "MANIFEST-.*", "CURRENT", "log_\\d+-\\d+");
 
@@ -46,9 +31,7 @@ record RandomFaults(EmbeddedCluster nodes, Random random) {
         int choice = random.nextInt(Integer.MAX_VALUE);
         int kind = random.nextInt(100);
         if (kind < 50) {
-            String moment = MOMENTS.get(choice % MOMENTS.size());
-            nodes.note(fault.name + " at the next '" + moment + "'");
-            nodes.at(moment, fault.make);
+            aim(Moments.LINES.get(choice % Moments.LINES.size()), fault);
         } else if (kind < 68) {
             nodes.note(fault.name + " on " + one);
             fault.make.accept(one);
@@ -67,6 +50,19 @@ record RandomFaults(EmbeddedCluster nodes, Random random) {
         } else {
             damage(choice);
         }
+    }
+
+    /** Aims a fault at each moment at which none has fired yet. */
+    void aimAtMissedMoments() {
+        moments.missed().forEach(moment -> aim(moment, nodeFault()));
+    }
+
+    private void aim(String moment, NodeFault fault) {
+        nodes.note(fault.name + " at the next '" + moment + "'");
+        nodes.at(moment, node -> {
+            moments.hit(moment);
+            fault.make.accept(node);
+        });
     }
 
     private NodeFault nodeFault() {
