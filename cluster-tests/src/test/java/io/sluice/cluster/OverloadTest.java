@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Far more large calls than fit into the heaps of three nodes. {@code -Doverload.seed} makes other runs. */
-@Tag("faults")
 @Order(ClustersInTurn.DAMAGES_CLUSTER)
 final class OverloadTest {
     @RegisterExtension
@@ -35,12 +34,14 @@ final class OverloadTest {
     private static final long IDLE_RESERVED_BYTES_MAX = 1 << 20;
 
     @Test
+    @Tag("faults")
     @Timeout(3600)
     void noNodeEndsNothingIsLostAndASmallCallIsServed() throws Exception {
         overload("overload", 200, Duration.ofSeconds(20));
     }
 
     @Test
+    @Tag("soak")
     @Timeout(3600)
     void theSameHoldsForMinutes() throws Exception {
         overload("long-overload", 300, Duration.ofSeconds(Integer.getInteger("overload.seconds", 120)));

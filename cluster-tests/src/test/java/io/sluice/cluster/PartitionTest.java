@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Links between hosts break, in both directions or in one, or lose packets: nothing is lost and service goes on. */
+/** A leader is cut off: nothing is lost, service goes on, and it is back at once. */
 @Tag("faults")
 @ExtendWith(NetworkExtension.class)
 final class PartitionTest {
@@ -38,14 +38,10 @@ final class PartitionTest {
     /** Far less than TCP would wait after such a partition. */
     private static final Duration BACK_WITHIN = Duration.ofSeconds(8);
 
-    private static final Duration SHORT = Duration.ofSeconds(5);
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     /** Enough to find out that a node cannot be reached, and to ask another one. */
     private static final Duration CALL = Duration.ofSeconds(4);
-
-    private static final int LOST_PERCENT = 30;
-    private static final int SOME = 10;
 
     @Test
     void aLeaderThatWasCutOffFromTheOthersRefusesCallsAndIsBackAtOnce(Cluster cluster, TestNetwork network)
@@ -125,34 +121,5 @@ final class PartitionTest {
 
             assertThat(id).isNotEmpty();
         }
-    }
-
-    @Test
-    void aFollowerThatIsHeardByNobodyHarmsNothing(Cluster cluster, TestNetwork network) throws Exception {
-        FaultRun run = new FaultRun(cluster, "one-way", WorkloadPlan.prompt(22));
-
-        run.run(load -> {
-            NodeProcess leader = cluster.leaderOf(load.queueUrl());
-            NodeProcess follower = cluster.otherThan(leader);
-            network.cutOneWay(network.of(follower), network.of(leader));
-            load.runFor(SHORT);
-            FaultRun.awaitProgress(load);
-            network.heal();
-        });
-    }
-
-    @Test
-    void thereIsServiceWhileManyPacketsAreLost(Cluster cluster, TestNetwork network) throws Exception {
-        FaultRun run = new FaultRun(cluster, "loss", WorkloadPlan.prompt(23));
-
-        run.run(load -> {
-            network.lose(LOST_PERCENT);
-            load.runFor(SHORT);
-            long sent = load.acknowledged();
-            await("sends that are acknowledged")
-                    .atMost(Cluster.HEALTHY_WITHIN)
-                    .until(() -> load.acknowledged() >= sent + SOME);
-            network.heal();
-        });
     }
 }

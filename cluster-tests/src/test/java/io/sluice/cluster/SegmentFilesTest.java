@@ -63,7 +63,7 @@ final class SegmentFilesTest {
                 .mapToLong(ReplicaStatus::getAppliedIndex)
                 .max()
                 .orElseThrow();
-        follower.stop();
+        follower.kill();
         put(BEFORE, BEFORE + MISSED);
         eventually(() -> RaftLogs.purgedUpTo(cluster.leader(), cluster.busiest().getTabletId()) > committed + 5);
         follower.start();

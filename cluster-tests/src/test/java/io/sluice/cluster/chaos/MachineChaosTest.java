@@ -2,11 +2,13 @@ package io.sluice.cluster.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.api.v1.TabletStatus;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterPlan;
 import io.sluice.cluster.harness.Commands;
 import io.sluice.cluster.harness.FaultRun;
 import io.sluice.cluster.harness.FaultyDisk;
+import io.sluice.cluster.harness.Leaders;
 import io.sluice.cluster.harness.MixedLoad;
 import io.sluice.cluster.harness.Nemesis;
 import io.sluice.cluster.harness.NodeProcess;
@@ -45,6 +47,8 @@ import org.junit.jupiter.api.Timeout;
 final class MachineChaosTest {
     private static final Path HOME = Path.of("target", "clusters", "chaos").toAbsolutePath();
     private static final Duration FAULT = Duration.ofSeconds(5);
+    private static final Duration THREE_BALANCING_ROUNDS = Duration.ofSeconds(6);
+    private static final Duration FULL_DISK_STALL_MAX = Duration.ofSeconds(10);
     private static final Duration SOAK = Duration.ofMinutes(Integer.getInteger("soak.minutes", 1));
 
     private final List<FaultyDisk> disks = new ArrayList<>();
@@ -88,18 +92,6 @@ final class MachineChaosTest {
     }
 
     @Test
-    void fault01Kills() throws Exception {
-        runCrashes("kills", load -> {
-            for (int count = 1; count <= 3; count++) {
-                leaderFirst(load, count).forEach(NodeProcess::kill);
-                recover(load);
-            }
-            backup.destroyForcibly();
-            backup = follow();
-        });
-    }
-
-    @Test
     @Tag("ci")
     void fault02PowerLoss() throws Exception {
         runCrashes("power", load -> {
@@ -107,16 +99,8 @@ final class MachineChaosTest {
                 cutPower(leaderFirst(load, count));
                 recover(load);
             }
-        });
-    }
-
-    @Test
-    void fault03Pauses() throws Exception {
-        run("pauses", load -> {
-            leader(load).whilePaused(() -> load.runFor(FAULT.multipliedBy(3)));
-            for (int i = 0; i < 30; i++) {
-                cluster.node(1 + i % 3).whilePaused(() -> load.runFor(Duration.ofMillis(200)));
-            }
+            backup.destroyForcibly();
+            backup = follow();
         });
     }
 
@@ -144,12 +128,20 @@ final class MachineChaosTest {
 
     @Test
     void fault07FullDisk() throws Exception {
-        run("full", load -> {
-            Path ballast = Nemesis.fillDisk(disk(leader(load)).directory());
-            load.runFor(FAULT);
+        FaultRun.Report report = run("full", load -> {
+            NodeProcess full = leader(load);
+            Leaders.gather(cluster, full);
+            Path ballast = Nemesis.fillDisk(disk(full).directory());
+            Awaitility.await("other leaders than " + full)
+                    .atMost(Cluster.HEALTHY_WITHIN)
+                    .until(this::leaders, leaders -> !leaders.contains("") && !leaders.contains(full.id()));
+            load.runFor(THREE_BALANCING_ROUNDS);
+            assertThat(leaders()).doesNotContain(full.id());
             FaultRun.awaitProgress(load);
             Files.delete(ballast);
         });
+
+        assertThat(report.longestStall()).isLessThan(FULL_DISK_STALL_MAX);
     }
 
     @Test
@@ -270,9 +262,9 @@ final class MachineChaosTest {
         }
     }
 
-    private void run(String name, FaultRun.Faults faults) throws Exception {
+    private FaultRun.Report run(String name, FaultRun.Faults faults) throws Exception {
         writes.setPaused(false);
-        MixedLoad.run(cluster, name, load -> {
+        return MixedLoad.run(cluster, name, load -> {
             faults.make(load);
             writes.setPaused(true);
         });
@@ -320,6 +312,11 @@ final class MachineChaosTest {
     private void recover(Workload load) {
         operator.awaitSettled();
         FaultRun.awaitProgress(load);
+    }
+
+    /** The id of each tablet's leader; empty where it has none. */
+    private List<String> leaders() {
+        return cluster.tablets().stream().map(TabletStatus::getLeaderNodeId).toList();
     }
 
     private NodeProcess leader(Workload load) {

@@ -40,12 +40,17 @@ final class NetworkChaosTest {
                     network::cut,
                     network::cutOneWay);
             for (var cut : cuts) {
-                NodeProcess leader = cluster.leaderOf(load.queueUrl());
-                cut.accept(network.of(leader), network.of(cluster.otherThan(leader)));
+                NodeProcess victim = cluster.leaderOf(load.queueUrl());
+                cut.accept(network.of(victim), network.of(cluster.otherThan(victim)));
                 load.runFor(FAULT);
                 network.heal();
                 FaultRun.awaitProgress(load);
             }
+            NodeProcess leader = cluster.leaderOf(load.queueUrl());
+            network.cutOneWay(network.of(cluster.otherThan(leader)), network.of(leader));
+            load.runFor(FAULT);
+            FaultRun.awaitProgress(load); // while a follower is not heard
+            network.heal();
             for (int flap = 0; flap < 9; flap++) {
                 network.isolateFromNodes(network.node(1 + flap % 3));
                 load.runFor(Duration.ofSeconds(1));
@@ -64,8 +69,12 @@ final class NetworkChaosTest {
                     .as("duplicates")
                     .isGreaterThan(20);
             network.heal();
-            network.lose(20);
+            network.lose(30);
             load.runFor(FAULT);
+            long sent = load.acknowledged();
+            Awaitility.await("sends that are acknowledged while packets are lost")
+                    .atMost(Cluster.HEALTHY_WITHIN)
+                    .until(() -> load.acknowledged() >= sent + 10);
             network.reset(10);
             load.runFor(FAULT);
             network.heal();

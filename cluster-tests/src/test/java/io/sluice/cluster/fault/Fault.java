@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.FaultRun;
 import io.sluice.cluster.harness.NodeProcess;
+import io.sluice.cluster.harness.StopSignal;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -24,8 +25,11 @@ public enum Fault {
     STOP_ALL,
     /** SIGSTOP of the node that leads every tablet. */
     PAUSE_LEADER,
-    /** Like {@link #KILL_IN_TURN}, with SIGSTOP. */
+    /** Like {@link #KILL_IN_TURN}, with SIGSTOP. Before that all nodes stutter, too briefly for an election. */
     PAUSE_IN_TURN;
+
+    private static final int STUTTERS = 10;
+    private static final Duration STUTTER = Duration.ofMillis(200);
 
     /** Whether the victim leads every tablet when the fault is made. */
     boolean hitsEveryLeader() {
@@ -38,13 +42,14 @@ public enum Fault {
     }
 
     /** How long the fault lasts even if no check needs it any more. */
-    Duration lastsAtLeast() {
+    Duration lastsAtLeast(int round) {
         return switch (this) {
             case KILL_LEADER, KILL_MAJORITY, KILL_ALL, STOP_ALL -> Duration.ZERO;
             // No election marks the end of a follower's death, and a stall may begin late.
             case KILL_IN_TURN -> FaultRun.STALL_MAX.plusSeconds(1);
             case PAUSE_LEADER -> Duration.ofSeconds(10);
-            case PAUSE_IN_TURN -> Duration.ofSeconds(3);
+            // Once for so long that the other nodes close their connections to it.
+            case PAUSE_IN_TURN -> Duration.ofSeconds(round == 0 ? 15 : 3);
         };
     }
 
@@ -52,7 +57,7 @@ public enum Fault {
     Optional<Duration> stallMax() {
         return switch (this) {
             case KILL_LEADER, KILL_IN_TURN -> Optional.of(FaultRun.STALL_MAX);
-            case PAUSE_LEADER -> Optional.of(lastsAtLeast()); // another node has served meanwhile
+            case PAUSE_LEADER -> Optional.of(lastsAtLeast(0)); // another node has served meanwhile
             case KILL_MAJORITY, KILL_ALL, STOP_ALL, PAUSE_IN_TURN -> Optional.empty();
         };
     }
@@ -69,7 +74,13 @@ public enum Fault {
                                 .toList())
                         .as("each node ended by itself")
                         .containsOnly(true);
-            case PAUSE_LEADER, PAUSE_IN_TURN -> victim.pause();
+            case PAUSE_LEADER -> victim.pause();
+            case PAUSE_IN_TURN -> {
+                for (int i = 0; i < STUTTERS; i++) {
+                    cluster.node(1 + i % cluster.nodes().size()).whilePaused(() -> new StopSignal().within(STUTTER));
+                }
+                victim.pause();
+            }
         }
     }
 

@@ -29,7 +29,8 @@ final class NodeFaultsTest {
     @TestFactory
     Stream<DynamicTest> nodesArePausedInTurn() throws InterruptedException {
         return new Scenario(CLUSTER.get(), "paused-in-turn", Fault.PAUSE_IN_TURN, 3)
-                .with(Load.DEAD_LETTERS, Load.TOPIC, Load.FIFO_TOPIC, Load.STREAM)
+                .with(Load.FIFO, Load.DEAD_LETTERS, Load.TOPIC, Load.FIFO_TOPIC, Load.STREAM)
+                .with(GroupLoadCheck.EXPECTATION, GroupLoadCheck::run)
                 .run();
     }
 
@@ -43,7 +44,8 @@ final class NodeFaultsTest {
     @TestFactory
     Stream<DynamicTest> majorityIsKilled() throws InterruptedException {
         return new Scenario(CLUSTER.get(), "majority-killed", Fault.KILL_MAJORITY, 2)
-                .with(Load.STANDARD)
+                .with(Load.STANDARD, Load.FIFO, Load.FIFO_TOPIC, Load.STREAM)
+                .with(GroupLoadCheck.EXPECTATION, GroupLoadCheck::run)
                 .with("the survivor refuses calls", NoMajorityCheck::run)
                 .run();
     }

@@ -126,7 +126,7 @@ final class Rounds extends Phaser {
     }
 
     private void repair() {
-        new StopSignal().within(fault.lastsAtLeast().minusNanos(System.nanoTime() - brokenNanos));
+        new StopSignal().within(fault.lastsAtLeast(round.get()).minusNanos(System.nanoTime() - brokenNanos));
         fault.repair(cluster, victim());
         round.incrementAndGet();
         log("the cluster is whole");

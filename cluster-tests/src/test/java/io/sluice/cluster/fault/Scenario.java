@@ -3,8 +3,11 @@ package io.sluice.cluster.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.cluster.harness.Cluster;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -65,6 +68,7 @@ public final class Scenario {
     public Stream<DynamicTest> run() throws InterruptedException {
         Assumptions.assumeFalse(checks.isEmpty(), "no check of this scenario is chosen");
         Rounds rounds = new Rounds(cluster, fault, roundCount, checks.size());
+        List<String> endedBefore = reasonsForEnding();
         rounds.placeLeaders();
         Map<String, Future<?>> results = new LinkedHashMap<>();
         ExecutorService threads = Executors.newCachedThreadPool();
@@ -81,7 +85,8 @@ public final class Scenario {
                 results.entrySet().stream()
                         .map(result -> DynamicTest.dynamicTest(
                                 result.getKey(), () -> report(result.getKey(), result.getValue()))),
-                Stream.of(DynamicTest.dynamicTest("the replicas are equal afterwards", () -> assertWhole(rounds))));
+                Stream.of(DynamicTest.dynamicTest(
+                        "the replicas are equal afterwards", () -> assertWhole(rounds, endedBefore))));
     }
 
     private Outage run(String expectation, Check check, Rounds rounds) throws Exception {
@@ -111,8 +116,18 @@ public final class Scenario {
         }
     }
 
-    private void assertWhole(Rounds rounds) {
+    private void assertWhole(Rounds rounds, List<String> endedBefore) {
         rounds.failure().ifPresent(cause -> Assertions.fail(fault + " could not be made or repaired", cause));
         assertThat(cluster.awaitConverged()).isEmpty();
+        // A node that ends after its restart would go unnoticed otherwise, because the next round starts it again.
+        assertThat(reasonsForEnding()).as("nodes that ended by themselves").isEqualTo(endedBefore);
+    }
+
+    private List<String> reasonsForEnding() {
+        try {
+            return cluster.reasonsForEnding();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

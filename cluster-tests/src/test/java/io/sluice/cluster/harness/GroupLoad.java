@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /** Writes a stream that two members of a group and a pipe read, and counts its writes in an item table. */
-final class GroupLoad implements AutoCloseable {
+public final class GroupLoad implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final String GROUP = "g";
 
@@ -30,7 +30,7 @@ final class GroupLoad implements AutoCloseable {
     private final List<StreamConsumer> members;
     private final CompletableFuture<Void> writing;
 
-    GroupLoad(Cluster cluster, SluiceClient client, String name) {
+    public GroupLoad(Cluster cluster, SluiceClient client, String name) {
         this.client = client;
         this.name = name;
         this.queue = name + ".fifo";
@@ -59,7 +59,7 @@ final class GroupLoad implements AutoCloseable {
     }
 
     /** Ends the writes, waits for the readers, checks what they got, and deletes stream and queue. */
-    void finish() {
+    public void finish() {
         stop.stop();
         writing.join();
         Awaitility.await("the group and the pipe of " + name)
