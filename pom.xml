@@ -93,8 +93,10 @@
     <errorprone.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.sluice -XepOpt:NullAway:UnannotatedClasses=org.apache.ratis.server.raftlog.segmented.LogSegment -XepOpt:NullAway:CheckOptionalEmptiness=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand,picocli.CommandLine.Mixin,picocli.CommandLine.Spec -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:InlineMeSuggester:OFF</errorprone.plugin>
 
     <!-- The tests of `./mvnw verify`, as an expression of JUnit's tags. node/docs/contributing.md explains them. -->
-    <test.suites>faults | chaos | operations | storage | tools | soak</test.suites>
+    <test.suites>faults | chaos | operations | storage | tools | release | soak</test.suites>
     <test.tags>!(ci | ${test.suites})</test.tags>
+    <!-- .ci/run keeps the reports of each suite apart, and resumes by them. -->
+    <test.reports>${project.build.directory}/surefire-reports</test.reports>
     <sim.percent>10</sim.percent>
     <!-- Whether the cluster tests start enough nodes to repay an archive of the node's classes. -->
     <test.class.archive>false</test.class.archive>
@@ -480,6 +482,7 @@
           <configuration>
             <argLine>-Xmx${test.heap} ${test.jvm} ${test.pages} -XX:+EnableDynamicAgentLoading ${test.newer.jdk}</argLine>
             <groups>${test.tags}</groups>
+            <reportsDirectory>${test.reports}</reportsDirectory>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <sim.percent>${sim.percent}</sim.percent>

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Messages that wait take no heap: more of them than the heap could hold are sent, kept and consumed. */
-@Tag("storage")
+@Tag("release")
 final class BacklogTest {
     /** Half is the old generation, which must hold a busy node's write buffers and Ratis's cache of the log. */
     private static final int HEAP_MEGABYTES = 192;

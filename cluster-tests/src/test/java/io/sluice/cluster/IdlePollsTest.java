@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * prints what it measured, and with that how much the processes have grown: garbage, which a collector leaves until it
  * needs the room, is no cost of a poll.
  */
-@Tag("storage")
+@Tag("release")
 final class IdlePollsTest {
     private static final int POLLS = 10_000;
     private static final int WAIT_SECONDS = 20;

@@ -24,7 +24,6 @@ import software.amazon.awssdk.services.firehose.FirehoseClient;
 import software.amazon.awssdk.services.firehose.model.Record;
 
 /** Delivery streams and channels as other people's clients, our command line and an HTTP endpoint see them. */
-@Tag("tools")
 @Timeout(600)
 final class FirehoseClientsTest extends DeliveryCluster {
     private static final int RECORDS = 10_000;
@@ -40,6 +39,7 @@ final class FirehoseClientsTest extends DeliveryCluster {
     }
 
     @ParameterizedTest
+    @Tag("tools")
     @ValueSource(strings = {"direct_puts", "topic", "partitions", "parquet", "settings", "refusals", "channels"})
     void boto(String check) {
         assertThat(AwsClients.python("firehose_operations.py").output(endpoint, BUCKETS.toString(), check))
@@ -47,6 +47,7 @@ final class FirehoseClientsTest extends DeliveryCluster {
     }
 
     @Test
+    @Tag("tools")
     void theSdksForJavaAndJavaScriptAndALoggerPutEachRecordOnce() throws IOException {
         List<String> names = List.of("java", "javascript", "winston");
         names.forEach(name -> operator.run("firehose create " + name + " --bucket sdks --interval 1"));
@@ -73,6 +74,7 @@ final class FirehoseClientsTest extends DeliveryCluster {
     }
 
     @Test
+    @Tag("release")
     void openTofuAppliesPlansNothingUpdatesAndDestroys(@TempDir Path module) throws IOException {
         Path scripts = ForeignClient.root().resolve("src/test/tools");
         Files.copy(scripts.resolve("firehose.tf"), module.resolve("main.tf"));
@@ -87,6 +89,7 @@ final class FirehoseClientsTest extends DeliveryCluster {
     }
 
     @Test
+    @Tag("tools")
     void aResourceFileIsAppliedChangedAndExported(@TempDir Path folder) throws IOException {
         Path example = Tools.EXAMPLES.resolve("firehose/resources.yaml");
         assertThat(operator.run("apply " + example))
@@ -117,6 +120,7 @@ final class FirehoseClientsTest extends DeliveryCluster {
     }
 
     @Test
+    @Tag("tools")
     void anEndpointGetsABatchUnderOneIdUntilItConfirmsThatId() throws IOException {
         AtomicInteger calls = new AtomicInteger();
         try (TestHandler handler = TestHandler.started(request -> switch (calls.incrementAndGet()) {
@@ -154,6 +158,7 @@ final class FirehoseClientsTest extends DeliveryCluster {
     }
 
     @Test
+    @Tag("tools")
     void aCorrectedUrlGetsTheOpenBatchAndItsBackupStaysInOneObject() throws IOException {
         try (TestHandler wrong = TestHandler.started(request -> new TestHandler.Response(500, ""));
                 TestHandler right = TestHandler.started(request -> new TestHandler.Response(200, request.body()))) {
@@ -168,6 +173,7 @@ final class FirehoseClientsTest extends DeliveryCluster {
     }
 
     @Test
+    @Tag("tools")
     void theOpenBatchOfARemovedEndpointStaysInItsBackup() throws IOException {
         removeEndpointDuringBatch("removed", "AllData");
 
@@ -176,6 +182,7 @@ final class FirehoseClientsTest extends DeliveryCluster {
 
     /** The endpoint's bucket has no format, so the batch would not fit among the objects of the new destination. */
     @Test
+    @Tag("tools")
     void theOpenBatchOfARemovedEndpointWithoutBackupGoesUnderTheErrorPrefix() throws IOException {
         removeEndpointDuringBatch("dropped", "FailedDataOnly");
 
@@ -183,6 +190,7 @@ final class FirehoseClientsTest extends DeliveryCluster {
     }
 
     @Test
+    @Tag("tools")
     void anOpenBatchKeepsItsBackupModeWhenTheEndpointChanges() throws IOException {
         try (TestHandler first = TestHandler.started(request -> new TestHandler.Response(500, ""));
                 TestHandler second = TestHandler.started(request -> new TestHandler.Response(500, ""))) {

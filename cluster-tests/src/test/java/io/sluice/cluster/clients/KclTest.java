@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Programs upon the Kinesis Client Library, with Sluice as their Kinesis and their DynamoDB. */
-@Tag("tools")
+@Tag("release")
 @Order(ClustersInTurn.KILLS_NODES)
 final class KclTest {
     @RegisterExtension

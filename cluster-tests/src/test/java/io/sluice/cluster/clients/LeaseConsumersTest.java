@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Consumers of streams that keep their leases in tables with other expressions than the KCL's. */
-@Tag("tools")
+@Tag("release")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 final class LeaseConsumersTest {
     @RegisterExtension

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The console over 10,000 queues. */
-@Tag("tools")
+@Tag("release")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 final class ManyQueuesTest {
     @RegisterExtension

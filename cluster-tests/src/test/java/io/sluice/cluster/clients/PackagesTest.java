@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Builds the packages and runs them outside the checkout. {@code InstallTest} does that for the tar. */
-@Tag("tools")
+@Tag("release")
 @Timeout(value = 40, unit = TimeUnit.MINUTES)
 final class PackagesTest {
     private static final Path TESTS = ForeignClient.root().resolve("src/test");

@@ -29,7 +29,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The recipes of the manual, with the files of {@code deploy/examples}. */
-@Tag("tools")
 @Order(ClustersInTurn.KILLS_NODES)
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 final class RecipesTest {
@@ -42,6 +41,7 @@ final class RecipesTest {
     private final String endpoint = cluster.httpAddress(cluster.node(1));
 
     @Test
+    @Tag("release")
     void openTofuAppliesPlansNothingAndDestroys(@TempDir Path module) throws IOException {
         Files.copy(Tools.EXAMPLES.resolve("terraform/main.tf"), module.resolve("main.tf"));
 
@@ -51,6 +51,7 @@ final class RecipesTest {
     }
 
     @Test
+    @Tag("release")
     void debeziumBringsEveryChangeToATopicAndAStreamWhileANodeDies() {
         NodeProcess victim = cluster.leader();
         Map<String, String> variables = new HashMap<>(Map.of(
@@ -78,6 +79,7 @@ final class RecipesTest {
     }
 
     @Test
+    @Tag("tools")
     void theCommandsForMovingFromAnEmulatorWork() throws IOException {
         Prerequisites.requireProgram("aws", "apt-get install awscli");
         String page = Files.readString(ForeignClient.root().resolveSibling("node/docs/migration.md"));
@@ -89,6 +91,7 @@ final class RecipesTest {
     }
 
     @ParameterizedTest
+    @Tag("tools")
     @CsvSource({"queues, resize photo 17", "topics, user 17 signed up", "streams, user-17 /cart"})
     void theProgramAtTheTopOfAPageRuns(String page, String printed) throws IOException {
         String program = Files.readString(ForeignClient.root().resolveSibling("node/docs/" + page + ".md"))
@@ -105,6 +108,7 @@ final class RecipesTest {
 
     /** KEDA does not run here. The test makes the call of its SQS scaler, and looks for the series of its query. */
     @Test
+    @Tag("tools")
     void theTriggersOfKedaSeeTheBacklogs() throws IOException {
         String triggers = Files.readString(Tools.EXAMPLES.resolve("keda.yaml"));
         String queue = triggers.replaceFirst("(?s).*queueURL: (\\S+).*", "$1");

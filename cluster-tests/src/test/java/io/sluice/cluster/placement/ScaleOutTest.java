@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Five nodes of a release in which each held everything are upgraded, grow, and lose a zone and then the majority. */
-@Tag("operations")
+@Tag("release")
 final class ScaleOutTest {
     private static final List<String> ZONES = List.of("a", "b", "c");
     private static final long MB = 1_000_000;

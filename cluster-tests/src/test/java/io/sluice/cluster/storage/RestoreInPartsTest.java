@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Five nodes restore 1.3 times what one of their disks holds. */
-@Tag("storage")
+@Tag("release")
 final class RestoreInPartsTest {
     private static final Path ROOT = Path.of("target", "clusters", "parts").toAbsolutePath();
     private static final Path BACKUPS = ROOT.resolve("backups");

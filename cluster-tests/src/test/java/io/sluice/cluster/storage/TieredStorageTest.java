@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Two gigabytes go through nodes with disks of one into SeaweedFS, while nodes are killed and the store freezes. */
-@Tag("storage")
+@Tag("release")
 final class TieredStorageTest {
     private static final Path ROOT = Path.of("target", "clusters", "tiered").toAbsolutePath();
     private static final String STREAM = "ledger";

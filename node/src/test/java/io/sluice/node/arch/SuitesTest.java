@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Every test of every module is run by {@code verify}, by CI or by a suite, and CI does not grow unnoticed. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS) // read once for all tests
 final class SuitesTest {
-    private static final List<String> SUITES = List.of("faults", "chaos", "operations", "storage", "tools", "soak");
+    private static final List<String> SUITES =
+            List.of("faults", "chaos", "operations", "storage", "tools", "release", "soak");
     private static final Set<String> OTHER_TAGS = Set.of("verify", "api", "seeded", "ci");
 
     /** The cluster tests that CI adds to {@code verify}. A test joins when another leaves. */
@@ -85,7 +86,7 @@ final class SuitesTest {
     @CsvSource(delimiter = '|', textBlock = """
             cluster-tests/ATest | class A { @Test void a() {} }                                | no level or suite
             cluster-tests/ATest | class A { @Tag("ci") @Test void a() {} @Test void b() {} }   | no level or suite
-            node/ATest          | @Tag("release") class A { @TestFactory void a() {} }         | unknown tag
+            node/ATest          | @Tag("nightly") class A { @TestFactory void a() {} }         | unknown tag
             node/ATest          | class A { @Nested class B { @Tag("fault") @Test void a() {} } } | unknown tag
             node/ATest          | @Tag("tools") class A { @Tag("chaos") @Test void a() {} }    | two suites
             node/ACheck         | class A { @Test void a() {} }                                | does not end in Test
