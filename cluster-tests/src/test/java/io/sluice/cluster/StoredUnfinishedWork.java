@@ -56,7 +56,7 @@ record StoredUnfinishedWork(Cluster cluster, SluiceClient client, Path buckets) 
 
     /** One object of the plan is written. A file stands where the other one needs its folder. */
     private void leavePlanOpen() throws IOException {
-        Files.createDirectories(obstacle().getParent());
+        Files.createDirectories(prefix());
         Files.createFile(obstacle());
         client.streams().createStream(DELIVERY, 1);
         putPartitioned(0, PARTITIONS.size());
@@ -147,11 +147,15 @@ record StoredUnfinishedWork(Cluster cluster, SluiceClient client, Path buckets) 
     }
 
     private List<String> delivered() throws IOException {
-        return new DeliveredFiles(obstacle().getParent()).lines();
+        return new DeliveredFiles(prefix()).lines();
+    }
+
+    private Path prefix() {
+        return buckets.resolve("lake").resolve(DELIVERY);
     }
 
     private Path obstacle() {
-        return buckets.resolve("lake").resolve(DELIVERY).resolve(PARTITIONS.get(1));
+        return prefix().resolve(PARTITIONS.get(1));
     }
 
     private static List<String> collect(Callable<List<String>> receive, int count) {
