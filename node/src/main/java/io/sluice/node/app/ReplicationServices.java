@@ -407,7 +407,7 @@ final class ReplicationServices {
     private PlacementAdministration startPlacement(Started on, StatusPoll status, MemberAdministration changes) {
         NodeSurvey survey = new NodeSurvey(members, config.cluster().repairAfter(), System::nanoTime);
         var placement = new PlacementAdministration(new PlacementCatalog(on.router), status, survey);
-        ShrinkGuard shrinks = new ShrinkGuard(members, on.links, on.verifier);
+        ShrinkGuard shrinks = new ShrinkGuard(members, on.links, on.reachability, on.host, on.verifier);
         new PlacementTasks(members, on.host, on.catalog, placement, shrinks)
                 .start(on.tasks::every, on.tasks::once, on.spares, on.formation.foundingFormat(), meters);
         Supplier<List<PeerId>> deadWithoutReplicas =

@@ -7,6 +7,7 @@ import io.sluice.node.cluster.peer.PeerReplicas;
 import io.sluice.node.cluster.peer.Reachability;
 import io.sluice.node.cluster.replica.DamagedReplicas;
 import io.sluice.node.cluster.replica.Repairs;
+import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
@@ -129,6 +130,13 @@ final class StoreRepair implements Repairs {
         }
     }
 
+    @Override
+    public boolean isDamagedEverywhere(TabletId tablet, Keys.InLine batch) {
+        Optional<Reply> damaged = Optional.of(new Reply.Rejected(RejectionCode.RECORDS_DAMAGED));
+        return otherHolders.apply(tablet).stream()
+                .allMatch(node -> read(node, tablet, batch).equals(damaged));
+    }
+
     private void rebuild(TabletId tablet, Path file, ReplicaCopies copies) {
         LOG.error("a file of RocksDB is damaged, rebuilding the replica from another node file={}", file);
         rebuilding.add(tablet);
@@ -178,8 +186,7 @@ final class StoreRepair implements Repairs {
     /** Removes the sources that do not answer. */
     private Optional<Bytes> fetch(TabletId tablet, Keys.InLine key, List<NodeId> sources) {
         for (NodeId node : List.copyOf(sources)) {
-            Optional<Reply> reply =
-                    peers.query(node, tablet, new StreamQuery.Read(key.resource(), (int) key.line(), key.number(), 1));
+            Optional<Reply> reply = read(node, tablet, key);
             if (reply.isEmpty()) {
                 sources.remove(node);
             } else if (reply.get() instanceof StreamReply.Batches read
@@ -188,6 +195,10 @@ final class StoreRepair implements Repairs {
             }
         }
         return Optional.empty();
+    }
+
+    private Optional<Reply> read(NodeId node, TabletId tablet, Keys.InLine key) {
+        return peers.query(node, tablet, new StreamQuery.Read(key.resource(), (int) key.line(), key.number(), 1));
     }
 
     private static Counter counter(String outcome, MeterRegistry meters) {

@@ -16,6 +16,7 @@ import io.sluice.node.command.codec.ReplyCodec;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.ReplicaCopies;
+import io.sluice.node.raft.api.FileVerdict;
 import io.sluice.node.raft.api.Tablets;
 import io.sluice.peer.v1.DigestReplicaRequest;
 import io.sluice.peer.v1.DigestReplicaResponse;
@@ -187,8 +188,11 @@ final class PeerService extends PeerServiceGrpc.PeerServiceImplBase {
 
     @Override
     public void verifyReplica(VerifyReplicaRequest request, StreamObserver<VerifyReplicaResponse> responses) {
-        boolean whole = joined.verifier().isWhole(new TabletId(request.getTablet()), request.getChange());
-        responses.onNext(VerifyReplicaResponse.newBuilder().setWhole(whole).build());
+        FileVerdict verdict = joined.verifier().verify(new TabletId(request.getTablet()), request.getChange());
+        responses.onNext(VerifyReplicaResponse.newBuilder()
+                .setWhole(verdict == FileVerdict.WHOLE)
+                .setNeedsNewTerm(verdict == FileVerdict.NEEDS_NEW_TERM)
+                .build());
         responses.onCompleted();
     }
 

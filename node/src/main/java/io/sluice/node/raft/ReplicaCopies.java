@@ -4,9 +4,9 @@ import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.api.CheckpointSource;
 import io.sluice.node.raft.api.CopyReader;
-import io.sluice.node.raft.api.DamagedLogException;
+import io.sluice.node.raft.api.FileVerdict;
+import io.sluice.node.raft.log.LogRepair;
 import io.sluice.node.raft.log.LoggedEntry;
-import io.sluice.node.raft.log.StoredLog;
 import io.sluice.node.raft.ratis.VotersRecord;
 import io.sluice.node.storage.file.StoreFiles;
 import java.io.IOException;
@@ -71,25 +71,12 @@ public final class ReplicaCopies {
         return find(tablet).withCheckpoint(use);
     }
 
-    /**
-     * Reads the files of a replica's log, and returns whether they are whole. A damaged replica is closed and copied
-     * again, but only if the others are a majority: otherwise its tablet would stop for good.
-     */
-    public boolean verifyLog(TabletId tablet) throws IOException {
+    /** Reads the files of a replica's log, and takes the next step towards purging a damaged one. */
+    public FileVerdict verifyLog(TabletId tablet) throws IOException {
         HostedTablet found = find(tablet);
-        RaftServer.Division division = running(found);
-        StoredLog log = new StoredLog(
-                division.getRaftStorage().getStorageDir().getCurrentDir().toPath());
-        // Twice, because a listing can miss a file that is being renamed.
-        for (int attempt = 0; attempt < 2; attempt++) {
-            if (log.isWholeThrough(found.stateMachine().applied().index())) {
-                return true;
-            }
-        }
-        if (found.votingNodes().size() > 2) {
-            found.failures().recordDamage(new DamagedLogException("a file of the log is damaged or missing"));
-        }
-        return false;
+        TabletStateMachine machine = found.stateMachine();
+        return new LogRepair(running(found), found.retention())
+                .step(machine.applied().index(), machine.durable().index());
     }
 
     /**

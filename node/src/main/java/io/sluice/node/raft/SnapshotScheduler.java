@@ -60,6 +60,8 @@ final class SnapshotScheduler {
                 - Math.max(flushedIndex, machine.durable().index());
         boolean due = since >= limits.snapshotEntries()
                 || machine.appliedBytes() - flushedBytes >= limits.snapshotLogBytes()
+                || (since > 0
+                        && hosted.retention().wantsFlushAfter(machine.durable().index()))
                 || ((since > 0 || hosted.retention().keepsMore()) && nowNanos - flushedNanos >= intervalNanos());
         if (due && running.compareAndSet(false, true)) {
             flushing.execute(() -> flush(machine));

@@ -109,10 +109,15 @@ public final class Reachability implements AutoCloseable {
 
     /** The reachable nodes, including this one. */
     public Set<NodeId> reached() {
+        return heardWithin(SILENT_MILLIS);
+    }
+
+    /** The nodes that have answered within this time, and this one. */
+    public Set<NodeId> heardWithin(long millis) {
         long nowNanos = nanoClock.getAsLong();
         Set<NodeId> reached = new TreeSet<>(Set.of(members.self()));
         heardNanos.forEach((node, heard) -> {
-            if (TimeUnit.NANOSECONDS.toMillis(nowNanos - heard) < SILENT_MILLIS) {
+            if (TimeUnit.NANOSECONDS.toMillis(nowNanos - heard) < millis) {
                 reached.add(node);
             }
         });

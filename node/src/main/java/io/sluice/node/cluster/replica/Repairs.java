@@ -17,6 +17,9 @@ public interface Repairs {
     /** Replaces damaged rows of segment files with those of other nodes, as far as they have them. Blocks. */
     void repair(TabletId tablet, RocksStore store, List<Keys.InLine> damaged);
 
+    /** Whether every other replica answers that its copy of a batch is damaged too. Blocks. */
+    boolean isDamagedEverywhere(TabletId tablet, Keys.InLine batch);
+
     /** Finds and suspects the files of RocksDB that keep a checkpoint from being read. */
     default void diagnose(TabletId tablet, Path checkpoint) throws IOException {
         StoreFiles.list(checkpoint).stream().filter(RocksFiles::isDamaged).forEach(file -> suspect(tablet, file));

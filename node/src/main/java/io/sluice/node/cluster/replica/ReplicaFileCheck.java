@@ -2,6 +2,7 @@ package io.sluice.node.cluster.replica;
 
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.ReplicaCopies;
+import io.sluice.node.raft.api.FileVerdict;
 import io.sluice.node.storage.CheckpointVerifier;
 import io.sluice.node.storage.SegmentTransfer;
 import io.sluice.node.storage.file.StoreFailure;
@@ -16,9 +17,10 @@ public record ReplicaFileCheck(ReplicaCopies copies, SegmentTransfer stores, Rep
     private static final Duration STEP = Duration.ofSeconds(1);
 
     @Override
-    public long damagedBatches(TabletId tablet) throws IOException {
-        if (!copies.verifyLog(tablet)) {
-            throw new IOException("a file of its log is damaged or missing");
+    public FileVerdict run(TabletId tablet) throws IOException {
+        FileVerdict log = copies.verifyLog(tablet);
+        if (log != FileVerdict.WHOLE) {
+            return log;
         }
         return copies.inspectCheckpoint(tablet, (directory, position) -> {
             try {
@@ -30,9 +32,9 @@ public record ReplicaFileCheck(ReplicaCopies copies, SegmentTransfer stores, Rep
         });
     }
 
-    private long verify(TabletId tablet, Path checkpoint) throws IOException {
+    private FileVerdict verify(TabletId tablet, Path checkpoint) throws IOException {
         CheckpointVerifier verifier = stores.verifier(checkpoint, file -> true);
-        long batches = 0;
+        boolean whole = true;
         while (!verifier.isDone()) {
             if (Thread.currentThread().isInterrupted()) {
                 throw new InterruptedIOException("the node stops");
@@ -42,9 +44,10 @@ public record ReplicaFileCheck(ReplicaCopies copies, SegmentTransfer stores, Rep
                 if (damage.row().isEmpty()) {
                     throw new IOException(damage.file().getFileName() + " is damaged or missing");
                 }
-                batches++;
+                whole = whole
+                        && repairs.isDamagedEverywhere(tablet, damage.row().orElseThrow());
             }
         }
-        return batches;
+        return whole ? FileVerdict.WHOLE : FileVerdict.PENDING;
     }
 }

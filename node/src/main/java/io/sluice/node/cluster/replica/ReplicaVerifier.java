@@ -3,6 +3,7 @@ package io.sluice.node.cluster.replica;
 import com.google.common.util.concurrent.MoreExecutors;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.api.ContextThreads;
+import io.sluice.node.raft.api.FileVerdict;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -26,9 +27,6 @@ public final class ReplicaVerifier implements AutoCloseable {
     /** A result for which nobody has asked so long belongs to a change that was given up. */
     static final Duration RESULT_KEPT = Duration.ofMinutes(1);
 
-    /** After so many further passes that find as many damaged batches, no replica is taken to have them whole. */
-    static final int FUTILE_REPAIRS_MAX = 3;
-
     private final FileCheck files;
     private final ExecutorService thread;
     private final LongSupplier clockNanos;
@@ -36,12 +34,8 @@ public final class ReplicaVerifier implements AutoCloseable {
 
     /** One pass over the files of a replica. */
     public interface FileCheck {
-        /**
-         * Returns the number of damaged batches of records. Blocks.
-         *
-         * @throws IOException if any other file is damaged, or the replica cannot be read
-         */
-        long damagedBatches(TabletId tablet) throws IOException;
+        /** Blocks. Starts the repair of what is damaged. */
+        FileVerdict run(TabletId tablet) throws IOException;
     }
 
     public ReplicaVerifier(FileCheck files) {
@@ -54,8 +48,8 @@ public final class ReplicaVerifier implements AutoCloseable {
         this.clockNanos = clockNanos;
     }
 
-    /** Whether a pass that began after the first question about this change has succeeded. Does not block. */
-    public synchronized boolean isWhole(TabletId tablet, String change) {
+    /** The result of a pass that began after the first question about this change. Does not block. */
+    public synchronized FileVerdict verify(TabletId tablet, String change) {
         long nowNanos = clockNanos.getAsLong();
         Verification known = verifications.get(tablet);
         if (known == null || (!known.running && known.isOutdated(change, nowNanos))) {
@@ -63,11 +57,11 @@ public final class ReplicaVerifier implements AutoCloseable {
             verifications.put(tablet, known);
         }
         known.askedNanos = nowNanos;
-        if (!known.whole && !known.running && nowNanos - known.nextPassNanos >= 0) {
+        if (known.verdict != FileVerdict.WHOLE && !known.running && nowNanos - known.nextPassNanos >= 0) {
             known.running = true;
             thread.execute(known::pass);
         }
-        return known.whole && known.change.equals(change);
+        return known.change.equals(change) ? known.report() : FileVerdict.PENDING;
     }
 
     /** Waits a moment, because the files of a checkpoint must be closed before the storage engine is. */
@@ -84,9 +78,7 @@ public final class ReplicaVerifier implements AutoCloseable {
         private long askedNanos;
         private long nextPassNanos;
         private boolean running;
-        private boolean whole;
-        private long damagedBatches;
-        private int futileRepairs;
+        private FileVerdict verdict = FileVerdict.PENDING;
 
         Verification(TabletId tablet, String change, long nowNanos) {
             this.tablet = tablet;
@@ -98,27 +90,34 @@ public final class ReplicaVerifier implements AutoCloseable {
             return !change.equals(asked) || nowNanos - askedNanos > RESULT_KEPT.toNanos();
         }
 
+        /** A pass asks for a new term once, however often the leaders ask. */
+        FileVerdict report() {
+            FileVerdict reported = verdict;
+            if (verdict == FileVerdict.NEEDS_NEW_TERM) {
+                verdict = FileVerdict.PENDING;
+            }
+            return reported;
+        }
+
         void pass() {
             LOG.info("verifying a replica, because its tablet is about to lose another tablet={}", tablet);
+            FileVerdict found = FileVerdict.PENDING;
             try {
-                passed(files.damagedBatches(tablet));
+                found = files.run(tablet);
             } catch (IOException | RuntimeException e) {
-                LOG.warn("a replica is not whole, so its tablet keeps the others tablet={}: {}", tablet, e.toString());
+                LOG.warn("cannot verify a replica, will retry tablet={}: {}", tablet, e.toString());
             } finally {
                 synchronized (ReplicaVerifier.this) {
+                    verdict = found;
                     running = false;
                     nextPassNanos = clockNanos.getAsLong() + REPAIR_PAUSE.toNanos();
                 }
             }
-        }
-
-        private void passed(long damaged) {
-            synchronized (ReplicaVerifier.this) {
-                futileRepairs = damaged == damagedBatches ? futileRepairs + 1 : 0;
-                damagedBatches = damaged;
-                whole = damaged == 0 || futileRepairs >= FUTILE_REPAIRS_MAX;
+            if (found == FileVerdict.WHOLE) {
+                LOG.info("verified a replica tablet={}", tablet);
+            } else {
+                LOG.warn("a replica is not whole, so its tablet keeps the others tablet={} verdict={}", tablet, found);
             }
-            LOG.info("verified a replica tablet={} damagedBatches={}", tablet, damaged);
         }
     }
 }

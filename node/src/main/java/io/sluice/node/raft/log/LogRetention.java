@@ -35,6 +35,7 @@ public final class LogRetention {
     private final BooleanSupplier diskLow;
     private final TreeSet<Long> checkpoints = new TreeSet<>();
     private volatile boolean keepsMore;
+    private volatile long requestedFlushIndex = -1;
 
     private final LogReaders readers = new LogReaders(System::nanoTime);
 
@@ -80,6 +81,15 @@ public final class LogRetention {
     /** Whether the last decision kept more log than normal. */
     public boolean keepsMore() {
         return keepsMore;
+    }
+
+    /** Asks that the rows be flushed through an index soon, because the log up to there must go. */
+    void requestFlush(long index) {
+        requestedFlushIndex = index;
+    }
+
+    public boolean wantsFlushAfter(long flushed) {
+        return requestedFlushIndex > flushed;
     }
 
     /**

@@ -38,11 +38,12 @@ public record StoredLog(Path directory) {
     }
 
     /**
-     * Whether a running replica could open its log again. Files that are purged or renamed meanwhile are left out.
+     * The first index of the newest file that is damaged, or that a missing one should follow; empty if a running
+     * replica could open its log again. Files that are purged or renamed meanwhile are left out.
      *
      * @param applied an index that the replica had applied before this call; later entries may be half written
      */
-    public boolean isWholeThrough(long applied) throws IOException {
+    public OptionalLong newestDamagedFile(long applied) throws IOException {
         List<LogSegmentPath> files = files();
         // The newest first, because the open file is the next to be renamed.
         for (int i = files.size() - 1; i >= 0; i--) {
@@ -52,10 +53,18 @@ public record StoredLog(Path directory) {
             long end = read(file, true, entry -> {}).orElse(-1);
             // After a snapshot was installed, a closed last file may end before it.
             if ((end < 0 || (end < needed && (!last || isOpen(file)))) && Files.exists(file.getPath())) {
-                return false;
+                return OptionalLong.of(start(file));
             }
         }
-        return true;
+        return OptionalLong.empty();
+    }
+
+    /** The first index of the next file that begins after an index; empty if there is none. */
+    public OptionalLong fileAfter(long index) throws IOException {
+        return files().stream()
+                .mapToLong(StoredLog::start)
+                .filter(start -> start > index)
+                .findFirst();
     }
 
     /** Returns the index after the file's last entry; empty if it cannot be read, or lacks one that its name has. */

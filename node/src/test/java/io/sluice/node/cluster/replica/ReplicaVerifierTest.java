@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.MoreExecutors;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.api.FileVerdict;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -16,20 +17,20 @@ final class ReplicaVerifierTest {
             new ReplicaVerifier(tablet -> pass(), MoreExecutors.newDirectExecutorService(), () -> this.nowNanos);
     private long nowNanos;
     private int passes;
-    private long damagedBatches;
+    private FileVerdict found = FileVerdict.WHOLE;
     private boolean damagedFile;
 
-    private long pass() throws IOException {
+    private FileVerdict pass() throws IOException {
         passes++;
         if (damagedFile) {
             throw new IOException("000012.sst is damaged");
         }
-        return damagedBatches;
+        return found;
     }
 
     private boolean isWholeAfter(Duration time) {
         nowNanos += time.toNanos();
-        return verifier.isWhole(TABLET, CHANGE);
+        return verifier.verify(TABLET, CHANGE) == FileVerdict.WHOLE;
     }
 
     @Test
@@ -49,7 +50,7 @@ final class ReplicaVerifierTest {
         damagedFile = false;
         assertThat(isWholeAfter(ReplicaVerifier.REPAIR_PAUSE)).isTrue();
         damagedFile = true;
-        assertThat(verifier.isWhole(TABLET, "two to one")).isFalse();
+        assertThat(verifier.verify(TABLET, "two to one")).isEqualTo(FileVerdict.PENDING);
     }
 
     @Test
@@ -66,13 +67,20 @@ final class ReplicaVerifierTest {
     }
 
     @Test
-    void damagedRecordsAreWaitedForWhileTheirRepairMakesProgress() {
-        for (damagedBatches = 20; damagedBatches > 10; damagedBatches--) {
+    void aRepairThatMakesNoProgressIsWaitedFor() {
+        found = FileVerdict.PENDING;
+        for (int i = 0; i < 100; i++) {
             assertThat(isWholeAfter(ReplicaVerifier.REPAIR_PAUSE)).isFalse();
         }
-        for (int i = 0; i < ReplicaVerifier.FUTILE_REPAIRS_MAX; i++) {
-            assertThat(isWholeAfter(ReplicaVerifier.REPAIR_PAUSE)).isFalse();
+    }
+
+    @Test
+    void eachPassAsksForANewTermOnce() {
+        found = FileVerdict.NEEDS_NEW_TERM;
+        for (int i = 0; i < 2; i++) {
+            nowNanos += ReplicaVerifier.REPAIR_PAUSE.toNanos();
+            assertThat(verifier.verify(TABLET, CHANGE)).isEqualTo(FileVerdict.NEEDS_NEW_TERM);
+            assertThat(verifier.verify(TABLET, CHANGE)).isEqualTo(FileVerdict.PENDING);
         }
-        assertThat(isWholeAfter(ReplicaVerifier.REPAIR_PAUSE)).isTrue();
     }
 }

@@ -66,6 +66,23 @@ public final class CachedEntries {
         }
     }
 
+    /** Puts an empty file in the place of each lost one through an index, because a purge fails on a lost file. */
+    public static void createMissingFiles(RaftLog raftLog, long last) throws IOException {
+        SegmentedRaftLog log = (SegmentedRaftLog) raftLog;
+        SegmentedRaftLogCache files = log.getRaftLogCache();
+        // The lock keeps another purge from deleting a file that is listed here.
+        AutoCloseableLock lock = log.readLock();
+        try (lock) {
+            for (LogSegment file = files.getSegment(last);
+                    file != null;
+                    file = files.getSegment(file.getStartIndex() - 1)) {
+                if (Files.notExists(file.getFile().toPath())) {
+                    Files.createFile(file.getFile().toPath());
+                }
+            }
+        }
+    }
+
     private static void replaceLoader(SegmentedRaftLog log, LogSegment file) {
         try {
             if (!(LOADER.get(file) instanceof Loader)) {
