@@ -51,7 +51,7 @@ final class RandomClusterTest {
     @TestFactory
     @Tag("chaos")
     Stream<DynamicTest> newSeeds() {
-        long start = Long.getLong("random.start", new Random().nextInt(Integer.MAX_VALUE));
+        long start = Long.getLong("random.start", Long.getLong("sim.start", new Random().nextInt(Integer.MAX_VALUE)));
         long end = start + Integer.getInteger("random.rounds", 3 * ROUNDS_PER_CLUSTER);
         Stream<DynamicTest> clusters = LongStream.iterate(start, seed -> seed < end, seed -> seed + ROUNDS_PER_CLUSTER)
                 .mapToObj(seed -> DynamicTest.dynamicTest(
