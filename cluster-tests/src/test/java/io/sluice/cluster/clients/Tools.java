@@ -20,7 +20,7 @@ final class Tools {
 
     static Path path(String name) {
         Path path = ForeignClient.root().resolve("target/tools").resolve(name);
-        Prerequisites.require(Files.exists(path), name, ".ci/install tools");
+        Prerequisites.require(Files.exists(path), name, ".ci/install with this test's suite, tools or release");
         return path;
     }
 
