@@ -16,7 +16,6 @@ import io.sluice.peer.v1.VerifyReplicaRequest;
 import io.sluice.peer.v1.VerifyReplicaResponse;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +32,7 @@ public record ShrinkGuard(
     /** Whether this leader may change the voters so. If not, verifications have begun; ask again. Blocks briefly. */
     public boolean allows(
             TabletId tablet, List<PeerId> before, List<PeerId> after, Map<NodeId, StatusResponse> statuses) {
-        if (!needsVerification(before, after, statuses, reachability.heardWithin(DEAD_MILLIS))) {
+        if (!needsVerification(before, after, statuses)) {
             return true;
         }
         String change = before + " to " + after;
@@ -47,15 +46,20 @@ public record ShrinkGuard(
         return verdicts.stream().allMatch(FileVerdict.WHOLE::equals) && Statuses.hasMajority(after, statuses);
     }
 
-    /** Nothing can be repaired from a node that is dead, or that answers with another data directory. */
-    static boolean needsVerification(
-            List<PeerId> before, List<PeerId> after, Map<NodeId, StatusResponse> statuses, Set<NodeId> heardLately) {
+    /**
+     * Nothing can be repaired from a node that is dead, or that answers with another data directory. Of two voters
+     * none can be dead, whatever its status says.
+     */
+    private boolean needsVerification(List<PeerId> before, List<PeerId> after, Map<NodeId, StatusResponse> statuses) {
         return after.size() < before.size()
-                && before.stream()
-                        .filter(peer -> !after.contains(peer))
-                        .anyMatch(leaving -> statuses.containsKey(leaving.node())
-                                ? Statuses.isRunning(leaving, statuses)
-                                : heardLately.contains(leaving.node()));
+                && (after.size() == 1
+                        || before.stream().anyMatch(peer -> !after.contains(peer) && mayHaveCopy(peer, statuses)));
+    }
+
+    private boolean mayHaveCopy(PeerId peer, Map<NodeId, StatusResponse> statuses) {
+        return statuses.containsKey(peer.node())
+                ? Statuses.isRunning(peer, statuses)
+                : reachability.heardWithin(DEAD_MILLIS).contains(peer.node());
     }
 
     /** If the transfer fails, the replica asks again after its next pass. */

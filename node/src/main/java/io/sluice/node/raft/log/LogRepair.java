@@ -24,6 +24,7 @@ public record LogRepair(RaftServer.Division division, LogRetention retention) {
     public FileVerdict step(long applied, long flushed) throws IOException {
         StoredLog log = new StoredLog(
                 division.getRaftStorage().getStorageDir().getCurrentDir().toPath());
+        CachedEntries.createMissingFiles(division.getRaftLog(), applied);
         // Twice, because a listing can miss a file that is being renamed.
         OptionalLong damaged = log.newestDamagedFile(applied);
         if (damaged.isPresent()) {
@@ -37,11 +38,12 @@ public record LogRepair(RaftServer.Division division, LogRetention retention) {
             return FileVerdict.NEEDS_NEW_TERM;
         }
         long last = next.getAsLong() - 1;
-        if (last > flushed) {
+        if (last < division.getRaftLog().getStartIndex()) {
+            log.deleteFilesThrough(last); // a purge that met a missing file has left them behind
+        } else if (last > flushed) {
             retention.requestFlush(last);
         } else {
             LOG.error("the log has a damaged or missing file, purging it log={} through={}", log.directory(), last);
-            CachedEntries.createMissingFiles(division.getRaftLog(), last);
             var unused = division.getRaftLog().purge(last); // Ratis logs failures itself
         }
         return FileVerdict.PENDING;

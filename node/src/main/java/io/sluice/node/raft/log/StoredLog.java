@@ -67,6 +67,15 @@ public record StoredLog(Path directory) {
                 .findFirst();
     }
 
+    /** Deletes the files that begin at an index or before it, the oldest first. */
+    void deleteFilesThrough(long index) throws IOException {
+        for (LogSegmentPath file : files()) {
+            if (start(file) <= index) {
+                Files.deleteIfExists(file.getPath());
+            }
+        }
+    }
+
     /** Returns the index after the file's last entry; empty if it cannot be read, or lacks one that its name has. */
     private static OptionalLong read(LogSegmentPath file, boolean tornTail, Consumer<LogPosition> consumer) {
         try {
@@ -98,9 +107,14 @@ public record StoredLog(Path directory) {
         return file.getPath().getFileName().toString().replaceAll("[a-z_]", "").split("-", 2);
     }
 
-    /** The files in the order of their entries. */
+    /**
+     * The files in the order of their entries, but for an empty open one. Ratis deletes such a file when it is asked
+     * for its indexes, although a running replica may just have created it.
+     */
     public List<LogSegmentPath> files() throws IOException {
         return StoreFiles.list(directory).stream()
+                .filter(file -> !file.getFileName().toString().startsWith("log_inprogress_")
+                        || file.toFile().length() > 0)
                 .map(LogSegmentPath::matchLogSegment)
                 .filter(Objects::nonNull)
                 .sorted(Comparator.comparing(LogSegmentPath::getStartEnd))

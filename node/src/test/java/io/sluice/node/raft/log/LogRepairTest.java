@@ -49,16 +49,62 @@ final class LogRepairTest {
     }
 
     @Test
-    void aMissingFileIsPurgedToo() throws IOException {
+    void aMissingFileIsPurgedWhereverItWas() throws IOException {
         try (TestCluster cluster = new TestCluster(folder).startAll(LIMITS)) {
             appendEverywhere(cluster);
             beginNewTerm(cluster);
             long written = beginNewTerm(cluster);
-            for (NodeId node : cluster.peers.keySet()) {
-                List<LogSegmentPath> files = files(cluster, node);
-                Files.delete(files.get(files.size() - 2).getPath());
-                assertThat(verify(cluster, node)).isEqualTo(FileVerdict.PENDING);
-            }
+            List<NodeId> nodes = List.copyOf(cluster.peers.keySet());
+            Files.delete(files(cluster, nodes.get(0)).get(0).getPath());
+            Files.delete(files(cluster, nodes.get(1)).get(1).getPath());
+            Files.delete(lastFile(cluster, nodes.get(2)));
+
+            assertThat(verify(cluster, nodes.get(0))).isEqualTo(FileVerdict.PENDING);
+            assertThat(verify(cluster, nodes.get(1))).isEqualTo(FileVerdict.PENDING);
+            assertThat(verify(cluster, nodes.get(2))).isEqualTo(FileVerdict.NEEDS_NEW_TERM);
+            beginNewTerm(cluster);
+
+            assertRepairedWithoutLoss(cluster, written);
+        }
+    }
+
+    @Test
+    void anEmptiedLastFileIsDamage() throws IOException {
+        try (TestCluster cluster = new TestCluster(folder).startAll(LIMITS)) {
+            long written = appendEverywhere(cluster);
+            NodeId node = cluster.peers.firstKey();
+            Files.write(lastFile(cluster, node), new byte[0]);
+
+            assertThat(verify(cluster, node)).isEqualTo(FileVerdict.NEEDS_NEW_TERM);
+            beginNewTerm(cluster);
+
+            assertRepairedWithoutLoss(cluster, written);
+        }
+    }
+
+    @Test
+    void aFileThatWasJustCreatedIsLeftAlone() throws IOException {
+        Path created = Files.createFile(folder.resolve("log_inprogress_7"));
+
+        assertThat(new StoredLog(folder).newestDamagedFile(6)).isEmpty();
+
+        assertThat(created).exists();
+    }
+
+    @Test
+    void aFileThatAFailedPurgeHasLeftBehindIsDeleted() throws IOException {
+        try (TestCluster cluster = new TestCluster(folder).startAll(LIMITS)) {
+            appendEverywhere(cluster);
+            beginNewTerm(cluster);
+            long written = beginNewTerm(cluster);
+            NodeId node = cluster.peers.firstKey();
+            Path oldest = files(cluster, node).get(0).getPath();
+            byte[] content = Files.readAllBytes(oldest);
+            Files.delete(files(cluster, node).get(1).getPath());
+            await().atMost(TIMEOUT).until(() -> verify(cluster, node) == FileVerdict.WHOLE && Files.notExists(oldest));
+            Files.write(oldest, content);
+
+            assertThat(verify(cluster, node)).isEqualTo(FileVerdict.PENDING);
 
             assertRepairedWithoutLoss(cluster, written);
         }

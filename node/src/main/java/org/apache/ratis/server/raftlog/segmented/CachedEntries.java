@@ -7,7 +7,9 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Iterator;
+import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -66,20 +68,38 @@ public final class CachedEntries {
         }
     }
 
-    /** Puts an empty file in the place of each lost one through an index, because a purge fails on a lost file. */
-    public static void createMissingFiles(RaftLog raftLog, long last) throws IOException {
+    /**
+     * Puts a file of one byte in the place of each lost or emptied one. Ratis can neither close nor purge a lost file,
+     * and does not list an empty one.
+     *
+     * @param applied an applied index; the files of later entries may not have been created yet
+     */
+    public static void createMissingFiles(RaftLog raftLog, long applied) throws IOException {
         SegmentedRaftLog log = (SegmentedRaftLog) raftLog;
         SegmentedRaftLogCache files = log.getRaftLogCache();
-        // The lock keeps another purge from deleting a file that is listed here.
+        // The lock keeps a purge from deleting a file that is listed here.
         AutoCloseableLock lock = log.readLock();
         try (lock) {
-            for (LogSegment file = files.getSegment(last);
+            for (LogSegment file = files.getSegment(applied);
                     file != null;
                     file = files.getSegment(file.getStartIndex() - 1)) {
-                if (Files.notExists(file.getFile().toPath())) {
-                    Files.createFile(file.getFile().toPath());
+                Path path = file.getFile().toPath();
+                if (Files.notExists(path) && find(file).isEmpty()) {
+                    Files.write(path, new byte[1], StandardOpenOption.CREATE_NEW);
+                } else if (Files.exists(path) && Files.size(path) == 0) {
+                    Files.write(path, new byte[1], StandardOpenOption.APPEND);
                 }
             }
+        }
+    }
+
+    /** Finds a file that may not have its present name yet. Every name of the file has its first index. */
+    private static Optional<File> find(LogSegment file) throws IOException {
+        String names = "log_{inprogress_" + file.getStartIndex() + "," + file.getStartIndex() + "-*}";
+        try (DirectoryStream<Path> found =
+                Files.newDirectoryStream(file.getFile().toPath().getParent(), names)) {
+            Iterator<Path> paths = found.iterator();
+            return paths.hasNext() ? Optional.of(paths.next().toFile()) : Optional.empty();
         }
     }
 
@@ -129,26 +149,16 @@ public final class CachedEntries {
         public LogEntryProto load(LogSegment.LogRecord wanted) throws IOException {
             for (int attempt = 1; ; attempt++) {
                 try {
-                    return read(find(), wanted.getTermIndex());
+                    File found = find(file)
+                            .orElseThrow(
+                                    () -> new NoSuchFileException(file.getFile().toString()));
+                    return read(found, wanted.getTermIndex());
                 } catch (NoSuchFileException e) {
                     if (attempt == ATTEMPTS) {
                         throw e;
                     }
                 }
             }
-        }
-
-        /** Every name of the file has its first index. */
-        private File find() throws IOException {
-            Path expected = file.getFile().toPath();
-            String names = "log_{inprogress_" + file.getStartIndex() + "," + file.getStartIndex() + "-*}";
-            try (DirectoryStream<Path> found = Files.newDirectoryStream(expected.getParent(), names)) {
-                Iterator<Path> paths = found.iterator();
-                if (paths.hasNext()) {
-                    return paths.next().toFile();
-                }
-            }
-            throw new NoSuchFileException(expected.toString());
         }
 
         /** Reads only what is fsynced and not truncated. Entries that are not fsynced have never been evicted. */
