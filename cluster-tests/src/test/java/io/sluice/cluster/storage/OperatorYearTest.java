@@ -56,7 +56,7 @@ final class OperatorYearTest {
         return configured(ClusterPlan.ofThree(), ROOT.resolve("tier"));
     });
 
-    private final long seed = Long.getLong("year.seed", new Random().nextInt(1_000_000));
+    private final long seed = Long.getLong("year.seed", Long.getLong("sim.start", new Random().nextInt(1_000_000)));
     private final Random random = new Random(seed);
     private final Cluster cluster = CLUSTER.get();
     private final Operator operator = new Operator(cluster);
