@@ -252,7 +252,9 @@ final class ReplicationServices {
         if (members.isRemoved()) {
             throw removed(members);
         }
-        StoreEngine engine = new StoreEngine(NodeSettings.store(config.storage()));
+        StoreEngine engine = new StoreEngine(
+                NodeSettings.store(config.storage()),
+                config.raft().freeBytesMin().bytes());
         shutdown.add("storage", engine::close);
         SegmentTransfer segments = new SegmentTransfer(engine, Machines.TABLES);
         Leadership leadership = leadership(timer);

@@ -13,7 +13,6 @@ import io.sluice.node.storage.pack.Pack;
 import io.sluice.node.storage.pack.PackIterator;
 import io.sluice.node.storage.pack.PackWriter;
 import io.sluice.node.storage.pack.Packs;
-import io.sluice.node.storage.rocks.BlobUpkeep;
 import io.sluice.node.storage.rocks.DiskIterator;
 import io.sluice.node.storage.rocks.Reclaimer;
 import io.sluice.node.storage.rocks.RocksSettings;
@@ -67,7 +66,6 @@ final class Disk implements AutoCloseable {
     private final TableList list;
     private final Packs packs;
     private final Segments segments;
-    private final BlobUpkeep blobs;
     private final Reclaimer reclaimer;
     private final RocksScrubber scrubber;
     private final DiskRoom room = new DiskRoom();
@@ -88,8 +86,7 @@ final class Disk implements AutoCloseable {
                 new SegmentIndex(db, new TableLocation(family(PACKS), TableId.SHARD_PAYLOADS.number())),
                 engine.segmentFiles(dir),
                 room);
-        this.blobs = new BlobUpkeep(db, family(PACKS));
-        this.reclaimer = new Reclaimer(db, family(ROWS), family(PACKS), blobs);
+        this.reclaimer = new Reclaimer(db, family(ROWS), family(PACKS), () -> engine.space(dir), System::nanoTime);
     }
 
     /** Opens or creates a database. Refuses a directory with tables that are not in the list. */
@@ -245,7 +242,6 @@ final class Disk implements AutoCloseable {
             write(batch);
             written.run();
             reclaimer.note(batch, buffer);
-            blobs.adjust();
             return bytes;
         } catch (RocksDBException e) {
             throw failure("cannot spill", e);
@@ -290,7 +286,7 @@ final class Disk implements AutoCloseable {
         }
     }
 
-    /** Frees the space of deleted rows if no other compaction does, see {@link Reclaimer}. Blocks. */
+    /** Frees the space of deleted rows, see {@link Reclaimer}. Blocks. */
     void reclaim() {
         try {
             segments.deleteObsolete();
@@ -298,6 +294,15 @@ final class Disk implements AutoCloseable {
         } catch (RocksDBException | IOException e) {
             throw failure("cannot compact", e);
         }
+    }
+
+    /** Bytes of deleted data in blob and segment files. Takes no lock. */
+    long garbageBytes() {
+        return reclaimer.garbageBytes() + segments.unusedBytes();
+    }
+
+    Path directory() {
+        return dir;
     }
 
     /** Ends long-running work soon: {@link #reclaim} and writes that wait for disk space. */

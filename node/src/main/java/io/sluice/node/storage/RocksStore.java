@@ -43,7 +43,7 @@ public final class RocksStore implements AutoCloseable {
     private static final long LOG_FILE_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final StoreEngine engine;
-    private final Upkeep.Reclaimable upkeep = this::reclaim;
+    private final Upkeep.Reclaimable upkeep;
     private final List<Table<?, ?>> tables;
     private final Disk disk;
     /** Write lock for applying an entry, read lock for reading rows. Taken after {@link #closeLock}. */
@@ -72,6 +72,7 @@ public final class RocksStore implements AutoCloseable {
         this.engine = engine;
         this.tables = tables;
         this.disk = disk;
+        this.upkeep = new Upkeep.Reclaimable(disk.directory(), disk::garbageBytes, this::reclaim);
         this.diskLayer = new DiskLayer(disk, tables);
         this.active = new WriteBuffer(tables);
         this.entryRows = new RowGeneration(diskLayer, active, true);
@@ -196,9 +197,17 @@ public final class RocksStore implements AutoCloseable {
         });
     }
 
-    /** Frees the space of deleted rows if no traffic does. Entries can be applied meanwhile; closing cancels it. */
+    /** Frees the space of deleted rows. Entries can be applied meanwhile; closing cancels it. */
     public void reclaim() {
         alive(disk::reclaim);
+    }
+
+    /**
+     * Bytes of deleted data that blob and segment files still hold. A
+     * deleted row counts once a compaction has dropped its key. Takes no lock, and works on a closed or failed store.
+     */
+    public long garbageBytes() {
+        return disk.garbageBytes();
     }
 
     /** Checks a little more of the segment files, and returns damaged rows. For one thread only. */

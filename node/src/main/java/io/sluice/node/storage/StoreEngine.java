@@ -1,6 +1,7 @@
 package io.sluice.node.storage;
 
 import io.sluice.node.model.Invariant;
+import io.sluice.node.storage.file.DiskSpace;
 import io.sluice.node.storage.file.StoreFailure;
 import io.sluice.node.storage.rocks.NativeLibrary;
 import io.sluice.node.storage.rocks.RocksSettings;
@@ -35,6 +36,7 @@ public final class StoreEngine implements AutoCloseable {
 
     private final StoreConfig config;
     private final Function<Path, SegmentFiles> segmentFiles;
+    private final Function<Path, DiskSpace> space;
     private final Cache cache;
     private final WriteBufferManager buffers;
     private final RateLimiter limiter;
@@ -48,11 +50,17 @@ public final class StoreEngine implements AutoCloseable {
     private final AtomicInteger openStores = new AtomicInteger();
 
     public StoreEngine(StoreConfig config) {
-        this(config, SegmentFiles::new);
+        this(config, 0);
     }
 
-    StoreEngine(StoreConfig config, Function<Path, SegmentFiles> segmentFiles) {
+    /** @param freeBytesMin the free disk space below which the node refuses new data */
+    public StoreEngine(StoreConfig config, long freeBytesMin) {
+        this(config, SegmentFiles::new, dir -> DiskSpace.measure(dir, freeBytesMin));
+    }
+
+    StoreEngine(StoreConfig config, Function<Path, SegmentFiles> segmentFiles, Function<Path, DiskSpace> space) {
         this.segmentFiles = segmentFiles;
+        this.space = space;
         this.config = config;
         NativeLibrary.load();
         cache = RocksSettings.cache(config);
@@ -87,6 +95,11 @@ public final class StoreEngine implements AutoCloseable {
         return unlessClosed(cache::getUsage);
     }
 
+    /** The {@link RocksStore#garbageBytes garbage} of the open stores below a folder. Takes no lock. */
+    public long garbageBytes(Path folder) {
+        return upkeep.garbageBytes(folder);
+    }
+
     /** Metrics may be read after close, when the native memory is already freed. */
     private synchronized long unlessClosed(LongSupplier figure) {
         return closed ? 0 : figure.getAsLong();
@@ -108,6 +121,10 @@ public final class StoreEngine implements AutoCloseable {
 
     SegmentFiles segmentFiles(Path dir) {
         return segmentFiles.apply(dir);
+    }
+
+    DiskSpace space(Path dir) {
+        return space.apply(dir);
     }
 
     ColumnFamilyOptions familyOptions(boolean packs) {

@@ -1,15 +1,20 @@
 package io.sluice.node.storage;
 
 import io.sluice.node.storage.file.StoreFailure;
+import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Frees the space of deleted rows in all stores of the node, one after the other, on its own thread. */
+/**
+ * Frees the space of deleted rows in all stores of the node, on its own thread. It takes one after the other, so that
+ * no two count on the same free space.
+ */
 final class Upkeep implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Upkeep.class);
     private static final long PERIOD_MILLIS = 5_000;
@@ -33,10 +38,17 @@ final class Upkeep implements AutoCloseable {
         stores.remove(store);
     }
 
+    long garbageBytes(Path folder) {
+        return stores.stream()
+                .filter(store -> store.directory().startsWith(folder))
+                .mapToLong(store -> store.garbageBytes().getAsLong())
+                .sum();
+    }
+
     private void round() {
         for (Reclaimable store : stores) {
             try {
-                store.reclaim();
+                store.reclaim().run();
             } catch (StoreFailure e) {
                 // The store was closed or has failed. Its writer sees the same failure and handles it.
                 if (stores.contains(store)) {
@@ -52,7 +64,5 @@ final class Upkeep implements AutoCloseable {
     }
 
     /** A store that can give back the space of deleted rows. */
-    interface Reclaimable {
-        void reclaim();
-    }
+    record Reclaimable(Path directory, LongSupplier garbageBytes, Runnable reclaim) {}
 }

@@ -9,6 +9,7 @@ import io.sluice.node.state.Keys;
 import io.sluice.node.state.journal.JournalTables;
 import io.sluice.node.storage.buffer.Layer;
 import io.sluice.node.storage.buffer.WriteBuffer;
+import io.sluice.node.storage.file.DiskSpace;
 import io.sluice.node.storage.file.StoreFiles;
 import io.sluice.node.storage.rocks.StoreConfig;
 import io.sluice.node.storage.segment.PayloadRows;
@@ -72,7 +73,8 @@ final class SegmentPowerLossTest {
     private void run(String bug, boolean logged) throws IOException {
         FakeLog log = new FakeLog(root.resolve("log"));
         Path live = root.resolve("live");
-        try (StoreEngine engine = new StoreEngine(StoreConfig.defaults(), dir -> new Observed(dir, bug));
+        try (StoreEngine engine = new StoreEngine(
+                        StoreConfig.defaults(), dir -> new Observed(dir, bug), dir -> DiskSpace.measure(dir, 0));
                 Disk disk = Disk.open(engine, live, PayloadRows.TABLES)) {
             // A new file, an append, rows too few for a file, a trim with a second file, and the end of the first.
             for (int[] rows : new int[][] {{0, 4}, {0, 8}, {0, 9}, {2, 14}, {10, 14}}) {

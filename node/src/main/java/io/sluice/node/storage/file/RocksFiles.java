@@ -19,7 +19,7 @@ import org.rocksdb.SstFileReader;
 /** Lists the table and blob files of RocksDB, and verifies their checksums. */
 public final class RocksFiles {
     static final String TABLE_SUFFIX = ".sst";
-    public static final String BLOB_SUFFIX = ".blob";
+    static final String BLOB_SUFFIX = ".blob";
 
     /** Magic number, version 1, the column family of packs; no flags, compression or expiry. It has no checksum. */
     private static final byte[] BLOB_HEADER = ByteBuffer.allocate(30)
@@ -40,7 +40,7 @@ public final class RocksFiles {
     /** Whether this is a table or blob file that is missing, unreadable or altered. Reads all of it. */
     public static boolean isDamaged(Path file) {
         try {
-            if (file.toString().endsWith(TABLE_SUFFIX)) {
+            if (isTable(file)) {
                 verifyTable(file);
             }
             return file.toString().endsWith(BLOB_SUFFIX) && !isWholeBlobFile(file);
@@ -53,9 +53,18 @@ public final class RocksFiles {
     public static List<Path> live(RocksDB db) throws RocksDBException {
         return db.getLiveFiles(false).files.stream()
                 .filter(name -> name.endsWith(TABLE_SUFFIX) || name.endsWith(BLOB_SUFFIX))
-                .sorted(Comparator.comparingLong(name -> Long.parseLong(name.replaceAll("\\D", ""))))
+                .sorted(Comparator.comparingLong(RocksFiles::number))
                 .map(name -> Path.of(db.getName(), name))
                 .toList();
+    }
+
+    /** The number in the name of a table or blob file. */
+    public static long number(String name) {
+        return Long.parseLong(name.replaceAll("\\D", ""));
+    }
+
+    public static boolean isTable(Path file) {
+        return file.toString().endsWith(TABLE_SUFFIX);
     }
 
     private static void verifyTable(Path file) throws RocksDBException {

@@ -35,6 +35,15 @@ public final class StoreFiles {
                 .anyMatch(file.toString()::endsWith);
     }
 
+    /** Whether a file has a second name, as in a checkpoint, so that deleting it frees nothing. */
+    public static boolean isShared(Path file) {
+        try {
+            return (Integer) Files.getAttribute(file, "unix:nlink") > 1;
+        } catch (IOException deleted) {
+            return false;
+        }
+    }
+
     /** Copies a store. Files that never change become hard links if both are on one file system. */
     public static void copy(Path store, Path target) throws IOException {
         Files.createDirectories(target);

@@ -4,54 +4,84 @@ import io.sluice.node.state.TableId;
 import io.sluice.node.storage.buffer.Layer;
 import io.sluice.node.storage.buffer.LayerEntry;
 import io.sluice.node.storage.buffer.WriteBuffer;
+import io.sluice.node.storage.file.DiskSpace;
+import io.sluice.node.storage.file.RocksFiles;
+import io.sluice.node.storage.file.StoreFiles;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.CompactRangeOptions;
-import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Frees the space of deleted rows when there is no traffic. RocksDB compacts when new files arrive. After a purge or
- * the deletion of the last message none arrive, and the files with the deleted rows would remain. Payloads are in blob
- * files, so such a compaction writes little, regardless of the backlogs of other queues. Thread-safe.
+ * Frees the space of deleted rows. RocksDB compacts when new files arrive. After a purge or the deletion of the last
+ * message none arrive, and the files with the deleted rows would remain. So this compacts the table files, which writes
+ * little because payloads are in blob files. Only then does RocksDB know the garbage in those, and {@link BlobUpkeep}
+ * can rewrite them. Nothing is begun that the disk has no room for. Thread-safe.
  */
 public final class Reclaimer {
+    private static final Logger LOG = LoggerFactory.getLogger(Reclaimer.class);
+
     /** Maximum number of rewriting steps in one run, so that other stores are not delayed. */
-    private static final int REWRITES_MAX = 16;
+    private static final int REWRITES_MAX = 32;
 
     /** Table files up to this size are compacted after any deletion. */
     private static final long CHEAP_BYTES_MAX = 8 << 20;
 
-    /** Larger ones are compacted at once when one row in so many is deleted, and otherwise at the rate below. */
+    /** Larger ones are compacted at once when one row in so many is deleted, and otherwise at the rates below. */
     private static final int ROWS_PER_DELETION_MAX = 20;
 
     private static final long UNHURRIED_BYTES_PER_SECOND = 128 << 10;
 
+    /** On a low disk, because a few deleted rows may be large messages. */
+    private static final long HURRIED_BYTES_PER_SECOND = 4 << 20;
+
     private final RocksDB db;
     private final ColumnFamilyHandle rows;
     private final ColumnFamilyHandle packs;
+    private final Supplier<DiskSpace> disk;
+    private final LongSupplier clockNanos;
+    private final Compactions compactions;
     private final BlobUpkeep blobs;
 
     /** Initially true, because rows may have been deleted before the last stop. */
     private volatile boolean due = true;
 
-    /** Since the last run, without kept replies, which expire all the time. A cleared range counts as very many. */
-    private final AtomicLong deletedRows = new AtomicLong();
+    /**
+     * Since the last compaction, without kept replies, which expire all the time. A cleared range counts as very many,
+     * and the time before the last stop as one.
+     */
+    private final AtomicLong deletedRows = new AtomicLong(1);
 
-    private volatile long ranNanos = System.nanoTime();
-    private boolean stopped;
-    private @Nullable CompactRangeOptions running;
+    /** RocksDB's sequence number after the last batch that deleted anything. */
+    private volatile long deletionSequence;
 
-    public Reclaimer(RocksDB db, ColumnFamilyHandle rows, ColumnFamilyHandle packs, BlobUpkeep blobs) {
+    private volatile long garbageBytes;
+    private long compactedNanos;
+    private boolean warned;
+
+    public Reclaimer(
+            RocksDB db,
+            ColumnFamilyHandle rows,
+            ColumnFamilyHandle packs,
+            Supplier<DiskSpace> disk,
+            LongSupplier clockNanos) {
         this.db = db;
         this.rows = rows;
         this.packs = packs;
-        this.blobs = blobs;
+        this.disk = disk;
+        this.clockNanos = clockNanos;
+        this.compactions = new Compactions(db);
+        this.blobs = new BlobUpkeep(db, packs, compactions);
+        this.compactedNanos = clockNanos.getAsLong();
     }
 
     /** Notes whether a written batch deletes anything. */
@@ -61,7 +91,8 @@ public final class Reclaimer {
                 deletedRows.addAndGet(deletions(layer));
             }
         }
-        if (!due && (batch.hasDelete() || batch.hasDeleteRange())) {
+        if (batch.hasDelete() || batch.hasDeleteRange()) {
+            deletionSequence = db.getLatestSequenceNumber();
             due = true;
         }
     }
@@ -74,99 +105,125 @@ public final class Reclaimer {
         return count;
     }
 
-    /**
-     * Merges small blob files. Compacts if enough rows were deleted and the memtables are empty; under steady load they
-     * rarely are, and then regular compactions do this work. Blocks until it is complete or stopped.
-     */
-    public void run() throws RocksDBException {
+    /** Bytes of deleted values in blob files, as last measured by {@link #run}. Takes no lock. */
+    public long garbageBytes() {
+        return garbageBytes;
+    }
+
+    /** Compacts, merges small blob files and rewrites others, as far as is worth it. Blocks until done or stopped. */
+    public synchronized void run() throws RocksDBException {
+        measureGarbage();
         boolean idle = db.getAggregatedLongProperty("rocksdb.num-entries-active-mem-table") == 0;
-        if (blobs.hasTooManyFiles(idle)) {
-            rewriteOldest();
-        }
-        if (!due || !idle || !isWorthCompacting()) {
+        DiskSpace space = disk.get();
+        if (isDeletedRowVisible()) {
             return;
         }
-        due = false;
-        deletedRows.set(0);
-        ranNanos = System.nanoTime();
-        compact(rows, BottommostLevelCompaction.kIfHaveCompactionFilter);
-        compact(packs, BottommostLevelCompaction.kIfHaveCompactionFilter);
-        rewrite();
+        boolean deleted = isWorthCompacting(space, idle);
+        boolean merge = !blobs.nextMerge(space, idle).isEmpty();
+        List<BlobFile> garbage = blobs.worthRewriting(space, idle);
+        if (!deleted && !merge && garbage.isEmpty()) {
+            warned = false;
+            return;
+        }
+        if (!(deleted || merge || !blobs.nextStep(garbage, space).isEmpty()) || !hasRoomForTables(space)) {
+            warnOnce(space);
+            return;
+        }
+        // Blob files are rewritten only after this, or deleted values would be copied too.
+        if (!(deleted ? compactAllTables() : compactions.compactTables(packs))) {
+            return;
+        }
+        measureGarbage();
+        rewrite(idle);
+        space = disk.get();
+        blobs.merge(blobs.nextMerge(space, idle), space);
+        measureGarbage();
     }
 
-    /** A compaction rewrites all table files, however little is deleted. */
-    private boolean isWorthCompacting() throws RocksDBException {
-        long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - ranNanos);
-        return db.getAggregatedLongProperty("rocksdb.live-sst-files-size")
-                        <= CHEAP_BYTES_MAX + seconds * UNHURRIED_BYTES_PER_SECOND
-                || deletedRows.get()
-                        >= db.getAggregatedLongProperty("rocksdb.estimate-num-keys") / ROWS_PER_DELETION_MAX
-                || blobs.garbageWorthRewriting() > 0;
+    /** A compaction would keep such a row, and move it with its tombstone to the last level, where both would stay. */
+    private boolean isDeletedRowVisible() throws RocksDBException {
+        long oldestSnapshot = db.getLongProperty("rocksdb.oldest-snapshot-sequence");
+        return oldestSnapshot != 0 && oldestSnapshot < deletionSequence;
     }
 
     /**
-     * Rewrites blob files until little garbage is left or a step makes no progress, for example because a snapshot is
-     * open.
+     * A compaction rewrites all table files, however little is deleted. Under steady load the memtables are rarely
+     * empty, and regular compactions do this work, but a low disk cannot wait for those.
      */
-    private void rewrite() throws RocksDBException {
-        long before = Long.MAX_VALUE;
-        long garbage = blobs.garbageWorthRewriting();
-        for (int step = 0; garbage > 0 && garbage < before && !isStopped(); step++) {
-            if (step == REWRITES_MAX) {
-                due = true;
-                return;
+    private boolean isWorthCompacting(DiskSpace space, boolean idle) throws RocksDBException {
+        boolean hurried = space.low() && deletedRows.get() > 0;
+        if (!due || !(idle || hurried)) {
+            return false;
+        }
+        long seconds = TimeUnit.NANOSECONDS.toSeconds(clockNanos.getAsLong() - compactedNanos);
+        long bytesPerSecond = hurried ? HURRIED_BYTES_PER_SECOND : UNHURRIED_BYTES_PER_SECOND;
+        return tableBytes() <= CHEAP_BYTES_MAX + seconds * bytesPerSecond
+                || deletedRows.get()
+                        >= db.getAggregatedLongProperty("rocksdb.estimate-num-keys") / ROWS_PER_DELETION_MAX;
+    }
+
+    /** RocksDB replaces table files in parts, but those that a checkpoint shares stay on the disk. */
+    private boolean hasRoomForTables(DiskSpace space) throws RocksDBException {
+        if (!space.low()) {
+            return true;
+        }
+        long sharedBytes = 0;
+        for (Path file : RocksFiles.live(db)) {
+            if (RocksFiles.isTable(file) && StoreFiles.isShared(file)) {
+                sharedBytes += file.toFile().length();
             }
-            rewriteOldest();
-            before = garbage;
-            garbage = blobs.garbageWorthRewriting();
+        }
+        return space.fits(Math.min(tableBytes(), sharedBytes + RocksSettings.COMPACTION_BYTES_MAX));
+    }
+
+    private boolean compactAllTables() throws RocksDBException {
+        // Reset first, so that deletions during the compaction count for the next one.
+        due = false;
+        long deleted = deletedRows.getAndSet(0);
+        compactedNanos = clockNanos.getAsLong();
+        try {
+            return compactions.compactTables(rows) && compactions.compactTables(packs);
+        } catch (RocksDBException e) {
+            deletedRows.addAndGet(deleted);
+            due = true;
+            throw e;
         }
     }
 
-    private void rewriteOldest() throws RocksDBException {
-        blobs.rewriteOldest();
-        try {
-            compact(packs, BottommostLevelCompaction.kForce);
-        } finally {
-            blobs.rewriteNoMore();
+    /** Measures the free space before each step, because the steps and the node's other work change it. */
+    private void rewrite(boolean idle) throws RocksDBException {
+        for (int step = 0; step < REWRITES_MAX; step++) {
+            DiskSpace space = disk.get();
+            List<BlobFile> files = blobs.nextStep(blobs.worthRewriting(space, idle), space);
+            if (files.isEmpty() || !blobs.rewrite(files, space)) {
+                return;
+            }
+            measureGarbage();
         }
+    }
+
+    private void warnOnce(DiskSpace space) {
+        if (!warned) {
+            LOG.warn(
+                    "deleted data cannot be freed yet: too little free space, or a backup, copy or long read holds its"
+                            + " files dir={} freeBytes={} garbageBytes={}",
+                    db.getName(),
+                    space.freeBytes(),
+                    garbageBytes);
+        }
+        warned = true;
+    }
+
+    private void measureGarbage() throws RocksDBException {
+        garbageBytes = db.getLongProperty(packs, "rocksdb.live-blob-file-garbage-size");
+    }
+
+    private long tableBytes() throws RocksDBException {
+        return db.getAggregatedLongProperty("rocksdb.live-sst-files-size");
     }
 
     /** Cancels a running compaction and prevents new ones. */
-    public synchronized void stop() {
-        stopped = true;
-        if (running != null) {
-            running.setCanceled(true);
-        }
-    }
-
-    private void compact(ColumnFamilyHandle family, BottommostLevelCompaction lowest) throws RocksDBException {
-        try (CompactRangeOptions options =
-                new CompactRangeOptions().setExclusiveManualCompaction(false).setBottommostLevelCompaction(lowest)) {
-            if (!begin(options)) {
-                return;
-            }
-            try {
-                db.compactRange(family, null, null, options);
-            } catch (RocksDBException e) {
-                if (!isStopped()) {
-                    throw e;
-                }
-            } finally {
-                end();
-            }
-        }
-    }
-
-    private synchronized boolean begin(CompactRangeOptions options) {
-        running = stopped ? null : options;
-        return !stopped;
-    }
-
-    private synchronized void end() {
-        running = null;
-    }
-
-    private synchronized boolean isStopped() {
-        return stopped;
+    public void stop() {
+        compactions.stop();
     }
 }

@@ -6,6 +6,7 @@ import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompactionOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.Env;
@@ -49,8 +50,10 @@ public final class RocksSettings {
      */
     private static final int LIMITER_FAIRNESS = 10;
 
-    /** Share of the blob files, the oldest ones, that garbage collection covers. */
-    static final double COLLECTED_SHARE = 0.5;
+    private static final long TABLE_FILE_BYTES = 2 * MIB;
+
+    /** The table files that RocksDB takes into one compaction by default, unless it cannot split them further. */
+    static final long COMPACTION_BYTES_MAX = 25 * TABLE_FILE_BYTES;
 
     /**
      * Ratio of files waiting for deletion to live files above which files are deleted without a rate limit: so high
@@ -206,7 +209,7 @@ public final class RocksSettings {
                 // the whole base level, so that level must be small. From there the new rows move down without being
                 // rewritten, and the tombstones meet only the few files at the front. 2 MiB hold the entries of 30,000
                 // messages.
-                .setTargetFileSizeBase(2 * MIB)
+                .setTargetFileSizeBase(TABLE_FILE_BYTES)
                 .setMaxBytesForLevelBase(8 * MIB);
         if (packs) {
             options.setEnableBlobFiles(true)
@@ -216,12 +219,8 @@ public final class RocksSettings {
                     .setBlobFileSize(32 * MIB)
                     // Users compress what is worth compressing; CPU is scarcer than disk here.
                     .setBlobCompressionType(CompressionType.NO_COMPRESSION)
-                    // BlobUpkeep turns it on and off by the share of garbage.
-                    .setEnableBlobGarbageCollection(false)
-                    // When on, it covers the older half of the files, and forces a compaction if half of them is
-                    // garbage: otherwise a single old row keeps 32 MiB alive.
-                    .setBlobGarbageCollectionAgeCutoff(COLLECTED_SHARE)
-                    .setBlobGarbageCollectionForceThreshold(0.5);
+                    // On only while BlobUpkeep rewrites files.
+                    .setEnableBlobGarbageCollection(false);
         }
         return options;
     }
@@ -246,15 +245,27 @@ public final class RocksSettings {
         return TablePropertiesCollectorFactory.NewCompactOnDeletionCollectorFactory(16_384, 8_192, 0.5);
     }
 
-    /**
-     * Options that turn blob garbage collection on or off and set the share of the oldest files that it covers, see
-     * {@link BlobUpkeep}.
-     */
-    static MutableColumnFamilyOptions collecting(boolean wanted, double oldestShare) {
+    /** Has the next manual compaction copy values out of a share of the oldest blob files, and lets no other begin. */
+    static MutableColumnFamilyOptions collecting(double oldestShare) {
         return MutableColumnFamilyOptions.builder()
-                .setEnableBlobGarbageCollection(wanted)
+                .setEnableBlobGarbageCollection(true)
                 .setBlobGarbageCollectionAgeCutoff(oldestShare)
+                .setDisableAutoCompactions(true)
                 .build();
+    }
+
+    static MutableColumnFamilyOptions notCollecting() {
+        return MutableColumnFamilyOptions.builder()
+                .setEnableBlobGarbageCollection(false)
+                .setDisableAutoCompactions(false)
+                .build();
+    }
+
+    /** Has a compaction of named files write files like those of any other: of that size, and as their level says. */
+    static CompactionOptions relocation() {
+        CompactionOptions options = new CompactionOptions();
+        options.setOutputFileSizeLimit(TABLE_FILE_BYTES).setCompression(CompressionType.DISABLE_COMPRESSION_OPTION);
+        return options;
     }
 
     /** Options to read a snapshot without filling the block cache, because most of the data is not read again soon. */

@@ -49,8 +49,9 @@ final class SegmentWriter {
         this.segments = segments;
     }
 
-    /** Fsyncs all that the batch points to. Returns the files that nothing points to after the batch. */
-    List<Long> write(Layer<Keys.InLine, Bytes> layer, LoggedRows logged, WriteBatch batch) throws RocksDBException {
+    /** Fsyncs all that the batch points to. Returns the lengths of the files that nothing points to after it. */
+    Map<Long, Integer> write(Layer<Keys.InLine, Bytes> layer, LoggedRows logged, WriteBatch batch)
+            throws RocksDBException {
         for (KeyRange<Keys.InLine> range : new LinkedHashSet<>(layer.cleared())) {
             release(range, layer);
             index.delete(batch, range);
@@ -81,14 +82,14 @@ final class SegmentWriter {
         appendable.clear();
     }
 
-    private List<Long> recordChanges(WriteBatch batch) throws RocksDBException {
-        List<Long> emptied = new ArrayList<>();
+    private Map<Long, Integer> recordChanges(WriteBatch batch) throws RocksDBException {
+        Map<Long, Integer> emptied = new HashMap<>();
         for (long file : changed) {
             Segment segment = segment(file);
             index.put(batch, file, segment);
             if (segment.rows() == 0) {
                 segments.remove(file);
-                emptied.add(file);
+                emptied.put(file, segment.length());
             }
         }
         changed.clear();

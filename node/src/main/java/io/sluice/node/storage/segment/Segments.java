@@ -40,10 +40,11 @@ public final class Segments {
     private final DiskRoom room;
     private final SegmentWriter writer;
     private final SegmentScrubber scrubber;
-    /** Files without a pointer in the memtables, and without one on disk. */
-    private final Set<Long> emptied = ConcurrentHashMap.newKeySet();
-
+    /** Lengths of the files without a pointer in the memtables. */
+    private final Map<Long, Integer> emptied = new ConcurrentHashMap<>();
+    /** Those of them without a pointer on disk. */
     private final Set<Long> obsolete = ConcurrentHashMap.newKeySet();
+
     private final AtomicInteger pins = new AtomicInteger();
 
     public Segments(SegmentIndex index, SegmentFiles files, DiskRoom room) {
@@ -89,6 +90,11 @@ public final class Segments {
         return segments.values().stream().mapToLong(Segment::length).sum();
     }
 
+    /** Size of the files that wait to be deleted. */
+    public long unusedBytes() {
+        return emptied.values().stream().mapToLong(Integer::longValue).sum();
+    }
+
     /** The table with a codec that follows pointers, if it has any. */
     public <K extends Comparable<K>, V> Table<K, V> resolving(Table<K, V> table) {
         return table.id() != TableId.SHARD_PAYLOADS
@@ -112,14 +118,13 @@ public final class Segments {
     /** Returns what to run once RocksDB has the batch. */
     public synchronized Runnable write(Layer<Keys.InLine, Bytes> layer, LoggedRows logged, WriteBatch batch)
             throws RocksDBException {
-        List<Long> unused = writer.write(layer, logged, batch);
-        return () -> emptied.addAll(unused);
+        Map<Long, Integer> unused = writer.write(layer, logged, batch);
+        return () -> emptied.putAll(unused);
     }
 
     public void aroundFlush(DiskRoom.Write flush) throws RocksDBException {
-        Set<Long> covered = Set.copyOf(emptied);
+        Set<Long> covered = Set.copyOf(emptied.keySet());
         flush.run();
-        emptied.removeAll(covered);
         obsolete.addAll(covered);
     }
 
@@ -139,6 +144,7 @@ public final class Segments {
             for (long file : due) {
                 long bytes = files.path(file).toFile().length();
                 files.delete(file);
+                emptied.remove(file);
                 obsolete.remove(file);
                 if (room.stopsWithin(bytes / DELETED_BYTES_PER_MILLI)) {
                     return;

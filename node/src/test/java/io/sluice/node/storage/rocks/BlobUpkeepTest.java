@@ -12,7 +12,9 @@ import io.sluice.node.storage.StoreEngine;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,13 +27,29 @@ class BlobUpkeepTest {
     Path dir;
 
     @Test
-    void itBeginsAtHalfAndEndsAtAQuarter() {
-        assertThat(BlobUpkeep.wanted(false, 255 * MIB, 300 * MIB)).isFalse();
-        assertThat(BlobUpkeep.wanted(false, 256 * MIB, 513 * MIB)).isFalse();
-        assertThat(BlobUpkeep.wanted(false, 256 * MIB, 512 * MIB)).isTrue();
-        assertThat(BlobUpkeep.wanted(true, 200 * MIB, 512 * MIB)).isTrue();
-        assertThat(BlobUpkeep.wanted(true, 200 * MIB, 801 * MIB)).isFalse();
-        assertThat(BlobUpkeep.wanted(true, 127 * MIB, 130 * MIB)).isFalse();
+    void filesAreRewrittenUpToTheLastWhoseGarbagePays() {
+        assertThat(rewritten(2, 1, 90, 60, 40, 0)).isEqualTo(2);
+        assertThat(rewritten(50, 1, 90, 60, 40, 0)).isEqualTo(3);
+    }
+
+    @Test
+    void garbageBehindLiveFilesMustPayForThose() {
+        assertThat(rewritten(50, 1, 0, 0, 0, 8)).isEqualTo(4);
+        assertThat(rewritten(50, 1, 0, 0, 0, 7)).isZero();
+    }
+
+    @Test
+    void tooLittleGarbageIsLeft() {
+        assertThat(rewritten(50, 30, 29, 0, 1)).isEqualTo(3);
+        assertThat(rewritten(50, 31, 29, 0, 1)).isZero();
+    }
+
+    /** How many files of 100 bytes with this garbage are rewritten. */
+    private static int rewritten(int bytesPerGarbage, long garbageBytesMin, long... garbage) {
+        List<BlobFile> files = LongStream.of(garbage)
+                .mapToObj(bytes -> new BlobFile(1, 100, bytes, List.of()))
+                .toList();
+        return BlobUpkeep.mostRewarding(files, bytesPerGarbage, garbageBytesMin).size();
     }
 
     @Test
