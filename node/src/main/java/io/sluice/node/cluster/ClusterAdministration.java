@@ -70,12 +70,12 @@ public final class ClusterAdministration implements Administration {
 
     @Override
     public CompletableFuture<ClusterStatus> nodes(long deadlineNanos) {
-        return cluster(deadlineNanos).thenCombine(statusPoll.take(), this::nodes);
+        return asCluster(router.describeForReport(deadlineNanos)).thenCombine(statusPoll.take(), this::nodes);
     }
 
     @Override
     public CompletableFuture<List<TabletStatus>> tablets(long deadlineNanos) {
-        return cluster(deadlineNanos)
+        return asCluster(router.describeForReport(deadlineNanos))
                 .thenCombine(
                         statusPoll.take(),
                         (cluster, statuses) -> cluster.tablets().stream()
@@ -183,13 +183,16 @@ public final class ClusterAdministration implements Administration {
     }
 
     private CompletableFuture<CatalogReply.Cluster> cluster(long deadlineNanos) {
-        return router.query(TabletId.CATALOG, new CatalogQuery.DescribeCluster(), deadlineNanos)
-                .thenApply(reply -> {
-                    if (reply instanceof CatalogReply.Cluster cluster) {
-                        return cluster;
-                    }
-                    throw ProposeFailure.unknown("the catalog answered " + reply);
-                });
+        return asCluster(router.query(TabletId.CATALOG, new CatalogQuery.DescribeCluster(), deadlineNanos));
+    }
+
+    private static CompletableFuture<CatalogReply.Cluster> asCluster(CompletableFuture<Reply> described) {
+        return described.thenApply(reply -> {
+            if (reply instanceof CatalogReply.Cluster cluster) {
+                return cluster;
+            }
+            throw ProposeFailure.unknown("the catalog answered " + reply);
+        });
     }
 
     private ClusterStatus nodes(CatalogReply.Cluster cluster, SortedMap<NodeId, StatusResponse> statuses) {

@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 /** Shows and changes the placement from any node. Futures fail like those of {@code Administration}. */
 public record PlacementAdministration(PlacementCatalog catalog, StatusPoll statusPoll, NodeSurvey survey) {
     public CompletableFuture<PlacementReport> describe(long deadlineNanos) {
-        return catalog.read(deadlineNanos).thenApply(cluster -> {
+        return catalog.router().describeForReport(deadlineNanos).thenApply(reply -> {
+            CatalogReply.Cluster cluster = (CatalogReply.Cluster) reply;
             Layout layout = survey.layout(cluster, statusPoll.latest());
             return PlacementReport.of(
                     layout, !PlacementDuty.next(layout).placement().equals(cluster.placement()));

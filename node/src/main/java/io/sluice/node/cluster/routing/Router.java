@@ -1,5 +1,6 @@
 package io.sluice.node.cluster.routing;
 
+import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Query;
@@ -57,6 +58,11 @@ public interface Router {
     }
 
     CompletableFuture<Reply> query(TabletId tablet, Query query, long deadlineNanos);
+
+    /** Describes the cluster for a report, which must not wait for a silent node. Not for decisions: it may lag. */
+    default CompletableFuture<Reply> describeForReport(long deadlineNanos) {
+        return query(TabletId.CATALOG, new CatalogQuery.DescribeCluster(), deadlineNanos);
+    }
 
     /** Looks up an active resource in this node's own replica of the catalog, which may lag. */
     Optional<CatalogReply.Placed> known(ResourceName name);

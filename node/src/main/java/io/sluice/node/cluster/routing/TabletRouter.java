@@ -145,6 +145,19 @@ public final class TabletRouter implements Router {
                         : links.to(leader).query(tablet, query, deadlineNanos));
     }
 
+    /** A node can keep its leaderships while it answers no call, because Raft has a port and threads of its own. */
+    @Override
+    public CompletableFuture<Reply> describeForReport(long deadlineNanos) {
+        boolean leaderIsSilent = !reachability.cutOff()
+                && leaderOf(TabletId.CATALOG)
+                        .filter(leader -> !reachability.reached().contains(leader))
+                        .isPresent();
+        Optional<CatalogReply.Cluster> own = leaderIsSilent ? catalog.cluster() : Optional.empty();
+        return own.isPresent()
+                ? CompletableFuture.completedFuture(own.get())
+                : Router.super.describeForReport(deadlineNanos);
+    }
+
     @Override
     public Optional<CatalogReply.Placed> known(ResourceName name) {
         return catalog.placed(name);

@@ -1,5 +1,6 @@
 package io.sluice.node.cluster.peer;
 
+import io.sluice.node.model.NodeId;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -8,6 +9,10 @@ public final class StatusRounds {
     public static final long ROUND_MILLIS = 500;
 
     private StatusRounds() {}
+
+    public static void answer(Reachability reachability, NodeId node) {
+        reachability.answered(node);
+    }
 
     public static void passWithoutAnswers(Reachability reachability, AtomicLong nanos, long millis) {
         for (long passed = 0; passed < millis; passed += ROUND_MILLIS) {

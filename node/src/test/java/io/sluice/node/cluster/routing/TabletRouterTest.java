@@ -10,13 +10,16 @@ import io.sluice.node.cluster.peer.Reachability;
 import io.sluice.node.cluster.peer.StatusRounds;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.Effect;
+import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
+import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.NodeAddress;
@@ -186,6 +189,43 @@ final class TabletRouterTest {
             assertThat(answer).isCompletedWithValue(Reply.Done.DONE);
             assertThat(TimeUnit.NANOSECONDS.toMillis(deadlineNanos.get() - System.nanoTime()))
                     .isLessThan(Limits.REPLY_KEPT_MILLIS);
+        } finally {
+            timer.stop();
+        }
+    }
+
+    @Test
+    void aReportUsesTheOwnCatalogOnlyWhileItsLeaderIsSilentAndAMajorityIsNot() {
+        CatalogReply.Cluster own = new CatalogReply.Cluster(
+                "c", "s", List.of(), List.of(), List.of(), false, Placement.INITIAL, EncryptionKeys.NONE);
+        NodeId leader = new NodeId("n2");
+        Leaderless follower = new Leaderless() {
+            @Override
+            public Optional<NodeId> leaderOf(TabletId tablet) {
+                return Optional.of(leader);
+            }
+
+            @Override
+            public Optional<Reply> queryStale(TabletId tablet, Query query) {
+                return Optional.of(own);
+            }
+        };
+        AtomicLong nanos = new AtomicLong();
+        Reachability reachability = new Reachability(MEMBERS, nanos::get);
+        StatusRounds.passWithoutAnswers(reachability, nanos, Reachability.SILENT_MILLIS);
+        HashedWheelTimer timer = new HashedWheelTimer();
+        try (PeerLinks links = new PeerLinks(MEMBERS, Optional.empty())) {
+            TabletRouter router = router(follower, links, reachability, timer, DEFAULT_ELECTION_TIMEOUT);
+            // With this deadline, a call that needs the leader fails before it connects.
+            long pastNanos = System.nanoTime();
+
+            assertFails(router.describeForReport(pastNanos), ProposeFailure.Kind.TIMED_OUT);
+
+            StatusRounds.answer(reachability, new NodeId("n3"));
+            assertThat(router.describeForReport(pastNanos)).isCompletedWithValue(own);
+
+            StatusRounds.answer(reachability, leader);
+            assertFails(router.describeForReport(pastNanos), ProposeFailure.Kind.TIMED_OUT);
         } finally {
             timer.stop();
         }
