@@ -28,6 +28,7 @@ import io.sluice.node.edge.EdgeTls;
 import io.sluice.node.edge.topic.delivery.EnvelopeSigner;
 import io.sluice.node.edge.wire.AllowedOrigins;
 import io.sluice.node.edge.wire.WireDates;
+import io.sluice.node.raft.api.ContextThreads;
 import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
@@ -35,8 +36,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -49,6 +56,9 @@ final class HttpApiServer implements AutoCloseable {
     private static final Duration STOP_QUIET = Duration.ZERO;
     private static final Duration STOP_MAX = Duration.ofSeconds(2);
     private static final int BLOCKING_THREADS = 2;
+
+    /** Further scrapes get status 503. */
+    static final int SCRAPES_WAITING_MAX = 16;
     /**
      * Longer than AWS SDKs keep idle connections, so that the client closes them and never loses a request to a close
      * by the server.
@@ -72,6 +82,11 @@ final class HttpApiServer implements AutoCloseable {
     private final MetricsAccess metricsAccess = new MetricsAccess();
     private final EventLoopGroup workers = eventLoop(Runtime.getRuntime().availableProcessors());
     private final Http1Connections connections = new Http1Connections();
+
+    /** Some meters read the disk. If it hangs, {@code /healthz} and {@code /readyz} must still have their threads. */
+    private final ExecutorService scraping = new ThreadPoolExecutor(
+            1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(SCRAPES_WAITING_MAX), new ContextThreads("scrape"));
+
     private final Server server;
     private final List<String> bindAddresses;
     private final Preparation preparation;
@@ -168,15 +183,22 @@ final class HttpApiServer implements AutoCloseable {
     }
 
     private HttpService withoutKey(Supplier<HttpResponse> scrape) {
-        return (context, request) -> origins.refuseUnnamed(request.headers())
-                ? rejections.of(HttpStatus.FORBIDDEN)
-                : offLoop(context, scrape);
+        return (context, request) ->
+                origins.refuseUnnamed(request.headers()) ? rejections.of(HttpStatus.FORBIDDEN) : queueScrape(scrape);
     }
 
     private HttpService withKey(Supplier<HttpResponse> scrape) {
         return (context, request) -> HttpResponse.of(metricsAccess
                 .decide(context)
-                .thenApply(status -> status.isSuccess() ? offLoop(context, scrape) : rejections.of(status)));
+                .thenApply(status -> status.isSuccess() ? queueScrape(scrape) : rejections.of(status)));
+    }
+
+    private HttpResponse queueScrape(Supplier<HttpResponse> scrape) {
+        try {
+            return answerOn(scraping, scrape);
+        } catch (RejectedExecutionException full) {
+            return rejections.of(HttpStatus.SERVICE_UNAVAILABLE);
+        }
     }
 
     /** Starts to serve AWS requests with this service. */
@@ -223,6 +245,7 @@ final class HttpApiServer implements AutoCloseable {
         var unusedWorkers = workers.terminationFuture().addListener(ended -> closed.complete(true));
         var unusedServer = server.closeAsync().whenComplete((ended, thrown) -> closed.complete(true));
         closed.join();
+        scraping.shutdownNow();
     }
 
     /** Unlike the library's default group, it shuts down without a quiet period. */
@@ -234,13 +257,17 @@ final class HttpApiServer implements AutoCloseable {
                 .build();
     }
 
-    /** Runs off the event loop, because a scrape reads every meter, and some meters read the disk. */
+    /** Runs off the event loop, because an answer may read the rows of the catalog. */
     private HttpService offLoop(Supplier<HttpResponse> answer) {
         return (context, request) -> offLoop(context, answer);
     }
 
     private HttpResponse offLoop(ServiceRequestContext context, Supplier<HttpResponse> answer) {
-        return HttpResponse.of(CompletableFuture.supplyAsync(answer, context.blockingTaskExecutor()))
+        return answerOn(context.blockingTaskExecutor(), answer);
+    }
+
+    private HttpResponse answerOn(Executor executor, Supplier<HttpResponse> answer) {
+        return HttpResponse.of(CompletableFuture.supplyAsync(answer, executor))
                 .mapHeaders(headers -> headers.withMutations(dated -> dated.set(HttpHeaderNames.DATE, dates.now())));
     }
 

@@ -225,6 +225,7 @@ public final class PeerServer implements AutoCloseable {
     public void close() {
         checkpointTransfers.close();
         throttledTransfers.close();
+        service.close();
         server.shutdown();
         try {
             if (!server.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS)) {

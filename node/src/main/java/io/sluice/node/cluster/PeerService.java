@@ -16,6 +16,7 @@ import io.sluice.node.command.codec.ReplyCodec;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.ReplicaCopies;
+import io.sluice.node.raft.api.ContextThreads;
 import io.sluice.node.raft.api.FileVerdict;
 import io.sluice.node.raft.api.Tablets;
 import io.sluice.peer.v1.DigestReplicaRequest;
@@ -37,12 +38,23 @@ import io.sluice.peer.v1.TransferLeadRequest;
 import io.sluice.peer.v1.TransferLeadResponse;
 import io.sluice.peer.v1.VerifyReplicaRequest;
 import io.sluice.peer.v1.VerifyReplicaResponse;
-import java.io.IOException;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Serves calls from peers. Until the node has joined a cluster, only status and founding requests are answered. */
 final class PeerService extends PeerServiceGrpc.PeerServiceImplBase {
+    private static final int READS_WAITING_MAX = 64;
+
+    /** Calls arrive on an event loop, which must not wait for a disk: it also carries statuses and forwarded calls. */
+    private final ExecutorService reads = new ThreadPoolExecutor(
+            1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(READS_WAITING_MAX), new ContextThreads("peer-read"));
+
     private final Formation formation;
     private final Supplier<StatusResponse> status;
     private volatile Joined joined = Joined.NOT_YET;
@@ -198,25 +210,47 @@ final class PeerService extends PeerServiceGrpc.PeerServiceImplBase {
 
     @Override
     public void queryReplica(QueryReplicaRequest request, StreamObserver<QueryReplicaResponse> responses) {
-        Reply reply = joined.tablets()
-                .queryStale(new TabletId(request.getTablet()), QueryCodec.decode(request.getQuery()))
-                .orElse(new Reply.Rejected(RejectionCode.NOT_READY));
-        responses.onNext(QueryReplicaResponse.newBuilder()
-                .setReply(UnsafeByteOperations.unsafeWrap(ReplyCodec.encode(reply)))
-                .build());
-        responses.onCompleted();
+        read(responses, () -> {
+            Reply reply = joined.tablets()
+                    .queryStale(new TabletId(request.getTablet()), QueryCodec.decode(request.getQuery()))
+                    .orElse(new Reply.Rejected(RejectionCode.NOT_READY));
+            return QueryReplicaResponse.newBuilder()
+                    .setReply(UnsafeByteOperations.unsafeWrap(ReplyCodec.encode(reply)))
+                    .build();
+        });
     }
 
     @Override
     public void readConfiguration(
             ReadConfigurationRequest request, StreamObserver<ReadConfigurationResponse> responses) {
-        try {
+        read(responses, () -> {
             byte[] entry = joined.copies().configuration(new TabletId(request.getTablet()));
-            responses.onNext(ReadConfigurationResponse.newBuilder()
+            return ReadConfigurationResponse.newBuilder()
                     .setEntry(UnsafeByteOperations.unsafeWrap(entry))
-                    .build());
+                    .build();
+        });
+    }
+
+    /** Lets the thread that reads end. It is not interrupted, because that would close the file that it reads. */
+    void close() {
+        reads.shutdown();
+    }
+
+    private <R> void read(StreamObserver<R> responses, Callable<R> reading) {
+        try {
+            reads.execute(() -> respond(responses, reading));
+        } catch (RejectedExecutionException full) {
+            responses.onError(Status.UNAVAILABLE
+                    .withDescription("too many reads wait for the disk")
+                    .asRuntimeException());
+        }
+    }
+
+    private static <R> void respond(StreamObserver<R> responses, Callable<R> reading) {
+        try {
+            responses.onNext(reading.call());
             responses.onCompleted();
-        } catch (IOException e) {
+        } catch (Exception e) {
             responses.onError(Status.UNAVAILABLE.withDescription(e.toString()).asRuntimeException());
         }
     }

@@ -3,6 +3,7 @@ package io.sluice.node.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.micrometer.core.instrument.Gauge;
 import io.sluice.node.app.meters.Histograms;
 import io.sluice.node.app.meters.ProcessMeters;
 import java.net.http.HttpResponse;
@@ -10,6 +11,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -82,6 +88,29 @@ class HttpApiServerTest {
         face.sickness.set(List.of("deadlock"));
         assertThat(face.get("/healthz").statusCode()).isEqualTo(503);
         assertThat(Liveness.deadlockedThreads()).isEmpty();
+    }
+
+    @Test
+    void scrapesThatWaitForADiskLeaveTheProbesTheirThreads() throws Exception {
+        CompletableFuture<Integer> disk = new CompletableFuture<>();
+        Gauge.builder("hanging", disk::join).register(face.registry);
+        ExecutorService scrapers = Executors.newCachedThreadPool();
+        CompletionService<Integer> statuses = new ExecutorCompletionService<>(scrapers);
+        try {
+            // One runs, the most that may wait do so, and one is beyond them.
+            for (int scrape = 0; scrape < HttpApiServer.SCRAPES_WAITING_MAX + 2; scrape++) {
+                var unused = statuses.submit(() -> face.get("/metrics").statusCode());
+            }
+
+            assertThat(statuses.take().get()).isEqualTo(503);
+            assertThat(face.get("/healthz").statusCode()).isEqualTo(200);
+
+            disk.complete(1);
+            assertThat(statuses.take().get()).isEqualTo(200);
+        } finally {
+            disk.complete(1);
+            scrapers.shutdownNow();
+        }
     }
 
     @Test
