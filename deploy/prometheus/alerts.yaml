@@ -92,6 +92,13 @@ groups:
           summary: "log fsync of tablet {{ $labels.tablet }} on {{ $labels.node }} takes {{ $value }} s on average"
           runbook: deploy/runbooks/SluiceSlowLog.md
 
+      - alert: SluiceLogDropped
+        expr: increase(sluice_log_dropped_lines_total{job="sluice"}[5m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} drops {{ $labels.kind }} log lines, because its output is not read"
+          runbook: deploy/runbooks/SluiceLogDropped.md
+
       - alert: SluiceBackPressure
         expr: sum by (node) (rate(sluice_api_calls_total{job="sluice", code="RESOURCE_EXHAUSTED"}[5m])) > 1
         for: 2m

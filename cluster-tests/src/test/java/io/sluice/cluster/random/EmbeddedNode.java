@@ -56,8 +56,11 @@ public final class EmbeddedNode extends Process {
         logTo(log);
         ExitUtils.disableSystemExit();
         Object config = call(create("config.ConfigLoader", variables), "load", Optional.of(file));
-        Object fatal = create("Fatal", System.err, (IntConsumer) code -> destroy());
-        this.node = create("Node", config, Optional.of(file), "embedded", fatal);
+        Object fatal = create("Fatal", (Consumer<String>) System.err::println, (IntConsumer) code -> destroy());
+        Object buffer = Class.forName(APP + "log.LogBuffer")
+                .getMethod("writingTo", OutputStream.class)
+                .invoke(null, OutputStream.nullOutputStream());
+        this.node = create("Node", config, Optional.of(file), "embedded", fatal, buffer);
         this.main = new Thread(() -> run(relays), "node");
         main.setDaemon(true);
         main.start();

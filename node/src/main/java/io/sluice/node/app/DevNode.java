@@ -3,6 +3,7 @@ package io.sluice.node.app;
 import io.sluice.node.app.config.ConfigException;
 import io.sluice.node.app.config.ConfigLoader;
 import io.sluice.node.app.config.NodeConfig;
+import io.sluice.node.app.log.LogBuffer;
 import io.sluice.node.app.routes.Preparation;
 import io.sluice.node.storage.rocks.NativeLibrary;
 import java.io.IOException;
@@ -36,21 +37,22 @@ public final class DevNode {
     public static void start(
             Map<String, String> variables, List<InetAddress> apis, Consumer<String> prepare, Runnable cleanUp)
             throws IOException, InterruptedException {
+        LogBuffer log = LogBuffer.writingTo(System.out);
         AtomicReference<Runnable> stop = new AtomicReference<>(() -> {});
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(
-                        () -> List.of(Objects.requireNonNull(stop.get()), LogSetup::stop, cleanUp)
+                        () -> List.of(Objects.requireNonNull(stop.get()), log::close, cleanUp)
                                 .forEach(Runnable::run),
                         "node-stop"));
         var unused = CompletableFuture.runAsync(NativeLibrary::load);
         Preparation preparation = new Preparation();
         try {
             NodeConfig config = new ConfigLoader(variables).load(Optional.empty());
-            LogSetup.start(config.logging());
+            Fatal fatal = new Fatal(line -> log.printLast(System.err, line), Runtime.getRuntime()::halt);
+            LogSetup.start(config.logging(), log, fatal);
             LogSetup.quietAudit();
-            Fatal fatal = new Fatal(System.err, Runtime.getRuntime()::halt);
             fatal.install();
-            Node node = new Node(config, Optional.empty(), Main.version(), fatal);
+            Node node = new Node(config, Optional.empty(), Main.version(), fatal, log);
             stop.set(node::stop);
             node.startAlone(apis, preparation);
             awaitServing(node);

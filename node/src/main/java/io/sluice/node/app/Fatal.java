@@ -1,8 +1,8 @@
 package io.sluice.node.app;
 
 import io.sluice.node.raft.RaftHost;
-import java.io.PrintStream;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,17 +15,17 @@ import org.slf4j.LoggerFactory;
 final class Fatal {
     private static final Logger LOG = LoggerFactory.getLogger(Fatal.class);
 
-    private final PrintStream err;
+    private final Consumer<String> lastLine;
     private final IntConsumer halt;
     private final AtomicBoolean done = new AtomicBoolean();
     private volatile boolean stopping;
 
     /**
-     * @param err receives the single line that gives the reason
+     * @param lastLine flushes the log and prints the single line that gives the reason, in bounded time
      * @param halt ends the process with an exit code; returns only in tests
      */
-    Fatal(PrintStream err, IntConsumer halt) {
-        this.err = err;
+    Fatal(Consumer<String> lastLine, IntConsumer halt) {
+        this.lastLine = lastLine;
         this.halt = halt;
     }
 
@@ -42,11 +42,17 @@ final class Fatal {
             return;
         }
         int code = ExitCode.BROKEN.code();
-        // Print the plain line first: a blocked log must not hide the reason.
-        err.println("sluice-node: fatal: " + claim + ": " + cause + " (exit " + code + ")");
-        err.flush();
         try {
             LOG.atError().setCause(cause).addKeyValue("claim", claim).log("fatal error, the process exits");
+        } finally {
+            // Also if logging has failed, which must not hide the reason.
+            haltWith(code, "sluice-node: fatal: " + claim + ": " + cause + " (exit " + code + ")");
+        }
+    }
+
+    private void haltWith(int code, String line) {
+        try {
+            lastLine.accept(line);
         } finally {
             halt.accept(code);
         }

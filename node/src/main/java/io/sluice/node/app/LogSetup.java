@@ -7,20 +7,22 @@ import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.jul.LevelChangePropagator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
-import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
 import io.sluice.node.app.config.LoggingSettings;
+import io.sluice.node.app.log.BufferAppender;
+import io.sluice.node.app.log.LogBuffer;
 import io.sluice.node.app.log.RefusalRateLimit;
 import io.sluice.node.app.log.UnknownHostFilter;
 import io.sluice.node.edge.call.AuditLog;
+import java.io.IOException;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
-/** Sends all logging of the process, including {@code java.util.logging}, to standard output. */
+/** Sends all logging of the process, including {@code java.util.logging}, to a {@link LogBuffer}. */
 final class LogSetup {
     private static final String LINE = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level [%thread] %logger{0} - %msg %kvp%n";
 
@@ -33,7 +35,7 @@ final class LogSetup {
     private LogSetup() {}
 
     /** Replaces the existing logging configuration. Call it once, before anything else starts. */
-    static void start(LoggingSettings settings) {
+    static void start(LoggingSettings settings, LogBuffer buffer, Fatal fatal) {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         context.reset();
         // Propagates log levels to java.util.logging, so that disabled levels cost nothing there.
@@ -46,7 +48,8 @@ final class LogSetup {
         SLF4JBridgeHandler.install();
 
         ch.qos.logback.classic.Logger libraries = context.getLogger(Logger.ROOT_LOGGER_NAME);
-        ConsoleAppender<ILoggingEvent> ofLibraries = stdout(context, settings.format(), LIBRARY_LINE);
+        BufferAppender ofLibraries =
+                appender(context, buffer, LogBuffer.Kind.ORDINARY, settings.format(), LIBRARY_LINE);
         ofLibraries.addFilter(new StartingReplicaFilter());
         Logger unknownHosts = LoggerFactory.getLogger(UnknownHostFilter.class);
         ofLibraries.addFilter(new UnknownHostFilter(host -> unknownHosts.warn("cannot find the address of {}", host)));
@@ -54,34 +57,39 @@ final class LogSetup {
         libraries.setLevel(Level.WARN);
         ERRORS_ONLY.forEach(name -> context.getLogger(name).setLevel(Level.ERROR));
         ch.qos.logback.classic.Logger ours = context.getLogger("io.sluice");
-        ours.addAppender(stdout(context, settings.format(), LINE));
+        ours.addAppender(appender(context, buffer, LogBuffer.Kind.ORDINARY, settings.format(), LINE));
         ours.setAdditive(false);
         ours.setLevel(Level.valueOf(settings.level().name()));
+        // A gap in the log is reported at every level.
+        context.getLogger(LogBuffer.class).setLevel(Level.WARN);
 
-        ConsoleAppender<ILoggingEvent> limited = stdout(context, settings.format(), LINE);
+        BufferAppender limited = appender(context, buffer, LogBuffer.Kind.AUDIT, settings.format(), LINE);
         limited.addFilter(new RefusalRateLimit());
         ch.qos.logback.classic.Logger audit = context.getLogger(AuditLog.LOGGER);
         audit.addAppender(limited);
         audit.setAdditive(false);
         audit.setLevel(Level.INFO);
+        buffer.onDrop(kind -> {
+            if (kind == LogBuffer.Kind.AUDIT && settings.auditOverflow() == LoggingSettings.AuditOverflow.EXIT) {
+                fatal.broken(
+                        "an audit line is lost, and logging.auditOverflow is exit",
+                        new IOException("standard output takes no more lines"));
+            }
+        });
     }
 
-    /** Flushes buffered lines; nothing is logged after this. */
-    static void stop() {
-        ((LoggerContext) LoggerFactory.getILoggerFactory()).stop();
-    }
-
-    private static ConsoleAppender<ILoggingEvent> stdout(
-            LoggerContext context, LoggingSettings.Format format, String line) {
-        ConsoleAppender<ILoggingEvent> stdout = new ConsoleAppender<>();
-        stdout.setContext(context);
-        stdout.setEncoder(
+    private static BufferAppender appender(
+            LoggerContext context, LogBuffer buffer, LogBuffer.Kind kind, LoggingSettings.Format format, String line) {
+        BufferAppender appender = new BufferAppender(
+                buffer,
+                kind,
                 switch (format) {
                     case TEXT -> text(context, line);
                     case JSON -> json(context);
                 });
-        stdout.start();
-        return stdout;
+        appender.setContext(context);
+        appender.start();
+        return appender;
     }
 
     private static Encoder<ILoggingEvent> text(LoggerContext context, String line) {

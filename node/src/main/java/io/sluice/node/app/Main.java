@@ -3,8 +3,11 @@ package io.sluice.node.app;
 import io.sluice.node.app.config.ConfigException;
 import io.sluice.node.app.config.ConfigLoader;
 import io.sluice.node.app.config.NodeConfig;
+import io.sluice.node.app.log.LogBuffer;
 import io.sluice.node.app.recovery.LastCopy;
 import io.sluice.node.storage.file.StoreFailure;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -12,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,8 +77,10 @@ public final class Main {
 
     private static int recoverAlone(NodeConfig config, Arguments arguments, PrintStream out, PrintStream err) {
         boolean accepted = arguments.action() == Arguments.Action.RECOVER;
-        LogSetup.start(config.logging());
-        try (DataDir dataDir = DataDir.open(config.dataDir(), config.nodeId())) {
+        LogBuffer log = LogBuffer.writingTo(out);
+        LogSetup.start(config.logging(), log, new Fatal(err::println, Runtime.getRuntime()::halt));
+        try (log;
+                DataDir dataDir = DataDir.open(config.dataDir(), config.nodeId())) {
             LastCopy copy = new LastCopy(dataDir.path(), arguments.survivors(), NodeSettings.store(config.storage()));
             out.println(copy.describe());
             if (accepted) {
@@ -92,16 +98,19 @@ public final class Main {
     }
 
     private static Optional<Integer> start(NodeConfig config, Optional<Path> configFile, PrintStream err) {
-        LogSetup.start(config.logging());
-        Fatal fatal = new Fatal(err, Runtime.getRuntime()::halt);
+        // Not System.out, which hides the failure of a write.
+        LogBuffer log = LogBuffer.writingTo(new FileOutputStream(FileDescriptor.out));
+        Consumer<String> lastLine = line -> log.printLast(err, line);
+        Fatal fatal = new Fatal(lastLine, Runtime.getRuntime()::halt);
+        LogSetup.start(config.logging(), log, fatal);
         fatal.install();
-        Node node = new Node(config, configFile, version(), fatal);
+        Node node = new Node(config, configFile, version(), fatal, log);
         // Registered before the start, so that a signal during the start is handled too.
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(
                         () -> {
                             node.stop();
-                            LogSetup.stop();
+                            log.close();
                         },
                         "node-stop"));
         String failure = "cannot start: ";
@@ -111,7 +120,7 @@ public final class Main {
             node.awaitStop();
             return Optional.empty();
         } catch (StartException refused) {
-            err.println("sluice-node: " + failure + refused.getMessage());
+            lastLine.accept("sluice-node: " + failure + refused.getMessage());
             return Optional.of(refused.exitCode().code());
         } catch (CancellationException | InterruptedException signalled) {
             // The shutdown hook is already stopping the node and ends the process.
@@ -119,7 +128,7 @@ public final class Main {
         } catch (RuntimeException broken) {
             // Unexpected failure of a component: a partly started node must not keep running.
             LOG.atError().setCause(broken).log("cannot start");
-            err.println("sluice-node: cannot start: " + broken);
+            lastLine.accept("sluice-node: cannot start: " + broken);
             return Optional.of(ExitCode.BROKEN.code());
         }
     }

@@ -1,6 +1,7 @@
 package io.sluice.node.app;
 
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.sluice.node.app.config.AccessSettings;
@@ -36,8 +37,6 @@ import io.sluice.node.storage.file.StoreFailure;
 import io.sluice.node.storage.file.StoreFiles;
 import io.sluice.node.storage.rocks.NativeLibrary;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -66,6 +65,7 @@ final class Node {
     private final FormerMembers formerMembers;
     private final String version;
     private final Fatal fatal;
+    private final MeterBinder logMeters;
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final Readiness readiness = new Readiness();
     private final ShutdownSequence shutdown = new ShutdownSequence();
@@ -81,14 +81,16 @@ final class Node {
 
     /**
      * @param fatal ends the process; passed to the components that can detect a broken invariant
+     * @param logMeters the meters of the log, which belongs to the process
      */
-    Node(NodeConfig config, Optional<Path> configFile, String version, Fatal fatal) {
+    Node(NodeConfig config, Optional<Path> configFile, String version, Fatal fatal, MeterBinder logMeters) {
         this.config = config;
         this.watchedConfig = new WatchedConfig(new ConfigLoader(System.getenv()), configFile, config);
         this.members = NodeSettings.members(config);
         this.formerMembers = new FormerMembers(configFile, members);
         this.version = version;
         this.fatal = fatal;
+        this.logMeters = logMeters;
         this.warmUp = new WarmUp(config.warmUpMax(), System::nanoTime);
     }
 
@@ -157,6 +159,7 @@ final class Node {
         Gauge.builder("sluice.node.ready", readiness, answer -> answer.reasons().isEmpty() ? 1 : 0)
                 .description("1 while the node is ready for work; /readyz tells why it is not")
                 .register(registry);
+        logMeters.bindTo(registry);
         ProcessMeters meters = new ProcessMeters(registry, dataDir.path(), version);
         shutdown.add("meters", meters::close);
     }
@@ -383,9 +386,8 @@ final class Node {
         ScratchNode(NodeConfig config, Consumer<String> failed) {
             this.failed = failed;
             Fatal fatal = new Fatal(
-                    new PrintStream(OutputStream.nullOutputStream()),
-                    code -> failed.accept("a scratch node has failed; logging.level debug shows why"));
-            this.node = new Node(config, Optional.empty(), "scratch", fatal);
+                    line -> {}, code -> failed.accept("a scratch node has failed; logging.level debug shows why"));
+            this.node = new Node(config, Optional.empty(), "scratch", fatal, registry -> {});
         }
 
         @Override

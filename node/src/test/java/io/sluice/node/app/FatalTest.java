@@ -13,7 +13,7 @@ class FatalTest {
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
     private final List<String> events = new ArrayList<>();
     private final Fatal fatal = new Fatal(
-            new PrintStream(err, true, StandardCharsets.UTF_8),
+            new PrintStream(err, true, StandardCharsets.UTF_8)::println,
             code -> events.add("halt " + code + " after " + err.toString(StandardCharsets.UTF_8)));
 
     @Test

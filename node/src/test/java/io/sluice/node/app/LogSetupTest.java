@@ -1,6 +1,5 @@
 package io.sluice.node.app;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.LoggerContext;
@@ -9,31 +8,37 @@ import ch.qos.logback.core.joran.spi.JoranException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sluice.node.app.config.LoggingSettings;
-import java.io.ByteArrayOutputStream;
+import io.sluice.node.app.config.LoggingSettings.AuditOverflow;
+import io.sluice.node.app.config.LoggingSettings.Format;
+import io.sluice.node.app.config.LoggingSettings.Level;
+import io.sluice.node.app.log.LogBuffer;
+import io.sluice.node.app.log.StalledOutput;
+import io.sluice.node.edge.call.AuditLog;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LogSetupTest {
     private static final String TEXT = "a \"quoted\" text\nof two lines";
 
-    private final PrintStream stdout = System.out;
-    private final ByteArrayOutputStream written = new ByteArrayOutputStream();
+    /** So many lines are more than the buffer holds. */
+    private static final int FLOOD = 3_000;
 
-    @BeforeEach
-    void catchOutput() {
-        System.setOut(new PrintStream(written, true, UTF_8));
-    }
+    private final StalledOutput out = new StalledOutput();
+    private final LogBuffer buffer = LogBuffer.writingTo(out);
+    private final List<String> ends = new CopyOnWriteArrayList<>();
 
     @AfterEach
     void restore() throws JoranException {
-        System.setOut(stdout);
+        out.resume();
+        buffer.close();
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         SLF4JBridgeHandler.uninstall();
         context.reset();
@@ -42,14 +47,14 @@ class LogSetupTest {
 
     @Test
     void asJsonEveryEventIsAnObjectOnALineOfItsOwn() throws IOException {
-        LogSetup.start(new LoggingSettings(LoggingSettings.Format.JSON, LoggingSettings.Level.INFO));
+        start(Format.JSON, Level.INFO, AuditOverflow.DROP);
         Logger log = LoggerFactory.getLogger("io.sluice.node.test");
 
         log.info("{}", TEXT);
         log.warn("went wrong", new IllegalStateException("because of \"this\""));
         log.debug("too fine");
 
-        List<String> lines = written.toString(UTF_8).lines().toList();
+        List<String> lines = readAll();
         assertThat(lines).hasSize(2);
         JsonNode first = new ObjectMapper().readTree(lines.get(0));
         assertThat(first.path("formattedMessage").asText()).isEqualTo(TEXT);
@@ -66,10 +71,54 @@ class LogSetupTest {
 
     @Test
     void asTextAnEventIsALineForPeople() {
-        LogSetup.start(new LoggingSettings(LoggingSettings.Format.TEXT, LoggingSettings.Level.INFO));
+        start(Format.TEXT, Level.INFO, AuditOverflow.DROP);
 
         LoggerFactory.getLogger("io.sluice.node.test").info("said={}", 7);
 
-        assertThat(written.toString(UTF_8).lines()).singleElement().asString().contains("INFO", "said=7");
+        assertThat(readAll()).singleElement().asString().contains("INFO", "said=7");
+    }
+
+    @Test
+    void aStalledReaderHoldsUpNoThreadAndLearnsHowManyLinesItMissed() {
+        start(Format.TEXT, Level.ERROR, AuditOverflow.DROP);
+
+        flood("io.sluice.node.test");
+        flood("org.example.library");
+        flood(AuditLog.LOGGER);
+
+        List<String> lines = readAll();
+        long audit = lines.stream().filter(line -> line.contains(" audit - ")).count();
+        long ordinary = lines.size() - 1 - audit;
+        assertThat(lines.get(lines.size() - 1))
+                .contains("dropped log lines")
+                .endsWith("ordinary=\"%d\" audit=\"%d\"".formatted(2 * FLOOD - ordinary, FLOOD - audit));
+        assertThat(ends).isEmpty();
+    }
+
+    @Test
+    void onlyALostAuditLineEndsANodeThatIsSetToExit() {
+        start(Format.TEXT, Level.INFO, AuditOverflow.EXIT);
+
+        flood("io.sluice.node.test");
+        assertThat(ends).isEmpty();
+
+        flood(AuditLog.LOGGER);
+        assertThat(ends).singleElement().asString().contains("logging.auditOverflow", "exit 70");
+    }
+
+    private void start(Format format, Level level, AuditOverflow auditOverflow) {
+        LogSetup.start(new LoggingSettings(format, level, auditOverflow), buffer, new Fatal(ends::add, code -> {}));
+    }
+
+    private static void flood(String logger) {
+        for (int line = 0; line < FLOOD; line++) {
+            LoggerFactory.getLogger(logger).error("{}", "x".repeat(1_000));
+        }
+    }
+
+    private List<String> readAll() {
+        out.resume();
+        buffer.flush();
+        return out.lines();
     }
 }

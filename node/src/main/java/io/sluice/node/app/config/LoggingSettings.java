@@ -1,7 +1,7 @@
 package io.sluice.node.app.config;
 
 /** Settings of logging, which goes to standard output. */
-public record LoggingSettings(Format format, Level level) implements Section {
+public record LoggingSettings(Format format, Level level, AuditOverflow auditOverflow) implements Section {
     /** One line of text per event, or one JSON object per line for log collectors. */
     public enum Format {
         TEXT,
@@ -17,7 +17,13 @@ public record LoggingSettings(Format format, Level level) implements Section {
         ERROR
     }
 
+    /** What a node does with an audit line that the output does not take. */
+    public enum AuditOverflow {
+        DROP,
+        EXIT
+    }
+
     static LoggingSettings defaults() {
-        return new LoggingSettings(Format.TEXT, Level.INFO);
+        return new LoggingSettings(Format.TEXT, Level.INFO, AuditOverflow.DROP);
     }
 }

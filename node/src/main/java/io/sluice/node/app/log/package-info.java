@@ -1,4 +1,4 @@
-/** Filters for the log lines of libraries. */
+/** The way of log lines to the output: filters, and the buffer that keeps threads from waiting for its reader. */
 @NullMarked
 package io.sluice.node.app.log;
 

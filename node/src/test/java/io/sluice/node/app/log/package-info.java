@@ -1,4 +1,4 @@
-/** Tests of the log filters. */
+/** Tests of the log's filters and buffer. */
 @NullMarked
 package io.sluice.node.app.log;
 
