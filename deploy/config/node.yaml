@@ -160,6 +160,10 @@ raft:
   # that cannot write its log stops. No replica is moved to a node that would then have less, not even for a repair.
   freeBytesMin: 256MB
 
+  # A node whose disk is far slower than the others', or hangs, gives up its leaderships. It gets them back when the
+  # disk has been fast for this long, 5s to 1d.
+  slowDiskPause: 5m
+
   # Threads that deliver replies, 1 to 64. Use about one per core.
   replyThreads: 2
 

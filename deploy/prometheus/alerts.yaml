@@ -82,6 +82,14 @@ groups:
           summary: "tablet {{ $labels.tablet }} elects new leaders too often"
           runbook: deploy/runbooks/SluiceElections.md
 
+      - alert: SluiceDiskSlow
+        expr: sluice_disk_slow{job="sluice"} == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "the disk of {{ $labels.node }} is far slower than the others, so the node leads no tablets"
+          runbook: deploy/runbooks/SluiceDiskSlow.md
+
       - alert: SluiceSlowLog
         expr: >-
           rate(ratis_log_worker_flushTime_seconds_sum{job="sluice"}[5m])

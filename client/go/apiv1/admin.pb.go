@@ -231,7 +231,9 @@ type NodeStatus struct {
 	// Whether it refuses new data for lack of space.
 	DiskLow bool `protobuf:"varint,19,opt,name=disk_low,json=diskLow,proto3" json:"disk_low,omitempty"`
 	// Whether it still warms up after its start. It answers calls, but slowly, and is given no leadership.
-	WarmingUp     bool `protobuf:"varint,20,opt,name=warming_up,json=warmingUp,proto3" json:"warming_up,omitempty"`
+	WarmingUp bool `protobuf:"varint,20,opt,name=warming_up,json=warmingUp,proto3" json:"warming_up,omitempty"`
+	// Why it gives up its leaderships: its disk is far slower than the others', or lately was. Empty otherwise.
+	SlowDisk      string `protobuf:"bytes,21,opt,name=slow_disk,json=slowDisk,proto3" json:"slow_disk,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -404,6 +406,13 @@ func (x *NodeStatus) GetWarmingUp() bool {
 		return x.WarmingUp
 	}
 	return false
+}
+
+func (x *NodeStatus) GetSlowDisk() string {
+	if x != nil {
+		return x.SlowDisk
+	}
+	return ""
 }
 
 // Requests the list of tablets.
@@ -1178,7 +1187,7 @@ const file_sluice_api_v1_admin_proto_rawDesc = "" +
 	"\x05nodes\x18\x02 \x03(\v2\x19.sluice.api.v1.NodeStatusR\x05nodes\x12\x1d\n" +
 	"\n" +
 	"aws_access\x18\x03 \x01(\tR\tawsAccess\x12\x14\n" +
-	"\x05epoch\x18\x04 \x01(\x03R\x05epoch\"\xb7\x05\n" +
+	"\x05epoch\x18\x04 \x01(\x03R\x05epoch\"\xd4\x05\n" +
 	"\n" +
 	"NodeStatus\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\tR\x06nodeId\x12!\n" +
@@ -1204,7 +1213,8 @@ const file_sluice_api_v1_admin_proto_rawDesc = "" +
 	"\x12last_backup_millis\x18\x12 \x01(\x03R\x10lastBackupMillis\x12\x19\n" +
 	"\bdisk_low\x18\x13 \x01(\bR\adiskLow\x12\x1d\n" +
 	"\n" +
-	"warming_up\x18\x14 \x01(\bR\twarmingUp\"\x14\n" +
+	"warming_up\x18\x14 \x01(\bR\twarmingUp\x12\x1b\n" +
+	"\tslow_disk\x18\x15 \x01(\tR\bslowDisk\"\x14\n" +
 	"\x12ListTabletsRequest\"L\n" +
 	"\x13ListTabletsResponse\x125\n" +
 	"\atablets\x18\x01 \x03(\v2\x1b.sluice.api.v1.TabletStatusR\atablets\"\xd5\x01\n" +

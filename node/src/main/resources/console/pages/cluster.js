@@ -45,6 +45,7 @@ export function health({ data, error }, evenIfGood) {
   const problems = [
     ...down.map((node) => `${node.nodeId} is down`),
     ...nodes.filter((node) => node.diskLow).map((node) => `the disk of ${node.nodeId} is nearly full`),
+    ...nodes.filter((node) => node.slowDisk).map((node) => `the disk of ${node.nodeId} is slow`),
     ...tablets.filter((tablet) => !tablet.leaderNodeId).map((tablet) => `tablet ${tablet.tabletId} has no leader`),
   ];
   const up = `${nodes.length - down.length} of ${some(nodes.length, 'node')} up`;
@@ -59,6 +60,11 @@ export function Cluster({ cluster }) {
     heading('Cluster'),
     loaded(cluster, ({ nodes, tablets, placement, keys }) => [
       placement.warnings.map((warning) => notice('warn', warning)),
+      nodes
+        .filter((node) => node.slowDisk)
+        .map(({ nodeId, slowDisk }) =>
+          notice('warn', `${nodeId} gives up its leaderships, because its disk is slow: ${slowDisk}.`),
+        ),
       card('Nodes', nodeTable(nodes, placement.zones)),
       placement.moves.length > 0 && card('Moves', moveTable(placement.moves)),
       card(
@@ -142,9 +148,11 @@ const nodeTable = (nodes, zones) =>
         ? badge('bad', 'down')
         : node.draining
           ? badge('warn', 'drained')
-          : node.warmingUp
-            ? badge('warn', 'warming up')
-            : badge('good', node.memberState.toLowerCase()),
+          : node.slowDisk
+            ? badge('warn', 'slow disk')
+            : node.warmingUp
+              ? badge('warn', 'warming up')
+              : badge('good', node.memberState.toLowerCase()),
     gRPC: (node) => node.grpcAddress,
     Version: (node) => node.version,
     Disk: (node) =>

@@ -164,7 +164,8 @@ public final class AdminClient {
                 node.getVersion(),
                 node.getFormat(),
                 Duration.ofMillis(node.getClockDifferenceMillis()),
-                node.getWarmingUp());
+                node.getWarmingUp(),
+                node.getSlowDisk());
     }
 
     private static TabletInfo tablet(TabletStatus tablet) {

@@ -39,6 +39,8 @@ public record ClusterInfo(String clusterId, List<Node> nodes, String awsAccess) 
      * @param clockDifference how far the node's clock is ahead of cluster time, the median of the nodes' clocks;
      *     negative when it is behind
      * @param warmingUp whether the node still warms up after its start, and so answers slowly
+     * @param slowDisk why the node gives up its leaderships: its disk is far slower than the others', or lately was;
+     *     empty otherwise
      */
     public record Node(
             String nodeId,
@@ -53,7 +55,39 @@ public record ClusterInfo(String clusterId, List<Node> nodes, String awsAccess) 
             String version,
             int format,
             Duration clockDifference,
-            boolean warmingUp) {
+            boolean warmingUp,
+            String slowDisk) {
+        /** Creates a node whose disk is not slow. */
+        public Node(
+                String nodeId,
+                String grpcAddress,
+                String httpAddress,
+                String peerAddress,
+                boolean reachable,
+                boolean draining,
+                int tabletsLed,
+                int tabletsHeld,
+                Duration uptime,
+                String version,
+                int format,
+                Duration clockDifference,
+                boolean warmingUp) {
+            this(
+                    nodeId,
+                    grpcAddress,
+                    httpAddress,
+                    peerAddress,
+                    reachable,
+                    draining,
+                    tabletsLed,
+                    tabletsHeld,
+                    uptime,
+                    version,
+                    format,
+                    clockDifference,
+                    warmingUp,
+                    "");
+        }
 
         /** Creates a node that does not warm up. */
         public Node(

@@ -40,6 +40,7 @@ final class FakeAdminService extends FakeKeys {
                     .setUptimeMillis(node.uptimeMillis())
                     .setTabletsHeld(2)
                     .setVersion("1")
+                    .setSlowDisk(cluster.hasSlowDisk(node) ? "a sync took 400 ms" : "")
                     .setClockDifferenceMillis(node.id().equals("n2") ? 3_600_000 : 2));
         }
         out.onNext(response.build());

@@ -55,6 +55,7 @@ public final class FakeCluster implements AutoCloseable {
     private final Flaw flaw;
     private volatile @Nullable FakeNode leader;
     private volatile @Nullable FakeNode withoutReplicas;
+    private volatile @Nullable FakeNode withSlowDisk;
     private volatile int maxCreditOpen;
     private volatile int batchEntriesMax;
     private volatile ReplicaVerdict verdict = ReplicaVerdict.REPLICA_VERDICT_EQUAL;
@@ -152,6 +153,14 @@ public final class FakeCluster implements AutoCloseable {
     /** A node answers, and has none of its replicas any more. */
     public void loseReplicas(FakeNode node) {
         withoutReplicas = node;
+    }
+
+    public void slowDownDisk(FakeNode node) {
+        withSlowDisk = node;
+    }
+
+    boolean hasSlowDisk(FakeNode node) {
+        return node == withSlowDisk;
     }
 
     boolean hasReplicas(FakeNode node) {

@@ -59,7 +59,9 @@ final class MachineChaosTest {
     private Process backup;
 
     MachineChaosTest() throws IOException {
-        ClusterPlan plan = ClusterPlan.ofThree().with("SLUICE_RAFT_SNAPSHOT_INTERVAL", "10s");
+        ClusterPlan plan = ClusterPlan.ofThree()
+                .with("SLUICE_RAFT_SNAPSHOT_INTERVAL", "10s")
+                .with("SLUICE_RAFT_SLOW_DISK_PAUSE", "20s");
         for (int number = 1; number <= 3; number++) {
             FaultyDisk disk = new FaultyDisk(HOME.resolve("disk" + number), 1_500);
             disks.add(disk);
@@ -183,8 +185,16 @@ final class MachineChaosTest {
             disk(node).whileStalled(() -> {
                 load.runFor(FAULT);
                 FaultRun.awaitProgress(load);
+                Commands.Result status = operator.attempt("status --check");
+                assertThat(status.exitCode()).isEqualTo(4);
+                assertThat(status.output()).contains(node.id() + " gives up its leaderships");
             });
-            assertThat(node.log()).content().contains("giving up the leadership");
+            assertThat(node.log()).content().contains("the disk takes no writes, giving up the leadership");
+            load.runFor(THREE_BALANCING_ROUNDS);
+            assertThat(leaders()).doesNotContain(node.id());
+            Awaitility.await(node + " to lead again")
+                    .atMost(Cluster.HEALTHY_WITHIN)
+                    .until(this::leaders, leaders -> leaders.contains(node.id()));
         });
     }
 

@@ -24,6 +24,7 @@ import io.sluice.node.app.warmup.ScratchNodes;
 import io.sluice.node.app.warmup.WarmUp;
 import io.sluice.node.cluster.Formation;
 import io.sluice.node.cluster.ListedMembers;
+import io.sluice.node.cluster.disk.SlowDiskWatch;
 import io.sluice.node.cluster.peer.FormerMembers;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.peer.RestoreFiles;
@@ -129,6 +130,8 @@ final class Node {
         if (use == Use.ALONE) {
             Formation.foundAlone(dataDir.path(), config.nodeId());
         }
+        SlowDiskWatch slowDisk =
+                new SlowDiskWatch(dataDir.path().resolve("raft"), config.raft().slowDiskPause(), System::nanoTime);
         ReplicationServices replication = new ReplicationServices(
                 config,
                 members,
@@ -136,13 +139,14 @@ final class Node {
                 tls.peers(),
                 dataDir.path(),
                 keys,
-                warmUp,
+                status -> slowDisk.addTo(status.setWarmingUp(warmUp.isRunning())),
                 version,
                 registry,
                 fatal,
                 shutdown);
         readiness.startWaitsFor(replication::waitsFor);
         ReplicationServices.Running running = replication.start(use == Use.SCRATCH);
+        watchDisk(slowDisk, running);
         watchKeys(keys, running);
         addListedMembers(running);
         deleteOnceAllRun(new RestoreFiles(dataDir.path()).directory(), running);
@@ -173,6 +177,12 @@ final class Node {
                 : Optional.of("the tier has a problem; see 'sluice tier status'"));
         readiness.note(running.serving()::notice);
         readiness.note(running.serving()::damageNotice);
+    }
+
+    private void watchDisk(SlowDiskWatch slowDisk, ReplicationServices.Running running) {
+        slowDisk.start(members, running.serving().reachability(), running.tablets(), registry);
+        shutdown.add("slow-disk-watch", slowDisk::close);
+        readiness.note(slowDisk::notice);
     }
 
     private void addListedMembers(ReplicationServices.Running running) {

@@ -9,7 +9,6 @@ import io.sluice.node.app.meters.GroupLagMeters;
 import io.sluice.node.app.meters.JournalMeters;
 import io.sluice.node.app.meters.QueueMeters;
 import io.sluice.node.app.meters.StoreMeters;
-import io.sluice.node.app.warmup.WarmUp;
 import io.sluice.node.cluster.Administration;
 import io.sluice.node.cluster.BackupSnapshots;
 import io.sluice.node.cluster.ClusterAdministration;
@@ -157,7 +156,7 @@ final class ReplicationServices {
             Optional<PeerTls> tls,
             Path dataDir,
             NodeKeys keys,
-            WarmUp warmUp,
+            Consumer<StatusResponse.Builder> report,
             String version,
             MeterRegistry meters,
             Fatal fatal,
@@ -168,8 +167,7 @@ final class ReplicationServices {
         this.formerMembers = formerMembers;
         this.tls = tls;
         this.dataDir = dataDir;
-        List<Consumer<StatusResponse.Builder>> reports =
-                List.of(keys::addTo, tierReport::addTo, status -> status.setWarmingUp(warmUp.isRunning()));
+        List<Consumer<StatusResponse.Builder>> reports = List.of(keys::addTo, tierReport::addTo, report);
         this.disk = new DiskStatus(
                 dataDir,
                 config.raft().freeBytesMin().bytes(),

@@ -48,6 +48,7 @@ public interface Administration {
      * @param grpcAddress {@code host:port}, as are the other addresses
      * @param format newest format version that the node's software supports
      * @param clockDifferenceMillis how far the node's clock is ahead of cluster time; negative if behind
+     * @param slowDisk why the node gives up its leaderships; empty if its disk is not slow
      */
     record NodeStatus(
             NodeId node,
@@ -66,7 +67,8 @@ public interface Administration {
             MemberState state,
             int tabletsVoting,
             Disk disk,
-            boolean warmingUp) {}
+            boolean warmingUp,
+            String slowDisk) {}
 
     /** The file system of a node's data directory, and the newest restore point that was read from it. */
     record Disk(long freeBytes, long bytes, boolean low, long lastBackupMillis) {}

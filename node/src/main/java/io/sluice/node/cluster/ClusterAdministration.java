@@ -229,7 +229,9 @@ public final class ClusterAdministration implements Administration {
                             known.getDiskBytes(),
                             known.getDiskLow(),
                             known.getLastBackupMillis()),
-                    known.getWarmingUp()));
+                    // A slow node tells earlier releases that it warms up.
+                    known.getWarmingUp() && known.getSlowDisk().isEmpty(),
+                    known.getSlowDisk()));
         }
         return new ClusterStatus(cluster.clusterId(), membership.epoch(), nodes);
     }

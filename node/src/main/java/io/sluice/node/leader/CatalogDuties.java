@@ -156,22 +156,34 @@ public final class CatalogDuties {
                 .sets()
                 .forEach(set -> caughtUp.getOrDefault(set.tablet(), new TreeSet<>())
                         .retainAll(set.isMoving() ? List.of() : set.nodes()));
+        SlowNodes.bar(statuses, unfit, caughtUp);
         Optional<LeaderBalancer.Move> move = LeaderBalancer.next(leaders, statuses.keySet(), unfit, caughtUp);
         // Move only if two consecutive rounds agree, because leadership still changes by itself right after a node
         // joins or leaves. Unfit nodes are relieved at once.
-        if (move.isPresent()
-                && (move.equals(seenBefore) || unfit.contains(move.get().from()))) {
-            LOG.info("transferring leadership: {}", move.get());
-            Optional<Throwable> failure = transfers
-                    .transfer(move.get().tablet(), move.get().from(), move.get().to())
-                    .handle((moved, thrown) -> Optional.ofNullable(thrown))
-                    .join();
-            failure.ifPresent(thrown -> {
-                LOG.warn("leadership transfer failed: {}", thrown.toString());
-                failed.note(move.get());
-            });
-        }
+        boolean due = move.isPresent()
+                && (move.equals(seenBefore) || unfit.contains(move.get().from()));
         seenBefore = move;
+        // A slow leader delays every call, so its other tablets do not wait for further rounds.
+        Set<NodeId> slow = SlowNodes.among(statuses);
+        while (due && transfer(move.orElseThrow())) {
+            leaders.put(move.orElseThrow().tablet(), move.orElseThrow().to());
+            move = LeaderBalancer.next(leaders, statuses.keySet(), unfit, caughtUp);
+            due = move.isPresent() && slow.contains(move.get().from());
+        }
+    }
+
+    /** Returns whether the transfer has succeeded. */
+    private boolean transfer(LeaderBalancer.Move move) {
+        LOG.info("transferring leadership: {}", move);
+        Optional<Throwable> failure = transfers
+                .transfer(move.tablet(), move.from(), move.to())
+                .handle((moved, thrown) -> Optional.ofNullable(thrown))
+                .join();
+        failure.ifPresent(thrown -> {
+            LOG.warn("leadership transfer failed: {}", thrown.toString());
+            failed.note(move);
+        });
+        return failure.isEmpty();
     }
 
     /**

@@ -373,6 +373,14 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
         voters.endInterruptedChange(division);
     }
 
+    /** Steps down if this replica leads, ready or not, and the other voters are a majority. Needs no write. */
+    public void stepDownIfDispensable(String reason) throws IOException {
+        RaftServer.Division division = stateMachine.division();
+        if (division != null && division.getInfo().isLeader() && votingNodes().size() > 2) {
+            progress.stepDown(division, reason);
+        }
+    }
+
     boolean isStuckWith(NodeId node) {
         return isRunning() && progress.isStuckWith(node);
     }

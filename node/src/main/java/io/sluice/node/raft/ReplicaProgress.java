@@ -4,7 +4,6 @@ import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.log.Follower;
 import io.sluice.node.raft.log.LeaderStall;
-import io.sluice.node.raft.log.LogStall;
 import io.sluice.node.raft.log.StuckPeers;
 import io.sluice.node.raft.propose.LogSubmit;
 import java.io.IOException;
@@ -14,13 +13,12 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Watches whether one replica writes and commits, and makes a leader step down that does not. */
+/** Watches whether one replica commits, and makes a leader step down that does not. */
 final class ReplicaProgress {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaProgress.class);
 
     private final TabletId tablet;
     private final LogSubmit submit;
-    private final LogStall logStall = new LogStall();
     private final LeaderStall leaderStall = new LeaderStall();
     private final StuckPeers stuckPeers = new StuckPeers();
 
@@ -35,16 +33,18 @@ final class ReplicaProgress {
         long appended = log.getNextIndex() - 1;
         boolean leads = division.getInfo().isLeader();
         stuckPeers.check(division);
-        if (logStall.check(appended, log.getFlushIndex()) && leads && voters.size() > 2) {
-            LOG.warn("the disk takes no writes, giving up the leadership tablet={}", tablet);
-            submit.stepDown(division);
-        } else if (leaderStall.check(leads && voters.size() > 1, appended, log.getLastCommittedIndex())) {
+        if (leaderStall.check(leads && voters.size() > 1, appended, log.getLastCommittedIndex())) {
             LOG.warn(
                     "nothing commits, giving up the leadership tablet={} followers={}",
                     tablet,
                     Follower.of(division.getInfo()));
             submit.stepDown(division);
         }
+    }
+
+    void stepDown(RaftServer.Division division, String reason) throws IOException {
+        LOG.warn("{}, giving up the leadership tablet={}", reason, tablet);
+        submit.stepDown(division);
     }
 
     boolean isStuckWith(NodeId node) {

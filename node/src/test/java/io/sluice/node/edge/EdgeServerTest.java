@@ -261,7 +261,8 @@ final class EdgeServerTest {
                             MemberState.ACTIVE,
                             2,
                             new Administration.Disk(0, 0, false, 0),
-                            false))));
+                            false,
+                            ""))));
         }
 
         @Override

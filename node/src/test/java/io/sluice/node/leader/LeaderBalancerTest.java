@@ -94,6 +94,35 @@ final class LeaderBalancerTest {
     }
 
     @Test
+    void aSlowNodeGivesItsLeadsAndGetsNone() {
+        assertThat(nextWithSlowN1(leaders(N2, N1), ALL, Set.of())).contains(new Move(new TabletId(1), N1, N3));
+        assertThat(nextWithSlowN1(leaders(N2, N2, N3, N3), ALL, Set.of())).isEmpty();
+    }
+
+    @Test
+    void aSlowNodeKeepsATabletThatHasNoMajorityWithoutItUnlessItIsDrained() {
+        assertThat(nextWithSlowN1(leaders(N1, N1), Set.of(N1, N2), Set.of())).isEmpty();
+        assertThat(nextWithSlowN1(leaders(N1, N1), Set.of(N1, N2), Set.of(N1))).isPresent();
+    }
+
+    private static Optional<Move> nextWithSlowN1(
+            SortedMap<TabletId, NodeId> leaders, Set<NodeId> live, Set<NodeId> drained) {
+        StatusResponse.Builder slow = StatusResponse.newBuilder().setSlowDisk("a sync took 400 ms");
+        Map<TabletId, Set<NodeId>> candidates = new HashMap<>();
+        leaders.forEach((tablet, leader) -> {
+            candidates.put(tablet, new TreeSet<>(live));
+            slow.addReplicasBuilder()
+                    .setTablet(tablet.value())
+                    .addAllVoters(leader.equals(N1) ? List.of("n1", "n2", "n3") : List.of());
+        });
+        Map<NodeId, StatusResponse> statuses = new HashMap<>();
+        live.forEach(node -> statuses.put(node, node.equals(N1) ? slow.build() : StatusResponse.getDefaultInstance()));
+        Set<NodeId> unfit = new TreeSet<>(drained);
+        SlowNodes.bar(statuses, unfit, candidates);
+        return LeaderBalancer.next(leaders, live, unfit, candidates);
+    }
+
+    @Test
     void aReplicaThatDidNotTakeALeadIsLeftAloneForSomeRoundsAndAnotherTakesIt() {
         FailedTransfers failed = new FailedTransfers();
         failed.note(new Move(new TabletId(0), N1, N2));

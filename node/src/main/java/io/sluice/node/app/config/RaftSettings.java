@@ -17,6 +17,7 @@ import java.time.Duration;
  * @param logBytesKept upper limit in bytes of the log kept for them
  * @param logBytesForFollowers bytes of log that a leader keeps while a reachable follower still needs them
  * @param freeBytesMin free disk space below which the node gives up leadership; reserved for operations that free space
+ * @param slowDiskPause how long a node is given no leadership after its disk was slow or hung
  * @param replyThreads threads that deliver replies
  * @param closeMax how long a shutdown may wait for other nodes to take over leadership
  */
@@ -33,6 +34,7 @@ public record RaftSettings(
         DataSize logBytesKept,
         DataSize logBytesForFollowers,
         DataSize freeBytesMin,
+        Duration slowDiskPause,
         int replyThreads,
         Duration closeMax)
         implements Section {
@@ -54,6 +56,7 @@ public record RaftSettings(
         RangeCheck.range("logBytesKept", logBytesKept, "16MB", "64GB");
         RangeCheck.range("logBytesForFollowers", logBytesForFollowers, "16MB", "1024GB");
         RangeCheck.range("freeBytesMin", freeBytesMin, "1MB", "1024GB");
+        RangeCheck.range("slowDiskPause", slowDiskPause, "5s", "1d");
         RangeCheck.range("replyThreads", replyThreads, 1, 64);
         RangeCheck.range("closeMax", closeMax, "0ms", "60s");
     }
@@ -72,6 +75,7 @@ public record RaftSettings(
                 DataSize.ofMegabytes(64),
                 DataSize.ofMegabytes(1_024),
                 DataSize.ofMegabytes(256),
+                Duration.ofMinutes(5),
                 2,
                 Duration.ofSeconds(3));
     }

@@ -15,8 +15,10 @@ import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.raft.RaftHost;
 import io.sluice.node.raft.api.LostData;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
@@ -98,7 +100,7 @@ public record ServingState(
                         .orElse(true));
     }
 
-    /** The nodes that should take over a leadership last: those that are drained or warm up. */
+    /** The nodes that should take over a leadership last: those that are drained, warm up or have a slow disk. */
     public Set<NodeId> preferNotToLead() {
         Set<NodeId> nodes = new TreeSet<>();
         catalog.cluster().stream()
@@ -106,7 +108,7 @@ public record ServingState(
                 .filter(CatalogReply.Member::draining)
                 .forEach(member -> nodes.add(member.node()));
         reachability.statuses().forEach((node, status) -> {
-            if (status.getWarmingUp()) {
+            if (status.getWarmingUp() || !status.getSlowDisk().isEmpty()) {
                 nodes.add(node);
             }
         });

@@ -93,6 +93,7 @@ public final class AdminEndpoint implements BindableService {
                         .setReachable(node.reachable())
                         .setDraining(node.draining())
                         .setWarmingUp(node.warmingUp())
+                        .setSlowDisk(node.slowDisk())
                         .setTabletsLed(node.tabletsLed())
                         .setTabletsHeld(node.tabletsHeld())
                         .setUptimeMillis(node.uptimeMillis())

@@ -36,8 +36,8 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Option(
             names = "--check",
-            description = "Exits with 4 unless every node is reachable and has all its replicas, and every tablet has a"
-                    + " leader.")
+            description = "Exits with 4 unless every node is reachable, has all its replicas and has no slow disk, and"
+                    + " every tablet has a leader.")
     private boolean check;
 
     @Override
@@ -57,11 +57,12 @@ public final class StatusCommand implements Callable<Integer> {
                     () -> object(nodes, tablets, placement, keys, tier),
                     () -> "cluster " + nodes.clusterId() + aws(nodes) + "\n\n" + nodes(nodes, readiness)
                             + "\n\n"
-                            + tablets(tablets) + "\n\n" + placement.text() + advice(readiness)
+                            + tablets(tablets) + "\n\n" + placement.text() + advice(readiness) + slowDisks(nodes)
                             + upgradeAdvice(nodes, tablets) + "\n\n"
                             + (TierCommands.summary(tier) + "\n").stripLeading() + EncryptionCommands.summary(keys)
                             + WITHOUT_EFFECT);
-            return check && !readiness.ready() ? ExitCode.CONDITION : ExitCode.OK;
+            boolean healthy = readiness.ready() && slowDisks(nodes).isEmpty();
+            return check && !healthy ? ExitCode.CONDITION : ExitCode.OK;
         });
     }
 
@@ -80,6 +81,14 @@ public final class StatusCommand implements Callable<Integer> {
                         + ": this is normal while nodes or tablets are added; otherwise the node has lost data,"
                         + " and its /readyz"
                         + " and log explain what to do";
+    }
+
+    private static String slowDisks(ClusterInfo cluster) {
+        return cluster.nodes().stream()
+                .filter(node -> !node.slowDisk().isEmpty())
+                .map(node -> "\n\n" + node.nodeId() + " gives up its leaderships, because its disk is slow: "
+                        + node.slowDisk())
+                .collect(Collectors.joining());
     }
 
     private static String upgradeAdvice(ClusterInfo cluster, List<TabletInfo> tablets) {
@@ -116,6 +125,9 @@ public final class StatusCommand implements Callable<Integer> {
         }
         if (node.draining()) {
             return "draining";
+        }
+        if (!node.slowDisk().isEmpty()) {
+            return "slow";
         }
         return node.warmingUp() ? "warming" : "up";
     }
@@ -195,6 +207,7 @@ public final class StatusCommand implements Callable<Integer> {
         object.put("version", node.version());
         object.put("format", node.format());
         object.put("clock_difference_ms", node.clockDifference().toMillis());
+        object.put("slow_disk", node.slowDisk());
         return object;
     }
 

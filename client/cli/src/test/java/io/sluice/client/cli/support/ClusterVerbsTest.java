@@ -50,6 +50,24 @@ final class ClusterVerbsTest {
     }
 
     @Test
+    void aSlowDiskFailsTheCheckButKeepsNobodyWaiting() throws IOException {
+        terminal.cluster().slowDownDisk(terminal.cluster().node(2));
+
+        Ended status = terminal.run("status", "--check");
+
+        assertThat(status.code()).isEqualTo(ExitCode.CONDITION);
+        assertThat(status.out())
+                .containsPattern("n2 +slow")
+                .contains("n2 gives up its leaderships, because its disk is slow: a sync took 400 ms");
+        assertThat(terminal.run("status", "-o", "json")
+                        .json()
+                        .at("/nodes/1/slow_disk")
+                        .asText())
+                .isEqualTo("a sync took 400 ms");
+        assertThat(terminal.run("await-ready", "--timeout", "5").code()).isZero();
+    }
+
+    @Test
     void awaitsReadinessWithinItsTime() {
         Ended ready = terminal.run("await-ready", "--timeout", "5");
         assertThat(ready.code()).isZero();
