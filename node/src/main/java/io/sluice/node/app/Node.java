@@ -176,6 +176,7 @@ final class Node {
                 ? Optional.empty()
                 : Optional.of("the tier has a problem; see 'sluice tier status'"));
         readiness.note(running.serving()::notice);
+        readiness.note(() -> running.serving().stalled().notice());
         readiness.note(running.serving()::damageNotice);
     }
 

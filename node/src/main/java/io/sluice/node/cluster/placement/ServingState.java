@@ -74,10 +74,14 @@ public record ServingState(
         if (!leaderless.isEmpty()) {
             return Optional.of("no known leader for " + leaderless);
         }
-        List<TabletId> stalled = tablets.stalled();
-        return stalled.isEmpty()
-                ? Optional.empty()
-                : Optional.of("replicas are stalled and apply no log entries: " + stalled);
+        return stalled().obstacle();
+    }
+
+    public StalledReplicas stalled() {
+        Map<TabletId, Long> applied = new TreeMap<>();
+        tablets.stalled()
+                .forEach(tablet -> tablets.replica(tablet).ifPresent(own -> applied.put(tablet, own.appliedIndex())));
+        return StalledReplicas.of(applied, reachability.statuses().values());
     }
 
     private List<TabletId> missedLeaders(CatalogReply.Cluster cluster) {
