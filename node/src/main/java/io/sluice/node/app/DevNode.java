@@ -8,6 +8,7 @@ import io.sluice.node.app.routes.Preparation;
 import io.sluice.node.storage.rocks.NativeLibrary;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,7 @@ public final class DevNode {
             LogSetup.start(config.logging(), log, fatal);
             LogSetup.quietAudit();
             fatal.install();
-            Node node = new Node(config, Optional.empty(), Main.version(), fatal, log);
+            Node node = new Node(config, Optional.empty(), Main.version(), fatal, log, Clock.systemUTC());
             stop.set(node::stop);
             node.startAlone(apis, preparation);
             awaitServing(node);

@@ -9,9 +9,12 @@ import io.sluice.node.storage.file.StoreFailure;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -28,14 +31,17 @@ public final class Main {
     /** Exits with 0 or 143 (SIGTERM) after an orderly shutdown, otherwise with an {@link ExitCode}. */
     public static void main(String[] args) {
         NettyPools.configure();
-        Optional<Integer> code = run(System.getenv(), System.out, System.err, args);
+        // Not System.out, which hides the failure of a write from the log.
+        Optional<Integer> code = run(System.getenv(), new FileOutputStream(FileDescriptor.out), System.err, args);
         if (code.isPresent()) {
             System.exit(code.get());
         }
     }
 
     /** Returns the exit code; empty if a node ran and was stopped. */
-    static Optional<Integer> run(Map<String, String> environment, PrintStream out, PrintStream err, String... args) {
+    static Optional<Integer> run(
+            Map<String, String> environment, OutputStream stdout, PrintStream err, String... args) {
+        PrintStream out = new PrintStream(stdout, true, Charset.defaultCharset());
         Arguments arguments;
         NodeConfig config;
         String source = "";
@@ -71,7 +77,7 @@ public final class Main {
             return Optional.of(0);
         }
         return arguments.action() == Arguments.Action.RUN
-                ? start(config, arguments.config(), err)
+                ? start(config, arguments.config(), LogBuffer.writingTo(stdout), err)
                 : Optional.of(recoverAlone(config, arguments, out, err));
     }
 
@@ -97,14 +103,13 @@ public final class Main {
         }
     }
 
-    private static Optional<Integer> start(NodeConfig config, Optional<Path> configFile, PrintStream err) {
-        // Not System.out, which hides the failure of a write.
-        LogBuffer log = LogBuffer.writingTo(new FileOutputStream(FileDescriptor.out));
+    private static Optional<Integer> start(
+            NodeConfig config, Optional<Path> configFile, LogBuffer log, PrintStream err) {
         Consumer<String> lastLine = line -> log.printLast(err, line);
         Fatal fatal = new Fatal(lastLine, Runtime.getRuntime()::halt);
         LogSetup.start(config.logging(), log, fatal);
         fatal.install();
-        Node node = new Node(config, configFile, version(), fatal, log);
+        Node node = new Node(config, configFile, version(), fatal, log, Clock.systemUTC());
         // Registered before the start, so that a signal during the start is handled too.
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(

@@ -44,6 +44,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -67,6 +68,7 @@ final class Node {
     private final String version;
     private final Fatal fatal;
     private final MeterBinder logMeters;
+    private final Clock clock;
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final Readiness readiness = new Readiness();
     private final ShutdownSequence shutdown = new ShutdownSequence();
@@ -83,8 +85,15 @@ final class Node {
     /**
      * @param fatal ends the process; passed to the components that can detect a broken invariant
      * @param logMeters the meters of the log, which belongs to the process
+     * @param clock this node's part in the cluster's time
      */
-    Node(NodeConfig config, Optional<Path> configFile, String version, Fatal fatal, MeterBinder logMeters) {
+    Node(
+            NodeConfig config,
+            Optional<Path> configFile,
+            String version,
+            Fatal fatal,
+            MeterBinder logMeters,
+            Clock clock) {
         this.config = config;
         this.watchedConfig = new WatchedConfig(new ConfigLoader(System.getenv()), configFile, config);
         this.members = NodeSettings.members(config);
@@ -92,6 +101,7 @@ final class Node {
         this.version = version;
         this.fatal = fatal;
         this.logMeters = logMeters;
+        this.clock = clock;
         this.warmUp = new WarmUp(config.warmUpMax(), System::nanoTime);
     }
 
@@ -142,6 +152,7 @@ final class Node {
                 status -> slowDisk.addTo(status.setWarmingUp(warmUp.isRunning())),
                 version,
                 registry,
+                clock,
                 fatal,
                 shutdown);
         readiness.startWaitsFor(replication::waitsFor);
@@ -398,7 +409,7 @@ final class Node {
             this.failed = failed;
             Fatal fatal = new Fatal(
                     line -> {}, code -> failed.accept("a scratch node has failed; logging.level debug shows why"));
-            this.node = new Node(config, Optional.empty(), "scratch", fatal, registry -> {});
+            this.node = new Node(config, Optional.empty(), "scratch", fatal, registry -> {}, Clock.systemUTC());
         }
 
         @Override

@@ -1,6 +1,5 @@
 package io.sluice.node.app;
 
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.util.Timer;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -135,6 +134,7 @@ final class ReplicationServices {
     private final String version;
     private final PayloadCipher cipher;
     private final MeterRegistry meters;
+    private final Clock ownClock;
     private final Fatal fatal;
     private final ShutdownSequence shutdown;
     private final ShardWatch shardWatch = new ShardWatch();
@@ -159,6 +159,7 @@ final class ReplicationServices {
             Consumer<StatusResponse.Builder> report,
             String version,
             MeterRegistry meters,
+            Clock ownClock,
             Fatal fatal,
             ShutdownSequence shutdown) {
         this.config = config;
@@ -181,6 +182,7 @@ final class ReplicationServices {
         this.version = version;
         this.cipher = keys.cipher();
         this.meters = meters;
+        this.ownClock = ownClock;
         this.fatal = fatal;
         this.shutdown = shutdown;
     }
@@ -444,11 +446,8 @@ final class ReplicationServices {
     /** The cluster time that log entries are stamped with; no single node's clock can move it. */
     private ClusterClock clock(Members members) {
         ClusterClock clock =
-                new ClusterClock(members.self(), () -> members.voters().size(), Clock.systemUTC(), this::uptimeMillis);
-        Gauge.builder("sluice.node.clock.difference", clock, each -> each.differenceMillis() / 1000.0)
-                .baseUnit("seconds")
-                .description("by how much the node's clock is ahead of the median of the members' clocks")
-                .register(meters);
+                new ClusterClock(members.self(), () -> members.voters().size(), ownClock, this::uptimeMillis);
+        clock.measure(meters);
         return clock;
     }
 

@@ -1,5 +1,7 @@
 package io.sluice.node.cluster.peer;
 
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.node.model.NodeId;
 import java.time.Clock;
 import java.util.Map;
@@ -52,6 +54,13 @@ public final class ClusterClock {
     /** How far this node's own clock is ahead of cluster time; negative if behind. */
     public long differenceMillis() {
         return own.millis() - millis();
+    }
+
+    public void measure(MeterRegistry meters) {
+        Gauge.builder("sluice.node.clock.difference", this, each -> each.differenceMillis() / 1000.0)
+                .baseUnit("seconds")
+                .description("by how much the node's clock is ahead of the median of the members' clocks")
+                .register(meters);
     }
 
     /** True once a majority of the members has answered. */
