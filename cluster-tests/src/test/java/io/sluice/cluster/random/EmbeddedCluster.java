@@ -34,6 +34,7 @@ final class EmbeddedCluster implements AutoCloseable {
     private final Cluster cluster;
     private final RelayNetwork network;
     private final Map<NodeProcess, ExecutorService> supervisors = new HashMap<>();
+    private final Map<NodeProcess, SimulatedMachine> machines = new HashMap<>();
     private final Set<NodeProcess> removed = ConcurrentHashMap.newKeySet();
     private final List<String> events = new CopyOnWriteArrayList<>();
     private final List<String> deaths = new CopyOnWriteArrayList<>();
@@ -46,6 +47,7 @@ final class EmbeddedCluster implements AutoCloseable {
         network = new RelayNetwork(cluster.nodes());
         for (NodeProcess node : cluster.nodes()) {
             supervisors.put(node, Executors.newSingleThreadExecutor());
+            machines.put(node, new SimulatedMachine());
             node.startBy((file, variables) -> launch(node, file, variables));
         }
     }
@@ -60,6 +62,16 @@ final class EmbeddedCluster implements AutoCloseable {
 
     RelayNetwork network() {
         return network;
+    }
+
+    SimulatedMachine machine(NodeProcess node) {
+        return Objects.requireNonNull(machines.get(node));
+    }
+
+    /** Ends all faults of the network, the disks and the outputs. */
+    void healAll() {
+        network.heal(nodes());
+        machines.values().forEach(SimulatedMachine::heal);
     }
 
     void note(String event) {
@@ -104,6 +116,7 @@ final class EmbeddedCluster implements AutoCloseable {
 
     @Override
     public void close() {
+        machines.values().forEach(SimulatedMachine::heal);
         nodes().forEach(node -> crash(node, () -> {}));
         supervisors
                 .values()
@@ -128,7 +141,8 @@ final class EmbeddedCluster implements AutoCloseable {
                         variables,
                         port -> network.resolve(node, port),
                         line -> logged(node, line),
-                        () -> network.setCrashed(node, true));
+                        () -> network.setCrashed(node, true),
+                        machine(node));
     }
 
     private void logged(NodeProcess node, String line) {

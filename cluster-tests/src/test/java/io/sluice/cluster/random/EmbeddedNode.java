@@ -4,7 +4,9 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
+import ch.qos.logback.core.spi.FilterReply;
 import com.google.common.base.Throwables;
 import io.sluice.cluster.harness.StopSignal;
 import java.io.InputStream;
@@ -13,6 +15,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +28,10 @@ import java.util.function.IntConsumer;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 import org.apache.ratis.util.ExitUtils;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
 
 /**
  * One life of a node inside the test's JVM. It runs in the node's own class loader, so the test sees it only as a
@@ -38,29 +43,40 @@ public final class EmbeddedNode extends Process {
 
     private final Consumer<String> log;
     private final Runnable disconnect;
+    private final Object logBuffer;
     private final Object node;
     private final Thread main;
     private final AtomicBoolean destroyed = new AtomicBoolean();
     private final StopSignal started = new StopSignal();
 
-    /** Starts the node. {@code log} gets each line on the thread that logs it. */
+    /**
+     * Starts the node.
+     *
+     * @param log gets each line on the thread that logs it
+     * @param beforeLine gets the format of each line there, even if its level is off
+     * @param output takes the place of standard output
+     */
     public EmbeddedNode(
             Path file,
             Map<String, String> variables,
             IntUnaryOperator relays,
             Consumer<String> log,
-            Runnable disconnect)
+            Runnable disconnect,
+            Consumer<String> beforeLine,
+            OutputStream output,
+            Clock clock)
             throws ReflectiveOperationException {
         this.log = log;
         this.disconnect = disconnect;
-        logTo(log);
         ExitUtils.disableSystemExit();
         Object config = call(create("config.ConfigLoader", variables), "load", Optional.of(file));
         Object fatal = create("Fatal", (Consumer<String>) System.err::println, (IntConsumer) code -> destroy());
-        Object buffer = Class.forName(APP + "log.LogBuffer")
+        this.logBuffer = Class.forName(APP + "log.LogBuffer")
                 .getMethod("writingTo", OutputStream.class)
-                .invoke(null, OutputStream.nullOutputStream());
-        this.node = create("Node", config, Optional.of(file), "embedded", fatal, buffer);
+                .invoke(null, output);
+        startLogging(call(config, "logging"), logBuffer, fatal);
+        listen(log, beforeLine);
+        this.node = create("Node", config, Optional.of(file), "embedded", fatal, logBuffer, clock);
         this.main = new Thread(() -> run(relays), "node");
         main.setDaemon(true);
         main.start();
@@ -82,6 +98,7 @@ public final class EmbeddedNode extends Process {
             CompletableFuture.runAsync(() -> call(node, "stop"), task -> new Thread(task).start())
                     .join();
             resolvers.forEach(Runnable::run);
+            call(logBuffer, "close");
         }
     }
 
@@ -132,9 +149,33 @@ public final class EmbeddedNode extends Process {
         return InputStream.nullInputStream();
     }
 
-    private static void logTo(Consumer<String> log) {
+    /** Logs as a real node does, but takes no lines of {@code java.util.logging}, which all class loaders share. */
+    private static void startLogging(Object settings, Object buffer, Object fatal) throws ReflectiveOperationException {
+        java.util.logging.Logger shared = java.util.logging.Logger.getLogger("");
+        Method start = Class.forName(APP + "LogSetup")
+                .getDeclaredMethod("start", settings.getClass(), buffer.getClass(), fatal.getClass());
+        start.setAccessible(true);
+        start.invoke(null, settings, buffer, fatal);
+        Stream.of(shared.getHandlers()).forEach(shared::removeHandler);
+    }
+
+    private static void listen(Consumer<String> log, Consumer<String> beforeLine) {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
-        context.reset();
+        context.addTurboFilter(new TurboFilter() {
+            @Override
+            public FilterReply decide(
+                    Marker marker,
+                    ch.qos.logback.classic.Logger logger,
+                    Level level,
+                    @Nullable String format,
+                    Object[] arguments,
+                    Throwable thrown) {
+                if (format != null) {
+                    beforeLine.accept(format);
+                }
+                return FilterReply.NEUTRAL;
+            }
+        });
         PatternLayout layout = new PatternLayout();
         layout.setContext(context);
         layout.setPattern("%d{HH:mm:ss.SSS} %-5level %logger{0} - %msg %kvp%n%ex{8}");
@@ -147,11 +188,9 @@ public final class EmbeddedNode extends Process {
         };
         appender.setContext(context);
         appender.start();
-        context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(appender);
-        context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.WARN);
-        context.getLogger("org.apache.ratis.grpc").setLevel(Level.ERROR);
+        Stream.of(Logger.ROOT_LOGGER_NAME, "io.sluice", "io.sluice.audit")
+                .forEach(name -> context.getLogger(name).addAppender(appender));
         context.getLogger("org.apache.ratis.server.RaftServer$Division").setLevel(Level.INFO);
-        context.getLogger("io.sluice").setLevel(Level.INFO);
     }
 
     private static Object create(String name, Object... arguments) throws ReflectiveOperationException {

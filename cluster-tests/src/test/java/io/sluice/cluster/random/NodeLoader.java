@@ -33,13 +33,22 @@ final class NodeLoader extends URLClassLoader {
             Map<String, String> variables,
             IntUnaryOperator relays,
             Consumer<String> log,
-            Runnable disconnect) {
+            Runnable disconnect,
+            SimulatedMachine machine) {
         ClassLoader before = Thread.currentThread().getContextClassLoader();
         Thread.currentThread().setContextClassLoader(this);
         try {
             return (Process) loadClass(EmbeddedNode.class.getName())
                     .getConstructors()[0]
-                    .newInstance(file, variables, relays, log, disconnect);
+                    .newInstance(
+                            file,
+                            variables,
+                            relays,
+                            log,
+                            disconnect,
+                            (Consumer<String>) machine::beforeLine,
+                            machine.output(),
+                            machine.clock());
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot start " + getName(), e);
         } finally {

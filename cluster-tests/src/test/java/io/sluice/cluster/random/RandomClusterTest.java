@@ -105,7 +105,11 @@ final class RandomClusterTest {
                         deliveries.finish();
                     });
                 }
+                expireABacklog(nodes, view, check, firstSeed);
                 assertThat(nodes.deaths()).as("nodes that ended by themselves").isEmpty();
+                assertThat(nodes.machine(nodes.nodes().get(0)).syncsSeen())
+                        .as("the lines at which a slow disk holds up a thread; does a node still log them?")
+                        .containsOnly(SimulatedMachine.LOG_SYNC, SimulatedMachine.PROBE_SYNC);
                 System.out.println(rounds + " rounds from seed " + firstSeed + " passed on " + size + " nodes");
             } catch (Exception | AssertionError e) {
                 view.refresh();
@@ -130,12 +134,13 @@ final class RandomClusterTest {
                 Random random = new Random(new SplittableRandom(seed).nextLong());
                 if (random.nextBoolean()) {
                     nodes.note("heal all");
-                    nodes.network().heal(nodes.nodes());
+                    nodes.healAll();
                 }
                 view.refresh();
                 if (aimsAtMissedMoments) {
                     new RandomFaults(nodes, moments, new Random(seed)).aimAtMissedMoments();
                 }
+                new RandomFaults(nodes, moments, new Random(new SplittableRandom(~seed).nextLong())).drawSlowness();
                 drawEvents(new RandomFaults(nodes, moments, random), operations, random);
                 nodes.clearTriggers();
                 check.run(random);
@@ -144,11 +149,29 @@ final class RandomClusterTest {
                 }
             }
             nodes.note("heal all, and check the loads");
-            nodes.network().heal(nodes.nodes());
+            nodes.healAll();
             operations.finish();
             new Operator(nodes.cluster()).awaitSettled();
             operations.assertBackupIsWhole();
         }
+    }
+
+    /** Comes after the loads, whose checkers would take expired messages and leases for lost ones. */
+    private void expireABacklog(EmbeddedCluster nodes, ClusterView view, MajorityCheck check, long seed) {
+        nodes.note("a last round, in which a backlog expires");
+        Random random = new Random(new SplittableRandom(seed).split().nextLong());
+        ExpiringBacklog backlog = new ExpiringBacklog(nodes);
+        view.refresh();
+        RandomFaults faults = new RandomFaults(nodes, moments, random);
+        faults.drawSlowness();
+        backlog.jumpClocks(() -> {
+            faults.draw();
+            new StopSignal().within(Duration.ofMillis(random.nextInt(PAUSE_MILLIS_MAX)));
+        });
+        nodes.clearTriggers();
+        check.run(random);
+        nodes.healAll();
+        backlog.awaitExpiry();
     }
 
     /** Rounds differ in their share of faults: in a stormy one no move gets far. */
@@ -171,6 +194,7 @@ final class RandomClusterTest {
                 .with("SLUICE_CLUSTER_REPAIR_AFTER", "3s")
                 .with("SLUICE_RAFT_SNAPSHOT_INTERVAL", "2s")
                 .with("SLUICE_RAFT_LOG_ENTRIES_KEPT", "0")
+                .with("SLUICE_RAFT_SLOW_DISK_PAUSE", "5s")
                 .with("SLUICE_RAFT_CLOSE_MAX", "0ms")
                 .with("SLUICE_EDGE_STOP_TIME", "100ms")
                 .with(TestHandler.ALLOWED_NETWORKS, TestHandler.LOOPBACK)

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,6 +19,10 @@ import java.util.stream.Stream;
 record RandomFaults(EmbeddedCluster nodes, Moments moments, Random random) {
     private static final List<String> FILES =
             List.of(".*\\.sst", ".*\\.blob", ".*\\.seg", "MANIFEST-.*", "CURRENT", "log_\\d+-\\d+");
+
+    /** With the last, the node takes its disk for one that hangs. */
+    private static final List<Duration> SLOW_SYNCS =
+            List.of(Duration.ofMillis(150), Duration.ofMillis(400), Duration.ofMillis(4_500));
 
     private record NodeFault(String name, Consumer<NodeProcess> make) {}
 
@@ -49,6 +54,21 @@ record RandomFaults(EmbeddedCluster nodes, Moments moments, Random random) {
             network.loseOneConnection(choice);
         } else {
             damage(choice);
+        }
+    }
+
+    /** Now and then makes a node slow. That outlasts the round, so a majority must also serve with such a node. */
+    void drawSlowness() {
+        NodeProcess node = nodes.nodes().get(random.nextInt(nodes.nodes().size()));
+        int kind = random.nextInt(100);
+        if (kind < 25) {
+            Duration sync = SLOW_SYNCS.get(random.nextInt(SLOW_SYNCS.size()));
+            Duration spell = Duration.ofSeconds(5 + random.nextInt(15));
+            nodes.note("syncs of " + sync.toMillis() + " ms for " + spell.toSeconds() + " s on " + node);
+            nodes.machine(node).slowDownDisk(sync, spell);
+        } else if (kind < 50) {
+            nodes.note("nothing reads the output of " + node);
+            nodes.machine(node).stallOutput();
         }
     }
 
