@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -154,10 +155,11 @@ final class TokenLoginTest {
                             SluiceException.Rejected.class,
                             refused -> assertThat(refused.code()).isEqualTo("ExpiredTokenException"));
         }
-        assertThat(CLUSTER.get().nodes().get(0).log())
-                .content()
-                .contains("token expired")
-                .doesNotContain("eyJ");
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(CLUSTER.get().nodes().get(0).log())
+                        .content()
+                        .contains("token expired")
+                        .doesNotContain("eyJ"));
     }
 
     @Test
