@@ -47,6 +47,7 @@ public final class LogBuffer implements MeterBinder, AutoCloseable {
         AUDIT
     }
 
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Line(Kind kind, byte[] bytes) {}
 
     /** The counts of one kind, guarded by the buffer's lock. */
