@@ -1,12 +1,14 @@
 package io.sluice.node.storage.buffer;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.Lists;
 import io.sluice.node.state.Table;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,19 +21,22 @@ public final class Layer<K extends Comparable<K>, V> {
 
     private final Table<K, V> table;
     private final ChunkedMap<K, LayerEntry<V>> entries;
-    private final List<KeyRange<K>> cleared;
+
+    /** By their first keys. They neither overlap nor touch. */
+    private final NavigableMap<K, KeyRange<K>> cleared;
+
     private long bytes;
 
     Layer(Table<K, V> table) {
         this.table = table;
         this.entries = new ChunkedMap<>();
-        this.cleared = new ArrayList<>(0);
+        this.cleared = new TreeMap<>();
     }
 
     private Layer(Layer<K, V> other) {
         this.table = other.table;
         this.entries = other.entries.copy(entry -> new LayerEntry<>(entry.row(), entry.fresh()));
-        this.cleared = new ArrayList<>(other.cleared);
+        this.cleared = new TreeMap<>(other.cleared);
         this.bytes = other.bytes;
     }
 
@@ -49,8 +54,8 @@ public final class Layer<K extends Comparable<K>, V> {
         return bytes;
     }
 
-    public List<KeyRange<K>> cleared() {
-        return Collections.unmodifiableList(cleared);
+    public Collection<KeyRange<K>> cleared() {
+        return Collections.unmodifiableCollection(cleared.values());
     }
 
     public int clearedCount() {
@@ -68,12 +73,8 @@ public final class Layer<K extends Comparable<K>, V> {
     }
 
     public @Nullable KeyRange<K> spanOver(K key) {
-        for (KeyRange<K> range : cleared) {
-            if (range.holds(key)) {
-                return range;
-            }
-        }
-        return null;
+        Map.Entry<K, KeyRange<K>> before = cleared.floorEntry(key);
+        return before != null && before.getValue().holds(key) ? before.getValue() : null;
     }
 
     /** Entries in key order. */
@@ -117,10 +118,17 @@ public final class Layer<K extends Comparable<K>, V> {
         }
     }
 
-    /** Removes the entries of a range and hides all rows below. */
+    /** Removes the entries of a range and hides all rows below. Neighbouring ranges become one. */
     public void clear(K from, K to) {
         drop(from, to);
-        cleared.add(new KeyRange<>(from, to));
+        Map.Entry<K, KeyRange<K>> before = cleared.floorEntry(from);
+        K first = before != null && before.getValue().to().compareTo(from) >= 0 ? before.getKey() : from;
+        NavigableMap<K, KeyRange<K>> joined = cleared.subMap(first, true, to, true);
+        K end = joined.isEmpty()
+                ? to
+                : Comparators.max(to, joined.lastEntry().getValue().to());
+        joined.clear();
+        cleared.put(first, new KeyRange<>(first, end));
     }
 
     private int weight(LayerEntry<V> entry) {
