@@ -7,6 +7,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TabletQuery;
 import io.sluice.node.machine.part.ReplyWindow;
+import io.sluice.node.machine.work.CountingTx;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Moment;
 import io.sluice.node.model.RequestId;
@@ -59,7 +60,8 @@ public final class TabletMachine implements Machine {
     }
 
     @Override
-    public ApplyResult apply(Tx tx, long term, long index, Entry entry) {
+    public ApplyResult apply(Tx rows, long term, long index, Entry entry) {
+        CountingTx tx = new CountingTx(rows);
         AppliedRow before = row(tx);
         long millis = Math.max(before.millis(), entry.stampMillis());
         ApplyContext context = new ApplyContext(new Moment(index, millis, before.format()), tx, tablet::arrive);
@@ -72,7 +74,7 @@ public final class TabletMachine implements Machine {
         window.end(tx, before.format());
         tx.put(TabletTables.APPLIED, new Keys.Only(), new AppliedRow(term, index, millis, context.nextFormat()));
         format = context.nextFormat();
-        return new ApplyResult(replies, context.effects());
+        return new ApplyResult(replies, context.effects(), tx.work());
     }
 
     @Override

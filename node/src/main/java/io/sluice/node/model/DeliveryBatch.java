@@ -14,4 +14,20 @@ public record DeliveryBatch(ResourceId source, List<DeliveryItem> items, List<De
         items = List.copyOf(items);
         targets = List.copyOf(targets);
     }
+
+    /** The records that all receivers get together. */
+    public int copies() {
+        return targets.stream().mapToInt(target -> target.items().size()).sum();
+    }
+
+    /** The size of those records. */
+    public long copiedBytes() {
+        long bytes = 0;
+        for (DeliveryTarget target : targets) {
+            for (int item : target.items()) {
+                bytes += items.get(item).payload().size() + target.suffix().size();
+            }
+        }
+        return bytes;
+    }
 }

@@ -5,6 +5,8 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.machine.ApplyResult;
 import io.sluice.node.machine.Machine;
+import io.sluice.node.machine.work.Work;
+import io.sluice.node.machine.work.WorkLimit;
 import io.sluice.node.model.LaterFormatException;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.api.LogPosition;
@@ -25,8 +27,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -47,6 +51,8 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Connects a tablet's {@link Machine} to Ratis. Entries are applied one by one on Ratis's updater thread, and are
@@ -55,6 +61,8 @@ import org.jspecify.annotations.Nullable;
  * entries and throws nothing until it is closed, because Ratis cannot close one whose updater throws meanwhile.
  */
 public final class TabletStateMachine extends BaseStateMachine {
+    private static final Logger LOG = LoggerFactory.getLogger(TabletStateMachine.class);
+
     private final TabletId tablet;
     private final Machine machine;
     private final ReplicaStore store;
@@ -80,6 +88,7 @@ public final class TabletStateMachine extends BaseStateMachine {
 
     private volatile long writtenIndex;
     private final AtomicLong appliedBytes = new AtomicLong();
+    private final AtomicLong entriesOverLimit = new AtomicLong();
     private final AppendThrottle throttle = new AppendThrottle();
 
     TabletStateMachine(
@@ -218,8 +227,29 @@ public final class TabletStateMachine extends BaseStateMachine {
         return store.write(entry.putsRecords() ? locate(log) : Optional.empty(), tx -> {
             ApplyResult result = machine.apply(tx, log.getTerm(), log.getIndex(), entry);
             writtenIndex = log.getIndex();
-            return filling ? new ApplyResult(fill(tx, entry, result.replies()), result.effects()) : result;
+            checkWork(log.getIndex(), entry, result.work());
+            return filling ? result.withReplies(fill(tx, entry, result.replies())) : result;
         });
+    }
+
+    /** Every replica applies such an entry, so it holds up the tablet everywhere, and is a defect to report. */
+    private void checkWork(long index, Entry entry, Work work) {
+        WorkLimit limit = WorkLimit.of(entry);
+        if (!limit.allows(work)) {
+            entriesOverLimit.incrementAndGet();
+            LOG.warn(
+                    "an entry took more work than its limit tablet={} index={} format={} commands={} work={} limit={}",
+                    tablet,
+                    index,
+                    machine.format(),
+                    entry.items().stream()
+                            .collect(Collectors.groupingBy(
+                                    item -> item.command().getClass().getSimpleName(),
+                                    TreeMap::new,
+                                    Collectors.counting())),
+                    work,
+                    limit);
+        }
     }
 
     private List<Reply> fill(Tx tx, Entry entry, List<Reply> replies) {
@@ -419,6 +449,11 @@ public final class TabletStateMachine extends BaseStateMachine {
     /** Bytes of entries applied since the start of the process. */
     public long appliedBytes() {
         return appliedBytes.get();
+    }
+
+    /** Entries that exceeded their {@link WorkLimit} since the start of the process. */
+    long entriesOverLimit() {
+        return entriesOverLimit.get();
     }
 
     private void fail(String what, Throwable cause) {

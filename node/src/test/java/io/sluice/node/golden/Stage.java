@@ -6,6 +6,7 @@ import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.fixture.AllRows;
+import io.sluice.node.fixture.BoundedWork;
 import io.sluice.node.fixture.MemoryStore;
 import io.sluice.node.machine.ApplyResult;
 import io.sluice.node.machine.Effect;
@@ -131,7 +132,7 @@ final class Stage {
 
     private void apply(Entry entry, boolean repeats, List<String> result) {
         Entry decoded = EntryCodec.decode(new Bytes(EntryCodec.encode(entry)));
-        ApplyResult applyResult = store.write(tx -> machine.apply(tx, 1, ++index, decoded));
+        ApplyResult applyResult = store.write(tx -> BoundedWork.apply(machine, tx, 1, ++index, decoded));
         if (repeats) {
             result.add(applyResult.replies().size() + " replies, the last:");
         }

@@ -4,6 +4,7 @@ import io.sluice.node.command.Command;
 import io.sluice.node.command.Entry;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
+import io.sluice.node.fixture.BoundedWork;
 import io.sluice.node.fixture.MemoryStore;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.machine.Machine;
@@ -57,7 +58,7 @@ public final class OneTablet implements Tablets {
 
     public Reply apply(Command command) {
         Entry entry = new Entry(nowMillis, List.of(new Entry.Item(RequestId.NONE, command)));
-        var result = store.write(tx -> machine.apply(tx, 1, ++index, entry));
+        var result = store.write(tx -> BoundedWork.apply(machine, tx, 1, ++index, entry));
         effects.addAll(result.effects());
         result.effects().forEach(ear);
         return store.read(view -> machine.fill(view, command, result.replies().get(0)));

@@ -9,6 +9,7 @@ import io.sluice.node.command.TabletCommand;
 import io.sluice.node.machine.ApplyResult;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.machine.Machine;
+import io.sluice.node.machine.work.Work;
 import io.sluice.node.model.Format;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.RowCodec;
@@ -64,7 +65,7 @@ final class TallyMachine implements Machine {
             replies.add(new QueueReply.SentOne(count));
         }
         tx.put(TALLY, new Keys.Only(), new Tally(term, index, entry.stampMillis(), count));
-        return new ApplyResult(replies, List.of(new Effect.CatalogChanged(List.of())));
+        return new ApplyResult(replies, List.of(new Effect.CatalogChanged(List.of())), Work.NONE);
     }
 
     @Override

@@ -133,7 +133,7 @@ final class FaultInjection {
         for (int i = 0; i < order.size(); i++) {
             replies.put(order.get(i), result.replies().get(i));
         }
-        return new ApplyResult(List.copyOf(replies.values()), result.effects());
+        return result.withReplies(List.copyOf(replies.values()));
     }
 
     private static List<Integer> order(Entry entry) {

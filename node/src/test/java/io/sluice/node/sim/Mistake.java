@@ -75,7 +75,7 @@ interface Mistake {
             replies.add(reply(result.replies().get(i), asked.items().get(i).command()));
         }
         return new ApplyResult(
-                replies, result.effects().stream().map(this::effect).toList());
+                replies, result.effects().stream().map(this::effect).toList(), result.work());
     }
 
     /** The real machine with this mistake. */

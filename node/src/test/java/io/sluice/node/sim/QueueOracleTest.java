@@ -10,6 +10,7 @@ import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.machine.ApplyResult;
+import io.sluice.node.machine.work.Work;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
@@ -56,7 +57,7 @@ final class QueueOracleTest {
 
     @Test
     void aPurgedMessageMayNotComeBack() {
-        says(2_000, new QueueCommand.Purge(QUEUE), Reply.Done.DONE);
+        says(2_000, new QueueCommand.Purge(QUEUE, false), Reply.Done.DONE);
 
         breaks(Rule.Q9_PURGE_IS_A_POINT, 3_000, receive(), received(1, 1, 3_000));
     }
@@ -121,7 +122,7 @@ final class QueueOracleTest {
                 : reply;
         oracle.applied(
                 new Entry(atMillis, List.of(new Entry.Item(RequestId.NONE, command))),
-                new ApplyResult(List.of(reply), List.of()),
+                new ApplyResult(List.of(reply), List.of(), Work.NONE),
                 List.of(filled));
     }
 

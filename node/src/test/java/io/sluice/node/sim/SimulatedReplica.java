@@ -4,6 +4,7 @@ import io.sluice.node.command.Entry;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.EntryCodec;
+import io.sluice.node.fixture.BoundedWork;
 import io.sluice.node.machine.ApplyResult;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.machine.Machine;
@@ -61,7 +62,7 @@ final class SimulatedReplica {
 
     Applied apply(Slot slot) {
         Entry entry = EntryCodec.decode(new Bytes(slot.bytes().array()));
-        ApplyResult result = store.write(tx -> machine.apply(tx, slot.term(), slot.index(), entry));
+        ApplyResult result = store.write(tx -> BoundedWork.apply(machine, tx, slot.term(), slot.index(), entry));
         List<Reply> filled = store.read(view -> {
             List<Reply> replies = new ArrayList<>();
             for (int i = 0; i < result.replies().size(); i++) {

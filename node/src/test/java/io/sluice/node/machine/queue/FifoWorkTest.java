@@ -11,6 +11,7 @@ import io.sluice.node.command.TabletCommand;
 import io.sluice.node.fixture.MemoryStore;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.machine.assembly.Machines;
+import io.sluice.node.machine.work.CountingTx;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.RequestId;
@@ -51,7 +52,7 @@ final class FifoWorkTest {
         return store.write(tx -> {
             CountingTx counting = new CountingTx(tx);
             Reply reply = machine.apply(counting, 1, ++index, entry).replies().get(0);
-            touches = counting.touches();
+            touches = counting.work().rows();
             return reply;
         });
     }
