@@ -19,6 +19,12 @@ public sealed interface Command
                 ItemCommand,
                 StreamCommand {
 
+    /** About the heap that the rows of one message take, without its payload. */
+    long MESSAGE_ROW_BYTES = 512;
+
+    /** About the most heap that clearing all tables of a resource takes: a store deletes small ranges row by row. */
+    long CLEARING_BYTES = 1 << 20;
+
     /**
      * Lowest format version of a tablet whose log may contain this command. Override it in a command that a later
      * format introduced, or that uses a field of a later format. Tablets with a lower format reject the command.
@@ -63,7 +69,7 @@ public sealed interface Command
 
     /** The most heap that the rows take which the command reads and writes, where its own size does not tell that. */
     default long rowBytesMax() {
-        return 0;
+        return MESSAGE_ROW_BYTES * messagesWanted();
     }
 
     /** True if the command may be rejected with {@link RejectionCode#SPARE_TABLETS_NEEDED}. */

@@ -306,13 +306,14 @@ public sealed interface QueueCommand extends Command {
     @Proto(custom = {"queue_purge", "queue_purge_early"})
     record Purge(ResourceId queue, boolean early) implements QueueCommand {
         /** Rejects a purge within 60 seconds of the last one, as AWS does. */
-        public Purge(ResourceId queue) {
-            this(queue, false);
-        }
-
         @Override
         public int formatMin() {
             return early ? Format.SECOND : Format.FIRST;
+        }
+
+        @Override
+        public long rowBytesMax() {
+            return CLEARING_BYTES;
         }
 
         @Override

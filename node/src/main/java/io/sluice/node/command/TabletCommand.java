@@ -32,6 +32,11 @@ public sealed interface TabletCommand extends Command {
     /** Deletes all rows of a resource. Succeeds if the resource does not exist. */
     record DropResource(ResourceId resource) implements TabletCommand {
         @Override
+        public long rowBytesMax() {
+            return CLEARING_BYTES;
+        }
+
+        @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.dropResource(this, context);
         }
@@ -132,6 +137,11 @@ public sealed interface TabletCommand extends Command {
      * TabletReply.Accepted} with the ids of the targets that this tablet does not have.
      */
     record Deliver(@Proto(inline = true) DeliveryBatch batch) implements TabletCommand {
+        @Override
+        public long rowBytesMax() {
+            return batch.copiedBytes() + MESSAGE_ROW_BYTES * batch.copies();
+        }
+
         @Override
         public int formatMin() {
             return Format.THIRD;

@@ -144,6 +144,11 @@ public sealed interface TopicCommand extends Command {
     /** Ends a subscription. It still gets the messages that were published before. */
     record Unsubscribe(ResourceId topic, long subscription) implements TopicCommand {
         @Override
+        public long rowBytesMax() {
+            return CLEARING_BYTES;
+        }
+
+        @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.unsubscribe(this, context);
         }
@@ -218,6 +223,10 @@ public sealed interface TopicCommand extends Command {
      * @param batch each target's cursor is the id of its subscription
      */
     record Enqueue(ResourceId topic, long replay, DeliveryBatch batch) implements TopicCommand {
+        @Override
+        public long rowBytesMax() {
+            return batch.copiedBytes() + MESSAGE_ROW_BYTES * batch.copies();
+        }
 
         @Override
         public boolean addsData() {

@@ -63,7 +63,7 @@ class FullDisksTest {
             for (Command each : List.of(
                     new QueueCommand.Receive(QUEUE, 10, OptionalLong.empty(), false),
                     new QueueCommand.Delete(QUEUE, List.of(new Receipt(1, 1))),
-                    new QueueCommand.Purge(QUEUE),
+                    new QueueCommand.Purge(QUEUE, false),
                     new TabletCommand.Sweep(QUEUE))) {
                 assertThat(propose(cluster, leader, each)).as("%s", each).isCompletedWithValueMatching(any -> true);
             }

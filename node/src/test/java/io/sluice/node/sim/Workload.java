@@ -101,7 +101,7 @@ final class Workload {
             return label(queue);
         }
         if (what < 980) {
-            return new QueueCommand.Purge(queue);
+            return new QueueCommand.Purge(queue, false);
         }
         if (what < 992) {
             return create(queue);
