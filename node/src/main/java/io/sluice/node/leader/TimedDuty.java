@@ -2,22 +2,39 @@ package io.sluice.node.leader;
 
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.ResourceId;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A duty that runs a step for each resource when log time reaches its due time, one step at a time per resource. The
  * state machine decides what a step does, so a superfluous one has no effect.
+ *
+ * <p>After an outage every resource is due at once. So only {@link #RUNNING_MAX} steps run at a time, which leaves room
+ * in the log for callers, and the resources take turns.
  */
 public final class TimedDuty implements Duty {
+    static final int RUNNING_MAX = 100;
+
     private final LeaderContext context;
     private final long tickMillis;
     private final Step step;
     private final Map<ResourceId, Long> dueMillis = new ConcurrentHashMap<>();
-    private final Set<ResourceId> running = ConcurrentHashMap.newKeySet();
+
+    /** Due resources in the order of their turns. Guarded by this, like the two fields below. */
+    private final Set<ResourceId> waiting = new LinkedHashSet<>();
+
+    /** Resources whose step has not completed; none of them is waiting. */
+    private final Set<ResourceId> running = new HashSet<>();
+
+    /** Whether a thread is starting steps. Others leave that to it, so steps that complete at once do not recurse. */
+    private boolean starting;
 
     /** The work itself. */
     public interface Step {
@@ -65,17 +82,62 @@ public final class TimedDuty implements Duty {
     @Override
     public void tick() {
         long nowMillis = context.logMillis();
-        dueMillis.keySet().forEach(resource -> runIfDue(resource, nowMillis));
+        dueMillis.forEach((resource, millis) -> {
+            if (millis <= nowMillis) {
+                enqueue(resource);
+            }
+        });
+        startSteps();
     }
 
-    private void runIfDue(ResourceId resource, long nowMillis) {
-        if (dueMillis.getOrDefault(resource, Long.MAX_VALUE) <= nowMillis && running.add(resource)) {
-            var unused = step.run(resource).whenComplete((again, failure) -> {
-                running.remove(resource);
-                if (failure == null && again) {
-                    runIfDue(resource, context.logMillis());
-                }
-            });
+    private synchronized void enqueue(ResourceId resource) {
+        if (!running.contains(resource)) {
+            waiting.add(resource);
+        }
+    }
+
+    private void startSteps() {
+        synchronized (this) {
+            if (starting) {
+                return;
+            }
+            starting = true;
+        }
+        for (ResourceId next = takeTurn(); next != null; next = takeTurn()) {
+            start(next);
+        }
+    }
+
+    /** The next resource that is still due; null if there is none or no room for its step, and then starting ends. */
+    private synchronized @Nullable ResourceId takeTurn() {
+        for (Iterator<ResourceId> turns = waiting.iterator(); turns.hasNext() && running.size() < RUNNING_MAX; ) {
+            ResourceId resource = turns.next();
+            turns.remove();
+            if (dueMillis.getOrDefault(resource, Long.MAX_VALUE) <= context.logMillis()) {
+                running.add(resource);
+                return resource;
+            }
+        }
+        starting = false;
+        return null;
+    }
+
+    private void start(ResourceId resource) {
+        // Composed, so that a step that throws frees its place too.
+        var unused = CompletableFuture.completedFuture(resource)
+                .thenCompose(step::run)
+                .whenComplete((again, failure) -> {
+                    finish(resource, failure == null && again);
+                    if (failure == null) {
+                        startSteps();
+                    }
+                });
+    }
+
+    private synchronized void finish(ResourceId resource, boolean again) {
+        running.remove(resource);
+        if (again) {
+            waiting.add(resource);
         }
     }
 
