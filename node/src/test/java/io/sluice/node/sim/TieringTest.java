@@ -260,9 +260,12 @@ final class TieringTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void recordsWhoseObjectGoesBadBeforeTheyLeaveTheDisksAreUploadedAgain(boolean lost) throws IOException {
-        for (int i = 0; i < 3; i++) {
+    @CsvSource({"true, 3, 1", "false, 3, 1", "true, 510, 2"})
+    void recordsWhoseObjectGoesBadBeforeTheyLeaveTheDisksAreUploadedAgain(boolean lost, int uploads, int steps)
+            throws IOException {
+        List<Object> commands = new ArrayList<>();
+        log.aroundCommands = commands::add;
+        for (int i = 0; i < uploads; i++) {
             put(20);
             upload("own");
         }
@@ -273,7 +276,10 @@ final class TieringTest {
             Files.write(second, new byte[(int) Files.size(second)]);
         }
         tier("own");
-        assertThat(localRecords()).isEqualTo(2);
+        assertThat(localRecords()).isEqualTo(uploads - 1);
+        assertThat(commands.stream().distinct())
+                .filteredOn(StreamCommand.UploadAgain.class::isInstance)
+                .hasSize(steps);
 
         tier("own");
         assertThat(localRecords()).isZero();
@@ -362,7 +368,9 @@ final class TieringTest {
         tier(cluster);
         assertThat(objects()).as("before the delay").isNotEmpty();
         pass(2 * HOUR);
-        tier(cluster);
+        for (int pages = objects().size() / 100; pages >= 0; pages--) {
+            tier(cluster);
+        }
     }
 
     private void tier(String cluster) throws IOException {

@@ -18,7 +18,9 @@ import io.sluice.node.model.stream.TierGarbage;
 import io.sluice.node.model.stream.TierShard;
 import io.sluice.objects.TierLayout;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -169,14 +171,34 @@ public record TabletTier(Log log, Tier tier) {
                 tier.identity().requireOwn(); // otherwise the mount is missing, and not the object
                 LOG.error(
                         "an object is missing or damaged; uploading what the disks have of it key={}", block.object());
-                log.execute(new StreamCommand.UploadAgain(
-                        shard.stream(), shard.shard(), checked, tier.policy().deleteDelayMillis()));
+                uploadAgain(shard, block, checked);
                 return new Trim(step, Optional.of(block.object()));
             }
             checked = block.next();
             step = () -> trim(shard, localMillis, block.next(), Math.min(beforeMillis, block.lastMillis()));
         }
         return new Trim(step, Optional.empty());
+    }
+
+    /** A command forgets all blocks from a record on, so this goes backwards, and each forgets one page of them. */
+    private void uploadAgain(TierShard shard, TierBlock bad, long from) {
+        Deque<Long> starts = new ArrayDeque<>(List.of(from));
+        for (List<TierBlock> page = blocksFrom(shard, bad.first()); !page.isEmpty(); ) {
+            page = blocksFrom(shard, page.get(page.size() - 1).next());
+            page.stream().findFirst().ifPresent(first -> starts.push(first.first()));
+        }
+        for (long start : starts) {
+            log.execute(new StreamCommand.UploadAgain(
+                    shard.stream(), shard.shard(), start, tier.policy().deleteDelayMillis()));
+        }
+    }
+
+    private List<TierBlock> blocksFrom(TierShard shard, long from) {
+        var page = (StreamReply.Blocks) log.query(new StreamQuery.Blocks(shard.stream(), shard.shard(), from, false));
+        return page.blocks().stream()
+                .filter(block -> block.stream().equals(shard.stream()) && block.shard() == shard.shard())
+                .map(LocatedBlock::block)
+                .toList();
     }
 
     private void trim(TierShard shard, long localMillis, long before, long beforeMillis) {
