@@ -206,7 +206,10 @@ public sealed interface QueueQuery extends Query {
         }
     }
 
-    /** Reads the counters of the queues whose ids follow {@code after}. Replies with {@link QueueReply.Counted}. */
+    /**
+     * Reads the counters of the queues whose ids follow {@code after}, used or not. Replies with {@link
+     * QueueReply.Counted}.
+     */
     record CountMessages(long after, int countMax) implements QueueQuery {
         @Override
         public int formatMin() {

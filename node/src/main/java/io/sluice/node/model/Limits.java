@@ -41,7 +41,7 @@ public final class Limits {
     /** Queue attribute that lowers {@link #IN_FLIGHT_MAX}. */
     public static final String IN_FLIGHT_ATTRIBUTE = "InFlightLimit";
 
-    /** Rows that one command may process while it cleans up what is due. Bounds the time to apply a command. */
+    /** Overdue items of one kind that a command processes at most, and that a query counts ahead of the commands. */
     public static final int SETTLED_PER_ENTRY_MAX = 1_000;
 
     /** Message groups that one listing may scan. Bounds the time of a query. */

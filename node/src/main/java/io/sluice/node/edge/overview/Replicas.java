@@ -107,9 +107,11 @@ record Replicas(Tablets tablets, Router router, NearestReplicas nearest) {
                     .map(QueueReply.Counted::queues)
                     .orElse(List.of());
             for (QueueCount count : page) {
-                counters.put(
-                        count.queue(),
-                        new RateHistory.Counters(count.added(), count.added() - count.stored(), count.stored()));
+                if (count.added() > 0) {
+                    counters.put(
+                            count.queue(),
+                            new RateHistory.Counters(count.added(), count.added() - count.stored(), count.stored()));
+                }
                 after = count.queue().value();
             }
         } while (page.size() == PAGE && counters.size() < RESOURCES_MAX);

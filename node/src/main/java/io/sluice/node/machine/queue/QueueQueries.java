@@ -17,6 +17,7 @@ import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.machine.queue.move.Moves;
 import io.sluice.node.machine.queue.schedule.ScheduleQueries;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.QueueCount;
 import io.sluice.node.model.queue.browse.MoveEntry;
@@ -53,7 +54,7 @@ public final class QueueQueries implements QueueQuery.Rules<ReadContext, Reply> 
 
     /**
      * Attributes and counters; messages whose lease or delay is over count as visible, even if no command has processed
-     * them.
+     * them. Of a larger number only the first count, until the sweeps have caught up.
      */
     @Override
     public Reply describeQueue(QueueQuery.DescribeQueue query, ReadContext context) {
@@ -159,13 +160,13 @@ public final class QueueQueries implements QueueQuery.Rules<ReadContext, Reply> 
                         new Keys.OfResource(new ResourceId(Long.MAX_VALUE)),
                         (key, row) -> {
                             long added = added(row) - added(QueueStateRow.EMPTY);
-                            if (added > 0) {
-                                QueueLedger.of(context.view(), key.resource())
-                                        .ifPresent(ledger -> counts.add(new QueueCount(
-                                                key.resource(),
-                                                added,
-                                                ledger.visible() + ledger.leased() + ledger.delayed())));
-                            }
+                            // Unused queues are listed too, or a page could take a scan of them all.
+                            long stored = added == 0
+                                    ? 0
+                                    : QueueLedger.of(context.view(), key.resource())
+                                            .map(ledger -> ledger.visible() + ledger.leased() + ledger.delayed())
+                                            .orElse(0L);
+                            counts.add(new QueueCount(key.resource(), added, stored));
                             return counts.size() < query.countMax();
                         });
         return new QueueReply.Counted(counts);
@@ -191,7 +192,7 @@ public final class QueueQueries implements QueueQuery.Rules<ReadContext, Reply> 
                                         .map(row -> row.state() == MessageStateRow.State.DELAYED)
                                         .orElseThrow();
                                 unsettled[delayed ? 1 : 0]++;
-                                return true;
+                                return unsettled[0] + unsettled[1] < Limits.SETTLED_PER_ENTRY_MAX;
                             });
         }
         ExpiredMessages expired = ExpiredMessages.of(ledger, context);
@@ -200,7 +201,7 @@ public final class QueueQueries implements QueueQuery.Rules<ReadContext, Reply> 
                 ledger.settings().row().attributes(),
                 ledger.settings().row().createdMillis(),
                 ledger.settings().row().modifiedMillis(),
-                ledger.visible() + unsettled[0] + unsettled[1] - expired.visible(),
+                Math.max(0, ledger.visible() + unsettled[0] + unsettled[1] - expired.visible()),
                 ledger.leased() - unsettled[0] - expired.inFlight(),
                 ledger.delayed() - unsettled[1] - expired.delayed(),
                 oldestMillis(ledger, context.view()),

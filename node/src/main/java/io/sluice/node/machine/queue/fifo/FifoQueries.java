@@ -27,7 +27,7 @@ public final class FifoQueries {
                 base.settings().row().attributes(),
                 base.settings().row().createdMillis(),
                 base.settings().row().modifiedMillis(),
-                base.returned() + expired + ripe - expiredMessages.visible(),
+                Math.max(0, base.returned() + expired + ripe - expiredMessages.visible()),
                 base.leased() - expired - expiredMessages.inFlight(),
                 base.delayed() - ripe - expiredMessages.delayed(),
                 oldestMillis(ledger, context.view()),
@@ -75,10 +75,7 @@ public final class FifoQueries {
                             QueueTables.DUE,
                             new Keys.Due(base.queue(), base.dueFloorMillis(), 0),
                             new Keys.Due(base.queue(), context.nowMillis() + 1, 0),
-                            (key, empty) -> {
-                                count[0]++;
-                                return true;
-                            });
+                            (key, empty) -> ++count[0] < Limits.SETTLED_PER_ENTRY_MAX);
         }
         return count[0];
     }
@@ -95,7 +92,7 @@ public final class FifoQueries {
                             (key, row) -> {
                                 boolean ripe = row.sentMillis() + delayMillis <= context.nowMillis();
                                 count[0] += ripe ? 1 : 0;
-                                return ripe;
+                                return ripe && count[0] < Limits.SETTLED_PER_ENTRY_MAX;
                             });
         }
         return count[0];

@@ -54,7 +54,8 @@ public final class GroupQueries {
         for (Map.Entry<Long, FifoGroupRow> entry : rows) {
             looked++;
             Head head = head(entry.getValue());
-            if (query.state().filter(state -> state != head.state()).isEmpty()) {
+            if (!isEmpty(entry.getValue())
+                    && query.state().filter(state -> state != head.state()).isEmpty()) {
                 page.add(group(entry.getValue(), head));
             }
             if (page.size() == query.groupsMax() || looked == Limits.GROUPS_LOOKED_AT_MAX) {
@@ -68,9 +69,7 @@ public final class GroupQueries {
     private List<Map.Entry<Long, FifoGroupRow>> all() {
         List<Map.Entry<Long, FifoGroupRow>> rows = new ArrayList<>();
         context.view().scan(FifoTables.GROUPS, key(query.after() + 1), key(-1L), (key, row) -> {
-            if (!isEmpty(row)) {
-                rows.add(Map.entry(key.number(), row));
-            }
+            rows.add(Map.entry(key.number(), row));
             return rows.size() < Limits.GROUPS_LOOKED_AT_MAX;
         });
         return rows;

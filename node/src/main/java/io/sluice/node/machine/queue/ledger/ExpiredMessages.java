@@ -1,6 +1,7 @@
 package io.sluice.node.machine.queue.ledger;
 
 import io.sluice.node.machine.ReadContext;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.browse.BrowsedState;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.queue.FifoTables;
@@ -10,7 +11,7 @@ import java.util.Map;
 
 /**
  * Messages past their own time to live that no command has removed yet, by the state they would be in. Counts of a
- * queue exclude them.
+ * queue exclude them, up to {@link Limits#SETTLED_PER_ENTRY_MAX}.
  */
 public record ExpiredMessages(long visible, long inFlight, long delayed) {
     private static final ExpiredMessages NONE = new ExpiredMessages(0, 0, 0);
@@ -19,13 +20,17 @@ public record ExpiredMessages(long visible, long inFlight, long delayed) {
         if (ledger.lifetimes().floorMillis() > context.nowMillis()) {
             return NONE;
         }
+        int[] counted = {0};
         Map<BrowsedState, Long> found = new EnumMap<>(BrowsedState.class);
         context.view()
                 .scan(
                         QueueTables.LIFETIMES,
                         new Keys.Due(ledger.queue(), ledger.lifetimes().floorMillis(), 0),
                         new Keys.Due(ledger.queue(), context.nowMillis() + 1, 0),
-                        (key, empty) -> found.merge(state(ledger, key.number(), context), 1L, Long::sum) > 0);
+                        (key, empty) -> {
+                            found.merge(state(ledger, key.number(), context), 1L, Long::sum);
+                            return ++counted[0] < Limits.SETTLED_PER_ENTRY_MAX;
+                        });
         return new ExpiredMessages(
                 found.getOrDefault(BrowsedState.VISIBLE, 0L),
                 found.getOrDefault(BrowsedState.IN_FLIGHT, 0L),
