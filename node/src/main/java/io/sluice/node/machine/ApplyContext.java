@@ -2,6 +2,7 @@ package io.sluice.node.machine;
 
 import io.sluice.node.command.OutboxMessage;
 import io.sluice.node.machine.part.Outbox;
+import io.sluice.node.machine.work.CleanupBudget;
 import io.sluice.node.model.Moment;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
@@ -19,6 +20,7 @@ import java.util.TreeMap;
 public final class ApplyContext {
     private final Moment moment;
     private final Tx tx;
+    private final CleanupBudget cleanup;
     private final SortedMap<ResourceId, Effect> byResource = new TreeMap<>();
     private final SortedMap<ResourceId, Effect> moving = new TreeMap<>();
     private final SortedMap<ResourceId, Effect> scheduled = new TreeMap<>();
@@ -42,6 +44,7 @@ public final class ApplyContext {
         this.local = local;
         this.moment = moment;
         this.tx = tx;
+        this.cleanup = new CleanupBudget(moment.format());
         this.nextFormat = moment.format();
     }
 
@@ -56,6 +59,10 @@ public final class ApplyContext {
 
     public Tx tx() {
         return tx;
+    }
+
+    public CleanupBudget cleanup() {
+        return cleanup;
     }
 
     /** Reports how many messages a resource can deliver; the last report of an entry counts. */

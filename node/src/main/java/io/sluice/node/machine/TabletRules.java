@@ -72,7 +72,10 @@ final class TabletRules implements TabletCommand.Rules<ApplyContext, Reply>, Tab
 
     @Override
     public Reply sweep(TabletCommand.Sweep command, ApplyContext context) {
-        kinds.forEach(kind -> kind.sweep(command.resource(), context));
+        // A resource that is not swept stays due, so the leader asks again.
+        if (!context.cleanup().isExhausted()) {
+            kinds.forEach(kind -> kind.sweep(command.resource(), context));
+        }
         return Reply.Done.DONE;
     }
 

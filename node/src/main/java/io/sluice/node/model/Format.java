@@ -92,8 +92,14 @@ public final class Format {
     /** Delivery streams, channels and queues on streams, with their kinds, plans and schemas. */
     public static final int PIPE_RESOURCES = TENTH;
 
+    /** Adds the feature below. */
+    public static final int ELEVENTH = 11;
+
+    /** The commands of an entry share one budget for overdue work, and the rest waits for later entries. */
+    public static final int BOUNDED_ENTRIES = ELEVENTH;
+
     /** The newest version that this release supports. */
-    public static final int NEWEST = TENTH;
+    public static final int NEWEST = ELEVENTH;
 
     private Format() {}
 

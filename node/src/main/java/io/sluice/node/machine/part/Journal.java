@@ -1,5 +1,6 @@
 package io.sluice.node.machine.part;
 
+import io.sluice.node.machine.work.CleanupBudget;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Invariant;
 import io.sluice.node.model.JournalBatch;
@@ -195,6 +196,18 @@ public final class Journal {
             }
         }
         return low;
+    }
+
+    /** Removes batches that were appended before a log time, as many as the entry may. */
+    public void expire(Tx tx, long horizonMillis, CleanupBudget cleanup) {
+        int[] left = {cleanup.limit(Limits.TRIMMED_BATCHES_MAX)};
+        trim(tx, batch -> {
+            boolean goes = batch.millis() < horizonMillis && left[0]-- > 0;
+            if (goes) {
+                cleanup.spendPayload(batch.records().size());
+            }
+            return goes;
+        });
     }
 
     /** Removes a bounded number of batches from the front, as long as they are obsolete. */

@@ -20,6 +20,9 @@ import java.util.Optional;
  * so its content depends on the log alone.
  */
 public final class ReplyWindow {
+    /** After a pause the whole window is too old at once, and goes as a range. */
+    private static final int SINGLE_DELETES_MAX = 1_000;
+
     private final RequestRing ring = new RequestRing();
     private final ExecutedRequests executed = new ExecutedRequests();
     private final List<RepliesRow.Kept> current = new ArrayList<>();
@@ -87,17 +90,26 @@ public final class ReplyWindow {
             tx.insert(TabletTables.REPLIES, new Keys.OfNumber(currentIndex), new RepliesRow(currentMillis, current));
             current.clear();
         }
+        long first = ring.size() == 0 ? 0 : ring.oldestIndex();
+        long last = first;
+        int removed = 0;
         while (ring.size() > 0
                 && ring.oldestIndex() != currentIndex
                 && (ring.size() > Limits.REPLIES_KEPT_MAX
                         || ring.oldestMillis() < currentMillis - Limits.REPLY_KEPT_MILLIS)) {
-            tx.delete(TabletTables.REPLIES, new Keys.OfNumber(ring.oldestIndex()));
+            last = ring.oldestIndex();
+            if (++removed <= SINGLE_DELETES_MAX) {
+                tx.delete(TabletTables.REPLIES, new Keys.OfNumber(last));
+            }
             long millis = ring.oldestMillis();
             ring.removeOldestEntry(id -> {
                 if (format >= Format.CHECKED_REQUEST_IDS) {
                     executed.add(id, millis, currentMillis);
                 }
             });
+        }
+        if (removed > SINGLE_DELETES_MAX) {
+            tx.deleteRange(TabletTables.REPLIES, new Keys.OfNumber(first), new Keys.OfNumber(last + 1));
         }
         executed.end(tx, currentIndex, currentMillis);
         currentIndex = -1;

@@ -1,6 +1,7 @@
 package io.sluice.node.machine.stream;
 
 import io.sluice.node.machine.part.Journal;
+import io.sluice.node.machine.work.CleanupBudget;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.stream.ArchivedShard;
 import io.sluice.node.model.stream.ShardPlacement;
@@ -54,10 +55,10 @@ final class ShardArchive {
     }
 
     /** For a stream that is no longer permanent. Trims one shard, and returns the time of the oldest record left. */
-    static long trim(Tx tablet, ResourceId stream, long horizonMillis) {
+    static long trim(Tx tablet, ResourceId stream, long horizonMillis, CleanupBudget cleanup) {
         oldest(tablet, stream).filter(key -> key.line() < horizonMillis).ifPresent(key -> {
             tablet.delete(StreamTables.ARCHIVED_BY_AGE, key);
-            new Journal(tablet, stream, (int) key.number()).trim(tablet, batch -> batch.millis() < horizonMillis);
+            new Journal(tablet, stream, (int) key.number()).expire(tablet, horizonMillis, cleanup);
             keepHere(tablet, stream, (int) key.number());
         });
         return oldest(tablet, stream).map(Keys.InLine::line).orElse(Long.MAX_VALUE);

@@ -35,6 +35,9 @@ final class ShardRules {
     /** A restore may take the checkpoint back a little, and should then find the records. */
     private static final long DELIVERED_KEPT_MILLIS = 3_600_000;
 
+    /** A sweep reads one row of each shard, which is less work than removing a message. */
+    private static final int SHARDS_PER_CLEANUP_ITEM = 4;
+
     private ShardRules() {}
 
     static Optional<HostedShardsRow> find(View view, ResourceId stream) {
@@ -139,8 +142,9 @@ final class ShardRules {
                 .toList();
         journals.stream()
                 .min(Comparator.comparingLong(Journal::oldestMillis))
-                .ifPresent(oldest -> oldest.trim(context.tx(), batch -> batch.millis() < horizonMillis));
-        long archivedMillis = ShardArchive.trim(context.tx(), stream, horizonMillis);
+                .ifPresent(oldest -> oldest.expire(context.tx(), horizonMillis, context.cleanup()));
+        context.cleanup().spend(journals.size() / SHARDS_PER_CLEANUP_ITEM);
+        long archivedMillis = ShardArchive.trim(context.tx(), stream, horizonMillis, context.cleanup());
         save(
                 stream,
                 hosted.withOldestMillis(

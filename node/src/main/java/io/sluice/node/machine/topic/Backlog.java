@@ -197,8 +197,14 @@ final class Backlog {
             // One cleanup for the failures of a day.
             scheduleCleanup(((context.nowMillis() + Limits.FAILED_KEPT_MILLIS) / DAY_MILLIS + 1) * DAY_MILLIS, 0);
         }
-        while (row.failedBytes() > Limits.FAILED_BYTES_MAX) {
-            OutboundDelivery oldest = failed(0, 1).get(0);
+        // One large failure can displace a thousand small ones. What this one leaves, the next failures displace.
+        long after = 0;
+        for (int left = context.cleanup().limit(Integer.MAX_VALUE);
+                left > 0 && row.failedBytes() > Limits.FAILED_BYTES_MAX;
+                left--) {
+            OutboundDelivery oldest = failed(after, 1).get(0);
+            after = oldest.number();
+            context.cleanup().spend(1);
             forget(oldest);
             payloads.delete(tx, key(oldest.number()));
         }

@@ -42,7 +42,7 @@ final class Deduplication {
 
     void forgetExpired() {
         long floor = topic.state().deduplicationFloor();
-        for (long end = floor + Limits.SETTLED_PER_ENTRY_MAX; floor < end; floor++) {
+        for (long end = floor + context.cleanup().limit(); floor < end; floor++) {
             Optional<DeduplicationRow> row = expired(floor);
             if (row.isEmpty()) {
                 break;
@@ -55,6 +55,7 @@ final class Deduplication {
             tx.delete(TopicTables.DEDUPLICATION_LOG, topic.key(floor));
         }
         long reached = floor;
+        context.cleanup().spend(reached - topic.state().deduplicationFloor());
         topic.update(tx, state -> state.withDeduplicationFloor(reached));
     }
 

@@ -7,7 +7,6 @@ import io.sluice.node.command.TopicReply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.model.DeliveryItem;
 import io.sluice.node.model.DeliveryTarget;
-import io.sluice.node.model.Limits;
 import io.sluice.node.model.topic.AttemptReport;
 import io.sluice.node.model.topic.DeliveryKind;
 import io.sluice.node.model.topic.Subscriber;
@@ -64,13 +63,15 @@ record OutboundRules(StoredTopic topic, ApplyContext context) {
 
     /** Deletes expired deliveries and unused payloads, as many as one entry may. */
     void cleanUp() {
-        for (int left = Limits.SETTLED_PER_ENTRY_MAX; left > 0; ) {
+        for (int left = context.cleanup().limit(); left > 0; ) {
             Optional<Keys.Due> due =
                     topic.nextCleanup(context.tx()).filter(next -> next.dueMillis() <= context.nowMillis());
             if (due.isEmpty()) {
                 return;
             }
-            left -= CLEANUP_ROWS + new Backlog(topic, due.get().number(), context).cleanUp(due.get(), left);
+            int spent = CLEANUP_ROWS + new Backlog(topic, due.get().number(), context).cleanUp(due.get(), left);
+            context.cleanup().spend(spent);
+            left -= spent;
         }
     }
 }

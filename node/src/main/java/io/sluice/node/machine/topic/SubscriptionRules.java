@@ -33,6 +33,8 @@ final class SubscriptionRules {
     /** Each expiry deletes several ranges of rows. */
     private static final int EXPIRED_MAX = 10;
 
+    private static final int CLEANUP_ITEMS_PER_EXPIRY = 100;
+
     private final StoredTopic topic;
     private final ApplyContext context;
     private final Tx tx;
@@ -160,7 +162,10 @@ final class SubscriptionRules {
         for (int i = 0; i < EXPIRED_MAX; i++) {
             topic.nextExpiry(tx)
                     .filter(due -> due.dueMillis() <= context.nowMillis())
-                    .ifPresent(due -> unsubscribe(due.number()));
+                    .ifPresent(due -> {
+                        context.cleanup().spend(CLEANUP_ITEMS_PER_EXPIRY);
+                        unsubscribe(due.number());
+                    });
         }
     }
 

@@ -239,10 +239,7 @@ public final class TopicMachine implements KindRules, TopicCommand.Rules<ApplyCo
             new SubscriptionRules(topic, context).expireUnconfirmed();
             new OutboundRules(topic, context).cleanUp();
             topic.archive(context.tx())
-                    .trim(
-                            context.tx(),
-                            message -> message.millis()
-                                    < context.nowMillis() - topic.settings().archiveMillis());
+                    .expire(context.tx(), context.nowMillis() - topic.settings().archiveMillis(), context.cleanup());
             topic.scheduleSweep(context);
             if (topic.state().deleted()) {
                 drop(resource, context);

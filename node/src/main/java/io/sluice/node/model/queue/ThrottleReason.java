@@ -35,6 +35,14 @@ public enum ThrottleReason {
         return text;
     }
 
+    /** Why a queue of any kind can deliver nothing; {@link #NOTHING} while it can deliver something. */
+    public static ThrottleReason ofQueue(long available, boolean hasThrottledGroups, long room) {
+        if (available == 0) {
+            return hasThrottledGroups ? GROUPS : NOTHING;
+        }
+        return room == 0 ? QUEUE_IN_FLIGHT : NOTHING;
+    }
+
     public static ThrottleReason of(int number) {
         for (ThrottleReason reason : values()) {
             if (reason.number == number) {

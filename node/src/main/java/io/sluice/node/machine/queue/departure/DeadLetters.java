@@ -32,12 +32,13 @@ public final class DeadLetters {
     private final QueueLedger ledger;
     private final ApplyContext context;
     private final Optional<RedriveRow> redrive;
-    private int messagesLeft = Limits.MOVED_PER_ENTRY_MAX;
+    private int messagesLeft;
     private long bytesLeft = Limits.MOVED_BYTES_PER_ENTRY_MAX;
 
     public DeadLetters(QueueLedger ledger, ApplyContext context) {
         this.ledger = ledger;
         this.context = context;
+        this.messagesLeft = context.cleanup().limit(Limits.MOVED_PER_ENTRY_MAX);
         // Most queues have no policy; this saves them reading the row.
         this.redrive = ledger.settings().row().attributes().containsKey(POLICY)
                 ? context.tx()
@@ -65,9 +66,14 @@ public final class DeadLetters {
         return reachesLimit(receivedHere);
     }
 
-    /** Whether this command has moved as many messages or bytes as it may; the rest waits for the next receive. */
+    /**
+     * Whether this command or its entry has moved as many messages or bytes as it may; the rest waits for the next
+     * receive.
+     */
     public boolean isFull() {
-        return messagesLeft == 0 || bytesLeft <= 0;
+        return messagesLeft == 0
+                || bytesLeft <= 0
+                || (isPossible() && context.cleanup().isExhausted());
     }
 
     public void move(MessageSnapshot leaving, DeadLetterInfo.Cause cause) {
@@ -76,6 +82,7 @@ public final class DeadLetters {
         Traces.left(snapshot, TraceEvent.Kind.DEAD_LETTERED, "", ledger, context);
         messagesLeft--;
         bytesLeft -= snapshot.payload().size();
+        context.cleanup().spendPayload(snapshot.payload().size());
         String name = ledger.settings().row().name();
         context.deliver(
                 to.tablet(), new OutboxMessage.Message(ledger.queue(), name, to.target(), to.name(), 0, snapshot));

@@ -6,7 +6,6 @@ import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.QueueSettings;
 import io.sluice.node.machine.queue.ledger.Traces;
-import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.DeadLetterInfo;
 import io.sluice.node.model.queue.MessageHistory;
 import io.sluice.node.model.queue.MessageSnapshot;
@@ -57,6 +56,7 @@ public final class MessageLifetimes {
         if (ledger.lifetimes().floorMillis() > context.nowMillis()) {
             return true;
         }
+        int limit = context.cleanup().limit();
         List<Keys.Due> over = new ArrayList<>();
         long[] floor = {Long.MAX_VALUE};
         context.tx()
@@ -65,7 +65,7 @@ public final class MessageLifetimes {
                         key(ledger, ledger.lifetimes().floorMillis(), 0),
                         key(ledger, Long.MAX_VALUE, -1L),
                         (key, empty) -> {
-                            if (key.dueMillis() > context.nowMillis() || over.size() == Limits.SETTLED_PER_ENTRY_MAX) {
+                            if (key.dueMillis() > context.nowMillis() || over.size() == limit) {
                                 floor[0] = key.dueMillis();
                                 return false;
                             }
@@ -75,7 +75,10 @@ public final class MessageLifetimes {
         DeadLetters deadLetters = new DeadLetters(ledger, context);
         boolean toDeadLetters = ledger.settings().deadLettersExpired() && deadLetters.isPossible();
         for (Keys.Due key : over) {
-            if (toDeadLetters && deadLetters.isFull()) {
+            // Removing a message that came from another queue reads it.
+            if (toDeadLetters
+                    ? deadLetters.isFull()
+                    : QueueTables.arrived(key.number()) && context.cleanup().isExhausted()) {
                 floor[0] = key.dueMillis();
                 break;
             }
@@ -83,6 +86,7 @@ public final class MessageLifetimes {
                 deadLetters.move(exit.take(key.number()), DeadLetterInfo.Cause.EXPIRED);
             } else {
                 exit.remove(key.number());
+                context.cleanup().spend(1);
                 Traces.expired(key.number(), key.dueMillis(), ledger, context.tx());
             }
         }

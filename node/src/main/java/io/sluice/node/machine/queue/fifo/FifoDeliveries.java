@@ -106,16 +106,24 @@ final class FifoDeliveries {
         int wanted = (int) Math.max(0, Math.min(command.messagesMax(), Math.min(room, quota.messages())));
         ReceiveBatch batch = new ReceiveBatch(wanted);
         boolean goesOn = wanted > 0;
+        // After a change to stricter limits, any number of groups may be ready and have nothing to give.
+        int throttledLeft = ledger.base().cleanup().limit(Integer.MAX_VALUE);
         while (goesOn) {
             // Messages that were returned or removed just now may have made groups ready.
             groups.save();
             long before = away;
             narrowed = false;
             for (FifoGroup group : groups.ready(batch.missing())) {
+                int missing = batch.missing();
                 take(group, batch, dueMillis);
+                if (batch.missing() == missing) {
+                    throttledLeft--;
+                    ledger.base().cleanup().spend(1);
+                }
             }
             // Where a group delivered less than expected, continue with others.
             goesOn = (away > before || narrowed)
+                    && throttledLeft > 0
                     && away < Limits.MOVED_PER_ENTRY_MAX
                     && batch.missing() > 0
                     && !deadLetters.isFull();

@@ -28,6 +28,10 @@ public final class FifoGroups {
     private final FifoLedger ledger;
     private final Tx tx;
     private final SortedMap<Long, FifoGroup> touched = new TreeMap<>();
+
+    /** Those that were asked for since the last {@link #save()}; only they can have changed. */
+    private final SortedMap<Long, FifoGroup> unsaved = new TreeMap<>();
+
     private final SortedMap<String, FifoGroup> begun = new TreeMap<>();
 
     /** Positions that this command has freed in the order of ready groups and that are not before its start. */
@@ -76,11 +80,13 @@ public final class FifoGroups {
 
     /** The group with this number, which must have a row. */
     FifoGroup of(long number) {
-        return touched.computeIfAbsent(
+        FifoGroup group = touched.computeIfAbsent(
                 number,
                 unused -> tx.get(FifoTables.GROUPS, key(number))
                         .map(row -> FifoGroup.of(number, row))
                         .orElseThrow(() -> new IllegalStateException("a message has no group: " + number)));
+        unsaved.put(number, group);
+        return group;
     }
 
     /** The group with this name, created if missing. */
@@ -92,6 +98,7 @@ public final class FifoGroups {
         return begun.computeIfAbsent(name, unused -> {
             FifoGroup group = FifoGroup.begun(ledger.nextGroup++, name);
             touched.put(group.number, group);
+            unsaved.put(group.number, group);
             return group;
         });
     }
@@ -151,11 +158,12 @@ public final class FifoGroups {
 
     /** Writes the changes of this command so far. */
     void save() {
-        touched.values().forEach(this::save);
+        unsaved.values().forEach(this::save);
         while (passed.remove(ledger.readyFloor)) {
             ledger.readyFloor++;
         }
-        touched.values().removeIf(FifoGroup::isEmpty);
+        unsaved.values().stream().filter(FifoGroup::isEmpty).forEach(group -> touched.remove(group.number));
+        unsaved.clear();
         begun.clear();
     }
 

@@ -6,6 +6,7 @@ import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.GroupPolicy;
+import io.sluice.node.model.queue.ThrottleReason;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
 import io.sluice.node.state.queue.FifoStateRow;
@@ -134,7 +135,7 @@ public final class FifoLedger {
                 false,
                 Math.min(visibleMillis, Math.min(base.expiryMillis(), forgetMillis)),
                 base.settings().waitMillis(),
-                QueueLedger.reason(offered, hasShut(), room));
+                ThrottleReason.ofQueue(offered, hasShut(), room));
         return base.delivery().hasNoQueueLimits() ? level : base.held(level, offered, nowMillis);
     }
 

@@ -70,7 +70,7 @@ public final class FifoMemory {
 
     /** Removes what is too old, a bounded number per command. */
     void forget() {
-        int budget = Limits.SETTLED_PER_ENTRY_MAX;
+        int budget = ledger.base().cleanup().limit();
         while (budget > 0 && ledger.memoryMillis != Long.MAX_VALUE && isOld(ledger.memoryMillis)) {
             long number = ledger.memoryFloor;
             FifoMemoryLogRow log = tx.get(FifoTables.MEMORY_LOG, entry(number))
@@ -82,6 +82,7 @@ public final class FifoMemory {
             }
             tx.delete(FifoTables.MEMORY_LOG, entry(number));
             budget -= log.keys().size();
+            ledger.base().cleanup().spend(log.keys().size());
             ledger.memoryFloor = number + 1;
             ledger.memoryMillis = ledger.memoryFloor == ledger.nextMemory
                     ? Long.MAX_VALUE

@@ -3,7 +3,6 @@ package io.sluice.node.machine.queue.fifo;
 import io.sluice.node.machine.queue.departure.MessageLifetimes;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.Traces;
-import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.MessageHistory;
 import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.model.queue.ReceiveFailure;
@@ -130,6 +129,7 @@ public final class FifoMessages {
             return;
         }
         long delayMillis = ledger.base().settings().delayMillis();
+        int limit = ledger.base().cleanup().limit();
         List<Keys.InResource> keys = new ArrayList<>();
         List<FifoEntryRow> rows = new ArrayList<>();
         tx.scan(FifoTables.ENTRIES, key(ledger.firstDelayed), key(ledger.base().nextSequence()), (key, row) -> {
@@ -138,8 +138,9 @@ public final class FifoMessages {
             }
             keys.add(key);
             rows.add(row);
-            return keys.size() < Limits.SETTLED_PER_ENTRY_MAX;
+            return keys.size() < limit;
         });
+        ledger.base().cleanup().spend(keys.size());
         for (int i = 0; i < keys.size(); i++) {
             FifoGroup group = groups.of(rows.get(i).group());
             tx.put(
@@ -225,10 +226,11 @@ public final class FifoMessages {
         if (base.dueFloorMillis() > nowMillis) {
             return;
         }
+        int limit = base.cleanup().limit();
         List<Keys.Due> due = new ArrayList<>();
         long[] floor = {Long.MAX_VALUE};
         tx.scan(QueueTables.DUE, due(base.dueFloorMillis(), 0), due(Long.MAX_VALUE, -1L), (key, empty) -> {
-            if (key.dueMillis() > nowMillis || due.size() == Limits.SETTLED_PER_ENTRY_MAX) {
+            if (key.dueMillis() > nowMillis || due.size() == limit) {
                 floor[0] = key.dueMillis();
                 return false;
             }
@@ -243,6 +245,7 @@ public final class FifoMessages {
             giveBack(key.number(), row, group, row.history().failed(row.failedAt(nowMillis, ReceiveFailure.TIMED_OUT)));
         }
         base.setDueFloorMillis(floor[0]);
+        base.cleanup().spend(due.size());
     }
 
     /** Removes a message and all its rows. */
@@ -274,20 +277,20 @@ public final class FifoMessages {
         }
     }
 
-    /** Removes messages in a range; returns the rest of the budget, 0 when more may be there. */
-    int drop(long from, long to, int budget) {
+    /** Removes the first messages in a range, and returns their sequences. */
+    List<Long> drop(long from, long to, int countMax) {
         List<Keys.InResource> keys = new ArrayList<>();
         List<FifoEntryRow> rows = new ArrayList<>();
         tx.scan(FifoTables.ENTRIES, key(from), key(to), (key, row) -> {
             keys.add(key);
             rows.add(row);
-            return keys.size() < budget;
+            return keys.size() < countMax;
         });
         for (int i = 0; i < keys.size(); i++) {
             remove(keys.get(i).number(), rows.get(i));
             Traces.expired(keys.get(i).number(), nowMillis, ledger.base(), tx);
         }
-        return budget - keys.size();
+        return keys.stream().map(Keys.InResource::number).toList();
     }
 
     private void hide(long sequence, FifoEntryRow leased, FifoGroup group) {

@@ -1,6 +1,5 @@
 package io.sluice.node.machine.queue.ledger;
 
-import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.DeliveryLimits;
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
@@ -78,9 +77,10 @@ public final class GroupWakes {
         }
         List<Long> numbers = new ArrayList<>();
         long[] floor = {Long.MAX_VALUE};
+        int limit = ledger.cleanup().limit();
         long from = review.isPresent() ? 0 : ledger.wakeMillis();
         tx.scan(TenantTables.WAKES, key(from, 0), key(Long.MAX_VALUE, -1L), (key, emptyRow) -> {
-            if (key.dueMillis() > ledger.nowMillis() || numbers.size() == Limits.SETTLED_PER_ENTRY_MAX) {
+            if (key.dueMillis() > ledger.nowMillis() || numbers.size() == limit) {
                 floor[0] = key.dueMillis();
                 return false;
             }
@@ -88,18 +88,19 @@ public final class GroupWakes {
             return true;
         });
         if (review.isPresent()) {
-            numbers.addAll(next(review.get()));
+            numbers.addAll(next(review.get(), limit));
             floor[0] = review.isPresent() ? 0 : floor[0];
         }
         ledger.setWakeMillis(floor[0]);
+        ledger.cleanup().spend(numbers.size());
         return numbers;
     }
 
-    private List<Long> next(GroupReview from) {
+    private List<Long> next(GroupReview from, int limit) {
         List<Long> numbers = new ArrayList<>();
         List<GroupReview> next = new ArrayList<>();
         tx.scan(TenantTables.WAKES, key(from.dueMillis(), from.number()), key(Long.MAX_VALUE, -1L), (key, emptyRow) -> {
-            if (numbers.size() == Limits.SETTLED_PER_ENTRY_MAX) {
+            if (numbers.size() == limit) {
                 next.add(new GroupReview(key.dueMillis(), key.number()));
                 return false;
             }

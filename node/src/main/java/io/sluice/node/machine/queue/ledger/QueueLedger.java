@@ -4,6 +4,8 @@ import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.Effect;
+import io.sluice.node.machine.work.CleanupBudget;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.DeliverySettings;
@@ -34,6 +36,8 @@ public final class QueueLedger {
     /** Log time of the command; 0 if the ledger is only read. */
     private final long nowMillis;
 
+    private final CleanupBudget cleanup;
+
     private long nextSequence;
     private long nextDelayed;
     private long cursor;
@@ -62,7 +66,9 @@ public final class QueueLedger {
 
     private Optional<TenantCache> tenants = Optional.empty();
 
-    private QueueLedger(ResourceId queue, QueueSettings settings, QueueStateRow row, long nowMillis) {
+    private QueueLedger(
+            ResourceId queue, QueueSettings settings, QueueStateRow row, long nowMillis, CleanupBudget cleanup) {
+        this.cleanup = cleanup;
         this.queue = queue;
         this.settings = settings;
         this.nowMillis = nowMillis;
@@ -93,22 +99,22 @@ public final class QueueLedger {
 
     /** The ledger of a queue for changes, if this tablet has the queue. */
     public static Optional<QueueLedger> of(ApplyContext context, ResourceId queue) {
-        return of(context.tx(), queue, context.nowMillis());
+        return of(context.tx(), queue, context.nowMillis(), context.cleanup());
     }
 
     /** The ledger of a queue for reading only, if this tablet has the queue. */
     public static Optional<QueueLedger> of(View view, ResourceId queue) {
-        return of(view, queue, 0);
+        return of(view, queue, 0, new CleanupBudget(Format.NEWEST));
     }
 
-    private static Optional<QueueLedger> of(View view, ResourceId queue, long nowMillis) {
+    private static Optional<QueueLedger> of(View view, ResourceId queue, long nowMillis, CleanupBudget cleanup) {
         Keys.OfResource key = new Keys.OfResource(queue);
         Optional<QueueSettingsRow> settings = view.get(QueueTables.SETTINGS, key);
         if (settings.isEmpty()) {
             return Optional.empty();
         }
         QueueStateRow state = view.get(QueueTables.STATES, key).orElse(QueueStateRow.EMPTY);
-        return Optional.of(new QueueLedger(queue, new QueueSettings(settings.get()), state, nowMillis));
+        return Optional.of(new QueueLedger(queue, new QueueSettings(settings.get()), state, nowMillis, cleanup));
     }
 
     /** The rows of tenants that a command has changed and not written yet. */
@@ -154,7 +160,7 @@ public final class QueueLedger {
     /** What holds back the messages of a queue that is at its in-flight limit. */
     public ThrottleReason withheldAtLimit() {
         saveTenants();
-        return reason(available(), throttled > 0, 0);
+        return ThrottleReason.ofQueue(available(), throttled > 0, 0);
     }
 
     /** Visible messages, without those that are due and not yet processed. */
@@ -192,7 +198,7 @@ public final class QueueLedger {
                 available() > 0 && room == 0,
                 Math.min(Math.min(dueFloorMillis, expiryMillis()), openMillis()),
                 settings.waitMillis(),
-                reason(available(), throttled > 0, room));
+                ThrottleReason.ofQueue(available(), throttled > 0, room));
         return delivery.hasNoQueueLimits() ? level : held(level, available(), nowMillis);
     }
 
@@ -279,14 +285,6 @@ public final class QueueLedger {
         return new QueueReply.Readiness(true, false, nextMillis, settings.waitMillis());
     }
 
-    /** Why a queue of any kind can deliver nothing; {@link ThrottleReason#NOTHING} while it can deliver something. */
-    public static ThrottleReason reason(long available, boolean hasShut, long room) {
-        if (available == 0) {
-            return hasShut ? ThrottleReason.GROUPS : ThrottleReason.NOTHING;
-        }
-        return room == 0 ? ThrottleReason.QUEUE_IN_FLIGHT : ThrottleReason.NOTHING;
-    }
-
     /** Assigns the sequence of a message that is visible at once. */
     public long takeSequence() {
         return nextSequence++;
@@ -366,6 +364,10 @@ public final class QueueLedger {
 
     public long nowMillis() {
         return nowMillis;
+    }
+
+    public CleanupBudget cleanup() {
+        return cleanup;
     }
 
     public long nextSequence() {

@@ -6,6 +6,10 @@ import io.sluice.node.state.Tx;
 import io.sluice.node.state.queue.QueueStateRow.Spans;
 import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.state.queue.SpanRow;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
 
 /**
  * Removes messages past the retention of their queue. Sequences rise with log time, so the messages of a second or more
@@ -18,14 +22,17 @@ public final class Retention {
     private final Tx tx;
     private final long nowMillis;
 
+    /** Messages and spans that {@link #expire} may still remove. */
+    private int left;
+
     /** Removes messages that have rows of their own. */
     public interface Dropper {
-        /** Removes those in a range; returns the rest of the budget, 0 when more may be there. */
-        int drop(long from, long to, int budget);
+        /** Removes the first ones in a range, and returns their sequences in order. */
+        List<Long> drop(long from, long to, int countMax);
 
-        /** Removes expired messages that came from other queues; returns the rest of the budget. */
-        default int dropArrivals(int budget) {
-            return budget;
+        /** Removes expired messages that came from other queues; returns how many. */
+        default int dropArrivals(int countMax) {
+            return 0;
         }
     }
 
@@ -60,85 +67,80 @@ public final class Retention {
         return new Spans(sequence, firstMillis, spans.first() == 0 ? nowMillis : spans.lastMillis());
     }
 
-    /** Removes expired spans, up to the limit on one entry. Returns whether none is left. */
+    /** Removes expired spans and their messages, as many as the entry may. Returns false if some may be left. */
     public boolean expire() {
-        int budget = dropper.dropArrivals(Limits.SETTLED_PER_ENTRY_MAX);
-        if (budget <= 0) {
-            return false;
+        int limit = ledger.cleanup().limit();
+        left = limit - dropper.dropArrivals(limit);
+        while (left > 0 && isExpired(ledger.prompt())) {
+            ledger.setPrompt(dropSpans(ledger.prompt(), ledger.nextSequence(), limit));
         }
-        while (expired(ledger.prompt())) {
-            long end = nextSpan(ledger.prompt().first(), ledger.nextSequence());
-            budget = dropper.drop(ledger.prompt().first(), end, budget);
-            if (budget <= 0) {
-                return false;
-            }
-            if (ledger.cursor() < end) {
-                budget = dropFresh(Math.max(ledger.cursor(), ledger.prompt().first()), end, budget);
-                if (budget <= 0) {
-                    return false;
-                }
-            }
-            ledger.setPrompt(dropSpan(ledger.prompt(), end, end == ledger.nextSequence()));
+        while (left > 0 && isExpired(ledger.late())) {
+            ledger.setLate(dropSpans(ledger.late(), QueueTables.DELAYED_SPACE | ledger.nextDelayed(), limit));
         }
-        while (expired(ledger.late())) {
-            long nextLate = QueueTables.DELAYED_SPACE | ledger.nextDelayed();
-            long end = nextSpan(ledger.late().first(), nextLate);
-            budget = dropper.drop(ledger.late().first(), end, budget);
-            if (budget <= 0) {
-                return false;
-            }
-            ledger.setLate(dropSpan(ledger.late(), end, end == nextLate));
-        }
-        return true;
+        ledger.cleanup().spend(limit - left);
+        return left > 0;
     }
 
     /**
-     * Removes messages that nobody received, as one range unless each needs a trace event; returns the rest of the
-     * budget.
+     * Removes the first expired spans of a sequence space together, and returns those that stay. In earlier formats
+     * spans are free, so one command removes all, and only taking many in each step makes that affordable.
+     *
+     * @param end the next sequence of the space
      */
-    private int dropFresh(long from, long end, int budget) {
-        if (ledger.traceMillis() == 0) {
-            clearFresh(from, end);
-            return budget;
+    private Spans dropSpans(Spans spans, long end, int spansMax) {
+        NavigableMap<Long, Long> starts = new TreeMap<>(Long::compareUnsigned);
+        starts.put(spans.first(), spans.firstMillis());
+        long[] expiredEnd = {end};
+        tx.scan(QueueTables.SPANS, key(spans.first() + 1), key(end), (key, span) -> {
+            starts.put(key.number(), span.firstMillis());
+            boolean goes = starts.size() <= spansMax && isExpired(span.firstMillis());
+            expiredEnd[0] = goes ? end : key.number();
+            return goes;
+        });
+        long last = dropMessages(spans.first(), expiredEnd[0]);
+        // At the limit, the span of the last removed message may have more, and stays.
+        long kept = left > 0 ? expiredEnd[0] : Objects.requireNonNull(starts.floorKey(last));
+        tx.deleteRange(QueueTables.SPANS, key(spans.first()), key(kept));
+        if (ledger.cleanup().isShared()) {
+            left -= starts.headMap(kept).size();
         }
-        long to = Math.min(end, from + budget);
-        for (long sequence = from; sequence < to; sequence++) {
-            Traces.expired(sequence, nowMillis, ledger, tx);
-        }
-        clearFresh(from, to);
-        return budget - (int) (to - from);
+        Long keptMillis = starts.get(kept);
+        return keptMillis == null ? Spans.NONE : new Spans(kept, keptMillis, spans.lastMillis());
     }
 
-    private void clearFresh(long from, long to) {
+    /** Removes the messages of a range. If that uses up {@link #left}, returns the sequence of the last one. */
+    private long dropMessages(long from, long to) {
+        List<Long> dropped = dropper.drop(from, to, left);
+        left -= dropped.size();
+        if (left == 0) {
+            return dropped.get(dropped.size() - 1);
+        }
+        if ((from & QueueTables.DELAYED_SPACE) == 0 && ledger.cursor() < to) {
+            dropFresh(Math.max(ledger.cursor(), from), to);
+        }
+        return ledger.cursor() - 1;
+    }
+
+    /** Removes messages that nobody received, as one range. They are free unless each needs a trace event. */
+    private void dropFresh(long from, long end) {
+        long to = end;
+        if (ledger.traceMillis() > 0) {
+            to = Math.min(end, from + left);
+            left -= (int) (to - from);
+            for (long sequence = from; sequence < to; sequence++) {
+                Traces.expired(sequence, nowMillis, ledger, tx);
+            }
+        }
         tx.deleteRange(QueueTables.MESSAGES, key(from), key(to));
         ledger.setCursor(to);
     }
 
-    private boolean expired(Spans spans) {
-        return spans.first() != 0
-                && spans.firstMillis()
-                                + Limits.EXPIRY_SPAN_MILLIS
-                                + ledger.settings().retentionMillis()
-                        <= nowMillis;
+    private boolean isExpired(Spans spans) {
+        return spans.first() != 0 && isExpired(spans.firstMillis());
     }
 
-    /** First sequence of the span after the one that starts at {@code first}, or the end of the sequence space. */
-    private long nextSpan(long first, long end) {
-        long[] next = {end};
-        tx.scan(QueueTables.SPANS, key(first + 1), key(end), (key, row) -> {
-            next[0] = key.number();
-            return false;
-        });
-        return next[0];
-    }
-
-    private Spans dropSpan(Spans spans, long next, boolean last) {
-        tx.delete(QueueTables.SPANS, key(spans.first()));
-        if (last) {
-            return Spans.NONE;
-        }
-        long nextMillis = tx.get(QueueTables.SPANS, key(next)).orElseThrow().firstMillis();
-        return new Spans(next, nextMillis, spans.lastMillis());
+    private boolean isExpired(long spanMillis) {
+        return spanMillis + Limits.EXPIRY_SPAN_MILLIS + ledger.settings().retentionMillis() <= nowMillis;
     }
 
     private Keys.InResource key(long sequence) {

@@ -95,16 +95,17 @@ public final class SendKeys {
         forget(Limits.KEYS_FORGOTTEN_PER_SEND_MAX);
     }
 
-    /** Removes expired keys, about as many as the budget allows. */
-    public void forget(int budget) {
+    /** Removes expired keys, about as many as the entry and this limit allow. */
+    public void forget(int countMax) {
         if (ledger.keys().floorMillis() > nowMillis) {
             return;
         }
+        int limit = ledger.cleanup().limit(countMax);
         List<Keys.Due> over = new ArrayList<>();
         List<String> names = new ArrayList<>();
         long[] floor = {Long.MAX_VALUE};
         tx.scan(SendKeyTables.DUE, due(ledger.keys().floorMillis(), 0), due(Long.MAX_VALUE, -1L), (due, row) -> {
-            if (due.dueMillis() > nowMillis || names.size() >= budget) {
+            if (due.dueMillis() > nowMillis || names.size() >= limit) {
                 floor[0] = due.dueMillis();
                 return false;
             }
@@ -112,6 +113,7 @@ public final class SendKeys {
             names.addAll(row.keys());
             return true;
         });
+        ledger.cleanup().spend(names.size());
         long forgotten = 0;
         for (String name : names) {
             // A key that was used again after its window has a later row in the index.

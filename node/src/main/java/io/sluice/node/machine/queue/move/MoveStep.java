@@ -48,8 +48,8 @@ public final class MoveStep {
         }
         long paidMillis = Math.max(row.paidMillis(), context.nowMillis() - CREDIT_MILLIS_MAX);
         long allowed = (context.nowMillis() - paidMillis) * Moves.perSecond(row) / 1000;
-        long most = Math.min(Math.min(allowed, row.left()), Limits.MOVED_PER_ENTRY_MAX);
-        while (arrived + left < most && bytesLeft > 0 && moveOne(row)) {
+        long most = Math.min(Math.min(allowed, row.left()), context.cleanup().limit(Limits.MOVED_PER_ENTRY_MAX));
+        while (arrived + left < most && bytesLeft > 0 && !context.cleanup().isExhausted() && moveOne(row)) {
             // The condition does the work.
         }
         MoveRow counted = row.counted(arrived, left, paidMillis + Moves.costMillis(row, arrived + left));
@@ -81,6 +81,7 @@ public final class MoveStep {
         MessageSnapshot snapshot = removal.takeNext(sequence.get());
         Traces.left(snapshot, TraceEvent.Kind.MOVED, to.get().name(), ledger, context);
         bytesLeft -= snapshot.payload().size();
+        context.cleanup().spendPayload(snapshot.payload().size());
         OutboxMessage message = new OutboxMessage.Message(
                 ledger.queue(),
                 ledger.settings().row().name(),

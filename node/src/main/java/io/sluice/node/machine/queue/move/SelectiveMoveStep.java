@@ -35,7 +35,10 @@ public final class SelectiveMoveStep {
     private final long number;
     private long arrived;
     private long left;
-    private boolean channelFull;
+
+    /** Whether the outbox channel is full, or the entry may move no more. */
+    private boolean mustWait;
+
     private String failure = "";
     private final List<String> targets = new ArrayList<>();
 
@@ -92,7 +95,7 @@ public final class SelectiveMoveStep {
         long most = most(row);
         int tried = 0;
         for (long sequence : command.sequences()) {
-            if (channelFull || !failure.isEmpty()) {
+            if (mustWait || !failure.isEmpty()) {
                 break;
             }
             if (skipped.isMeant(sequence)) {
@@ -121,13 +124,13 @@ public final class SelectiveMoveStep {
     }
 
     /**
-     * Where the selection continues: before a message whose outbox channel was full, otherwise after the scanned range.
+     * Where the selection continues: before a message that must wait, otherwise after the scanned range.
      */
     private SelectiveMove after(MoveSelected command, SelectiveMove selection, SkippedMessages skipped, int last) {
         long nowMillis = context.nowMillis();
         SelectivePass pass =
                 skipped.after(arrived + left > 0 ? nowMillis : selection.pass().progressMillis());
-        if (channelFull) {
+        if (mustWait) {
             BrowseCursor at =
                     SkippedMessages.before(command, command.sequences().get(last));
             return new SelectiveMove(
@@ -163,12 +166,13 @@ public final class SelectiveMoveStep {
             failure = Moves.NO_DESTINATION;
             return;
         }
-        if (Moves.isChannelFull(to.get(), context.tx())) {
-            channelFull = true;
+        if (Moves.isChannelFull(to.get(), context.tx()) || context.cleanup().isExhausted()) {
+            mustWait = true;
             return;
         }
         Optional<RedriveSource> source = removal.redriven(sequence);
         MessageSnapshot taken = removal.take(sequence);
+        context.cleanup().spendPayload(taken.payload().size());
         MessageSnapshot snapshot =
                 undoes(row) && source.isPresent() ? source.get().snapshot().restoredDeadLetter(taken.payload()) : taken;
         Traces.left(taken, TraceEvent.Kind.MOVED, to.get().name(), ledger, context);

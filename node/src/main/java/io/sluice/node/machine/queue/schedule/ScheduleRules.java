@@ -12,6 +12,7 @@ import io.sluice.node.machine.queue.fifo.FifoQueue;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.QueueSettings;
 import io.sluice.node.machine.queue.ledger.SendKeys;
+import io.sluice.node.machine.work.CleanupBudget;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.model.queue.Recurrence;
@@ -179,7 +180,7 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
         SortedMap<Long, Following> following = new TreeMap<>();
         command.following().forEach(one -> following.put(one.schedule(), one));
         ScheduledSends sends = new ScheduledSends(ledger.get(), context);
-        Run run = new Run(book, sends, Math.min(command.asOfMillis(), context.nowMillis()));
+        Run run = new Run(book, sends, context.cleanup(), Math.min(command.asOfMillis(), context.nowMillis()));
         due.forEach(id -> run.take(id, following));
         sends.close();
         book.close(context);
@@ -193,6 +194,7 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
     private static List<String> pass(ScheduleCommand.Run command, ScheduleStore book, ApplyContext context) {
         List<String> due = new ArrayList<>();
         long[] floor = {Long.MAX_VALUE};
+        int limit = context.cleanup().limit(Limits.SCHEDULED_PER_TURN_MAX);
         if (book.dueFloorMillis() > context.nowMillis()) {
             return due;
         }
@@ -202,7 +204,7 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
                         new Keys.Due(command.queue(), book.dueFloorMillis(), 0),
                         new Keys.Due(command.queue(), Long.MAX_VALUE, 0),
                         (key, row) -> {
-                            if (key.dueMillis() > context.nowMillis() || due.size() == Limits.SCHEDULED_PER_TURN_MAX) {
+                            if (key.dueMillis() > context.nowMillis() || due.size() == limit) {
                                 floor[0] = key.dueMillis();
                                 return false;
                             }
@@ -217,11 +219,13 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
     private static final class Run {
         private final ScheduleStore book;
         private final ScheduledSends sends;
+        private final CleanupBudget cleanup;
         private final long asOfMillis;
         private long bytes;
         private long taken;
 
-        Run(ScheduleStore book, ScheduledSends sends, long asOfMillis) {
+        Run(ScheduleStore book, ScheduledSends sends, CleanupBudget cleanup, long asOfMillis) {
+            this.cleanup = cleanup;
             this.book = book;
             this.sends = sends;
             this.asOfMillis = asOfMillis;
@@ -234,12 +238,13 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
             Optional<Following> next =
                     Optional.ofNullable(following.get(row.number())).filter(one -> isPlausible(one, row));
             boolean recurs = row.recurrence().isPresent();
-            if (bytes >= Limits.SCHEDULED_BYTES_PER_TURN_MAX || (recurs && next.isEmpty())) {
+            if (bytes >= Limits.SCHEDULED_BYTES_PER_TURN_MAX || cleanup.isExhausted() || (recurs && next.isEmpty())) {
                 book.left(row.dueMillis());
                 return;
             }
             taken++;
             boolean skips = recurs && isSkipped(row.recurrence().orElseThrow(), row.dueMillis());
+            cleanup.spendPayload(skips ? 0 : row.sizeBytes());
             if (!skips) {
                 bytes += row.sizeBytes();
                 sends.send(id, row, book.message(row));

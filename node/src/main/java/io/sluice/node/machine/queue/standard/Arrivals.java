@@ -5,6 +5,7 @@ import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.model.Limits;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
+import io.sluice.node.state.queue.MessageRow;
 import io.sluice.node.state.queue.QueueTables;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,18 +27,22 @@ final class Arrivals {
 
     /** Removes a message from the expiry index; call this before removing the message. */
     void forget(long sequence) {
-        long sentMillis = tx.get(QueueTables.MESSAGES, new Keys.InResource(ledger.queue(), sequence))
-                .orElseThrow(() -> new IllegalStateException("a held message is not there: " + sequence))
-                .sentMillis();
-        tx.delete(QueueTables.ARRIVALS, new Keys.Due(ledger.queue(), sentMillis, sequence));
+        MessageRow message = tx.get(QueueTables.MESSAGES, new Keys.InResource(ledger.queue(), sequence))
+                .orElseThrow(() -> new IllegalStateException("a held message is not there: " + sequence));
+        ledger.cleanup().spendPayload(message.payload().size());
+        forget(new Keys.Due(ledger.queue(), message.sentMillis(), sequence));
+    }
+
+    private void forget(Keys.Due key) {
+        tx.delete(QueueTables.ARRIVALS, key);
         ledger.uncountArrival();
     }
 
-    /** Removes messages past their retention; returns the rest of the budget, 0 when more may be there. */
-    int expire(LongConsumer remove, long nowMillis, int budget) {
+    /** Removes messages past their retention without reading them, and returns how many. */
+    int expire(LongConsumer removeOtherRows, long nowMillis, int countMax) {
         long keptMillis = ledger.settings().retentionMillis() + Limits.EXPIRY_SPAN_MILLIS;
         if (ledger.arrivalsCount() == 0 || ledger.arrivalsFloorMillis() > nowMillis - keptMillis) {
-            return budget;
+            return 0;
         }
         List<Keys.Due> expired = new ArrayList<>();
         long[] floorMillis = {Long.MAX_VALUE};
@@ -46,7 +51,7 @@ final class Arrivals {
                 new Keys.Due(ledger.queue(), ledger.arrivalsFloorMillis(), 0),
                 new Keys.Due(ledger.queue(), Long.MAX_VALUE, -1L),
                 (key, empty) -> {
-                    if (key.dueMillis() > nowMillis - keptMillis || expired.size() == budget) {
+                    if (key.dueMillis() > nowMillis - keptMillis || expired.size() == countMax) {
                         floorMillis[0] = key.dueMillis();
                         return false;
                     }
@@ -54,10 +59,11 @@ final class Arrivals {
                     return true;
                 });
         for (Keys.Due key : expired) {
-            remove.accept(key.number());
+            forget(key);
+            removeOtherRows.accept(key.number());
             Traces.expired(key.number(), nowMillis, ledger, tx);
         }
         ledger.setArrivalsFloorMillis(floorMillis[0]);
-        return budget - expired.size();
+        return expired.size();
     }
 }

@@ -10,7 +10,6 @@ import io.sluice.node.machine.queue.ledger.DeliveryQuota;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.ReceiveBatch;
 import io.sluice.node.model.Invariant;
-import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.DeadLetterInfo;
 import io.sluice.node.model.queue.ThrottleReason;
 import io.sluice.node.state.Keys;
@@ -160,7 +159,9 @@ public final class Deliveries implements FairDeliveries.Leases {
         if (ledger.returned() == 0 || !deadLetters.isPossible()) {
             return;
         }
-        for (long sequence : returned(Limits.SETTLED_PER_ENTRY_MAX)) {
+        List<Long> first = returned(ledger.cleanup().limit());
+        ledger.cleanup().spend(first.size());
+        for (long sequence : first) {
             MessageStateRow row = held.get(sequence).orElseThrow();
             if (!deadLetters.isFull() && isDead(sequence, row)) {
                 deadLetters.move(departures.take(sequence, row), DeadLetterInfo.Cause.RECEIVES);

@@ -4,7 +4,6 @@ import io.sluice.node.machine.queue.departure.MessageLifetimes;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.Retention;
 import io.sluice.node.machine.queue.ledger.Traces;
-import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.MessageHistory;
 import io.sluice.node.model.queue.Receipt;
 import io.sluice.node.model.queue.ReceiveFailure;
@@ -137,10 +136,15 @@ public final class HeldMessages implements Retention.Dropper {
 
     /** Removes a message and all its rows. */
     public void remove(long sequence, MessageStateRow row) {
-        detach(sequence, row);
         if (QueueTables.arrived(sequence)) {
             new Arrivals(ledger, tx).forget(sequence);
         }
+        removeRows(sequence, row);
+    }
+
+    /** Removes all rows of a message but the one that {@link Arrivals} keeps. */
+    private void removeRows(long sequence, MessageStateRow row) {
+        detach(sequence, row);
         if (row.history().isLimited()) {
             MessageLifetimes.end(ledger, tx, row.history(), sequence);
         }
@@ -149,25 +153,25 @@ public final class HeldMessages implements Retention.Dropper {
     }
 
     @Override
-    public int dropArrivals(int budget) {
+    public int dropArrivals(int countMax) {
         return new Arrivals(ledger, tx)
-                .expire(sequence -> remove(sequence, get(sequence).orElseThrow()), nowMillis, budget);
+                .expire(sequence -> removeRows(sequence, get(sequence).orElseThrow()), nowMillis, countMax);
     }
 
     @Override
-    public int drop(long from, long to, int budget) {
+    public List<Long> drop(long from, long to, int countMax) {
         List<Keys.InResource> keys = new ArrayList<>();
         List<MessageStateRow> rows = new ArrayList<>();
         tx.scan(QueueTables.MESSAGE_STATES, key(from), key(to), (key, row) -> {
             keys.add(key);
             rows.add(row);
-            return keys.size() < budget;
+            return keys.size() < countMax;
         });
         for (int i = 0; i < keys.size(); i++) {
             remove(keys.get(i).number(), rows.get(i));
             Traces.expired(keys.get(i).number(), nowMillis, ledger, tx);
         }
-        return budget - keys.size();
+        return keys.stream().map(Keys.InResource::number).toList();
     }
 
     /** Makes messages visible whose lease or delay is over, a bounded number; the next command continues. */
@@ -182,10 +186,11 @@ public final class HeldMessages implements Retention.Dropper {
         if (ledger.dueFloorMillis() > nowMillis) {
             return;
         }
+        int limit = ledger.cleanup().limit();
         List<Keys.Due> due = new ArrayList<>();
         long[] floor = {Long.MAX_VALUE};
         tx.scan(QueueTables.DUE, due(ledger.dueFloorMillis(), 0), due(Long.MAX_VALUE, -1L), (key, empty) -> {
-            if (key.dueMillis() > nowMillis || due.size() == Limits.SETTLED_PER_ENTRY_MAX) {
+            if (key.dueMillis() > nowMillis || due.size() == limit) {
                 floor[0] = key.dueMillis();
                 return false;
             }
@@ -204,6 +209,7 @@ public final class HeldMessages implements Retention.Dropper {
                             : row.history());
         }
         ledger.setDueFloorMillis(floor[0]);
+        ledger.cleanup().spend(due.size());
     }
 
     /** Removes a message from the index of its state. */

@@ -3,7 +3,6 @@ package io.sluice.node.machine.queue.standard;
 import io.sluice.node.machine.queue.ledger.DeliveryQuota;
 import io.sluice.node.machine.queue.ledger.GroupWakes;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
-import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.DeliveryLimits;
 import io.sluice.node.state.EmptyRow;
@@ -149,13 +148,14 @@ public final class Tenants implements QueueLedger.TenantCache {
 
     /** The tenant to serve next at a priority, if the limits allow any. */
     Optional<Tenant> next(int priority) {
-        for (int looked = 0; looked < Limits.SETTLED_PER_ENTRY_MAX; looked++) {
+        for (int left = ledger.cleanup().limit(); left > 0; left--) {
             Optional<Tenant> tenant = scheduler.first(priority).map(this::of);
             if (tenant.isEmpty() || allowance(tenant.get()).messages() > 0) {
                 return tenant;
             }
             // The limits have become stricter since it got its position.
             settle(tenant.get());
+            ledger.cleanup().spend(1);
         }
         return Optional.empty();
     }
