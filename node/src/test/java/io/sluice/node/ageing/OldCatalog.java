@@ -1,0 +1,165 @@
+package io.sluice.node.ageing;
+
+import static io.sluice.node.ageing.OldState.inBatches;
+import static io.sluice.node.ageing.OldState.map;
+
+import io.sluice.node.ageing.OldState.Event;
+import io.sluice.node.command.CatalogCommand;
+import io.sluice.node.command.CatalogQuery;
+import io.sluice.node.command.CatalogReply;
+import io.sluice.node.command.ConsumerCommand;
+import io.sluice.node.command.ConsumerQuery;
+import io.sluice.node.command.Entry;
+import io.sluice.node.command.ItemCommand;
+import io.sluice.node.command.ItemQuery;
+import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.command.StreamCommand;
+import io.sluice.node.command.StreamQuery;
+import io.sluice.node.command.StreamReply;
+import io.sluice.node.command.TabletCommand;
+import io.sluice.node.model.Limits;
+import io.sluice.node.model.NodeId;
+import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.model.item.Item;
+import io.sluice.node.model.item.ItemAction;
+import io.sluice.node.model.item.ItemTable;
+import io.sluice.node.model.item.ItemWrite;
+import io.sluice.node.model.item.TableSettings;
+import io.sluice.node.model.stream.GroupMember;
+import io.sluice.node.state.TableId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** What piles up in the catalog, in item tables, and in any tablet that answers calls. */
+final class OldCatalog {
+    private static final NodeId NODE = new NodeId("n1");
+    private static final TabletId DATA = new TabletId(1);
+
+    /** The first resource of a cluster. */
+    private static final ResourceId FIRST = new ResourceId(1);
+
+    private static final String ITEMS = "account/items";
+
+    private OldCatalog() {}
+
+    static List<OldState> all() {
+        return List.of(
+                new OldState(
+                        "kept replies",
+                        OldCatalog::fillReplies,
+                        List.of(new Event(
+                                "two weeks pass",
+                                tablet -> {
+                                    tablet.pass(AgeingTablet.TWO_WEEKS);
+                                    tablet.apply(new TabletCommand.NoOp());
+                                },
+                                TableId.REPLIES,
+                                TableId.EXECUTED_REQUESTS)),
+                        List.of()),
+                new OldState(
+                        "resources and deleted names",
+                        OldCatalog::fillResources,
+                        List.of(new Event("two weeks pass", tablet -> {
+                            tablet.pass(AgeingTablet.TWO_WEEKS);
+                            tablet.apply(new CatalogCommand.Unblock());
+                        })),
+                        List.of(
+                                new CatalogQuery.ListNames(ResourceKind.QUEUE, "account", "", "", 100),
+                                new CatalogQuery.ListSources(FIRST, "", 100),
+                                new CatalogQuery.DescribeCluster())),
+                new OldState(
+                        "shards and consumer groups",
+                        OldCatalog::fillStream,
+                        List.of(
+                                Event.of(
+                                        "a member joins",
+                                        new ConsumerCommand.Join(FIRST, "g0", new GroupMember(1, "m", 1))),
+                                Event.of("a shorter retention", new StreamCommand.ChangeRetention(FIRST, 24, false)),
+                                new Event("the shards are halved", tablet -> {
+                                    var stream =
+                                            (StreamReply.Described) tablet.ask(new StreamQuery.Describe(FIRST, true));
+                                    tablet.apply(new StreamCommand.Scale(
+                                            FIRST, stream.shards().size() / 2));
+                                }),
+                                Event.of("a deletion", new TabletCommand.DropResource(FIRST), TableId.SHARD_LEASES)),
+                        List.of(new ConsumerQuery.Describe(FIRST, "g0"), new ConsumerQuery.ListGroups(FIRST)),
+                        true),
+                new OldState(
+                        "items with a time to live",
+                        OldCatalog::fillItems,
+                        List.of(
+                                Event.twoWeeks(),
+                                Event.of("a deletion", new ItemCommand.DeleteTable(ITEMS), TableId.ITEMS)),
+                        List.of(
+                                new ItemQuery.FindExpired(""),
+                                new ItemQuery.Scan(ITEMS, Item.NONE, List.of(), 0, 1, Integer.MAX_VALUE))));
+    }
+
+    /** The second half of the calls pushes the replies of the first half out of the window, one by one. */
+    private static void fillReplies(AgeingTablet tablet, int size) {
+        for (int call = 0; call < 2 * size; call++) {
+            tablet.pass(Duration.ofMillis(call == size ? Limits.REPLY_KEPT_MILLIS - size + 2 : 1));
+            tablet.applyItems(List.of(new Entry.Item(new RequestId(1, call + 1L), new TabletCommand.NoOp())));
+        }
+    }
+
+    /** All queues send their dead letters to the first, and every other one is deleted. */
+    private static void fillResources(AgeingTablet tablet, int size) {
+        form(tablet);
+        for (int number = 0; number < size; number++) {
+            ResourceId queue = reserve(tablet, ResourceKind.QUEUE, "q" + number);
+            tablet.applyTogether(List.of(
+                    new CatalogCommand.Activate(queue),
+                    new TabletCommand.Accept(DATA, number + 1L, List.of(new OutboxMessage.Link(queue, FIRST))),
+                    number % 2 == 0 ? new TabletCommand.NoOp() : new CatalogCommand.Retire(queue)));
+        }
+    }
+
+    private static void fillStream(AgeingTablet tablet, int size) {
+        form(tablet);
+        reserve(tablet, ResourceKind.STREAM, "s");
+        tablet.apply(new StreamCommand.Define(FIRST, size / 15, map(), map()));
+        tablet.apply(new StreamCommand.Confirm(FIRST, 1));
+        for (int number = 0; number < size / 500; number++) {
+            tablet.apply(new ConsumerCommand.Create(FIRST, "g" + number, List.of()));
+        }
+    }
+
+    private static void fillItems(AgeingTablet tablet, int size) {
+        tablet.apply(new ItemCommand.DefineTable(
+                ITEMS,
+                Optional.of(new ItemTable("id", List.of(), false, 0, 0, 0)),
+                new TableSettings(map(TableSettings.EXPIRY_ATTRIBUTE, "until")),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.empty()));
+        String until = Item.NUMBER + (tablet.nowMillis() / 1000 + 3_600);
+        String text = Item.STRING + "x".repeat(1_000);
+        inBatches(
+                size / 2,
+                number -> new ItemWrite(
+                        ITEMS,
+                        ItemAction.PUT,
+                        new Item(map("id", Item.STRING + number, "until", until, "text", text)),
+                        List.of(),
+                        Item.NONE,
+                        Item.NONE),
+                writes -> tablet.apply(new ItemCommand.Write(writes, false)));
+    }
+
+    private static void form(AgeingTablet tablet) {
+        tablet.apply(new CatalogCommand.Form("cluster", "secret", List.of(NODE), 1));
+        tablet.apply(new CatalogCommand.ConfirmReplica(DATA, NODE));
+    }
+
+    private static ResourceId reserve(AgeingTablet tablet, ResourceKind kind, String name) {
+        var reserve = new CatalogCommand.Reserve(new ResourceName(kind, "account", name));
+        return ((CatalogReply.Placed) tablet.apply(reserve)).resource();
+    }
+}
