@@ -288,12 +288,17 @@ public sealed interface CatalogCommand extends Command {
 
     /**
      * Begins a tablet again on the given voters, and deletes what it held. Rejected unless the placement has that
-     * epoch. Replies with {@link CatalogReply.TabletsAdded}.
+     * epoch. Replies with {@link CatalogReply.TabletsAdded}, or with {@link CatalogReply.Abandoning} if the catalog
+     * has more resources than one command looks at.
      */
-    record AbandonTablet(long epoch, ReplicaSet set) implements CatalogCommand {
+    record AbandonTablet(long epoch, ReplicaSet set, ResourceId from) implements CatalogCommand {
+        public AbandonTablet(long epoch, ReplicaSet set) {
+            this(epoch, set, new ResourceId(0));
+        }
+
         @Override
         public int formatMin() {
-            return Format.ABANDONED_TABLETS;
+            return from.value() == 0 ? Format.ABANDONED_TABLETS : Format.BOUNDED_ENTRIES;
         }
 
         @Override

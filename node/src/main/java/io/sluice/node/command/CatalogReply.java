@@ -95,4 +95,7 @@ public sealed interface CatalogReply extends Reply {
 
     /** The cluster that this one was restored from; empty if none is known. */
     record Origin(String clusterId) implements CatalogReply {}
+
+    /** The tablet is not abandoned yet: repeat the command from this resource on. */
+    record Abandoning(ResourceId next) implements CatalogReply {}
 }

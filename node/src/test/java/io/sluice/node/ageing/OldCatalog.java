@@ -2,6 +2,7 @@ package io.sluice.node.ageing;
 
 import static io.sluice.node.ageing.OldState.inBatches;
 import static io.sluice.node.ageing.OldState.map;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.node.ageing.OldState.Event;
 import io.sluice.node.command.CatalogCommand;
@@ -13,17 +14,22 @@ import io.sluice.node.command.Entry;
 import io.sluice.node.command.ItemCommand;
 import io.sluice.node.command.ItemQuery;
 import io.sluice.node.command.OutboxMessage;
+import io.sluice.node.command.Reply;
 import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.command.TabletCommand;
+import io.sluice.node.machine.part.StoredPlacement;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
+import io.sluice.node.model.PeerId;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.catalog.Placement;
+import io.sluice.node.model.catalog.ReplicaSet;
 import io.sluice.node.model.item.Item;
 import io.sluice.node.model.item.ItemAction;
 import io.sluice.node.model.item.ItemTable;
@@ -64,10 +70,12 @@ final class OldCatalog {
                 new OldState(
                         "resources and deleted names",
                         OldCatalog::fillResources,
-                        List.of(new Event("two weeks pass", tablet -> {
-                            tablet.pass(AgeingTablet.TWO_WEEKS);
-                            tablet.apply(new CatalogCommand.Unblock());
-                        })),
+                        List.of(
+                                new Event("two weeks pass", tablet -> {
+                                    tablet.pass(AgeingTablet.TWO_WEEKS);
+                                    tablet.apply(new CatalogCommand.Unblock());
+                                }),
+                                new Event("their tablet is abandoned", OldCatalog::abandon)),
                         List.of(
                                 new CatalogQuery.ListNames(ResourceKind.QUEUE, "account", "", "", 100),
                                 new CatalogQuery.ListSources(FIRST, "", 100),
@@ -117,6 +125,28 @@ final class OldCatalog {
                     new CatalogCommand.Activate(queue),
                     new TabletCommand.Accept(DATA, number + 1L, List.of(new OutboxMessage.Link(queue, FIRST))),
                     number % 2 == 0 ? new TabletCommand.NoOp() : new CatalogCommand.Retire(queue)));
+        }
+    }
+
+    private static void abandon(AgeingTablet tablet) {
+        ReplicaSet set = ReplicaSet.founding(DATA, List.of(new PeerId(NODE, "")));
+        tablet.apply(new CatalogCommand.SetPlacement(Placement.INITIAL.with(set), 0));
+        long epoch = tablet.store().read(StoredPlacement::get).epoch();
+
+        Reply reply = tablet.apply(new CatalogCommand.AbandonTablet(epoch, set));
+        while (reply instanceof CatalogReply.Abandoning rest) {
+            assertThat(tablet.store().read(StoredPlacement::get).generation(DATA))
+                    .isZero();
+            reply = tablet.apply(new CatalogCommand.AbandonTablet(epoch, set, rest.next()));
+        }
+
+        assertThat(tablet.store().read(StoredPlacement::get).generation(DATA)).isOne();
+        assertThat(tablet.rowCounts().get(TableId.RETIRED))
+                .isEqualTo(tablet.rowCounts().get(TableId.RESOURCES));
+        // A listing passes over all names that were deleted in the last minute.
+        tablet.pass(Duration.ofMillis(Limits.NAME_BLOCKED_MILLIS));
+        while (((CatalogReply.Cluster) tablet.ask(new CatalogQuery.DescribeCluster())).unblockable()) {
+            tablet.apply(new CatalogCommand.Unblock());
         }
     }
 

@@ -5,6 +5,7 @@ import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
+import io.sluice.node.command.Reply;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.Placement;
@@ -38,11 +39,22 @@ public record PlacementCatalog(Router router) {
             if (command.equals(new CatalogCommand.SetPlacement(cluster.placement(), 0))) {
                 return CompletableFuture.completedFuture(List.of());
             }
-            return router.execute(TabletId.CATALOG, id, command, deadlineNanos, OptionalLong.empty())
+            return executeAllSteps(command, id, deadlineNanos)
                     .thenCompose(reply -> reply instanceof CatalogReply.TabletsAdded added
                             ? CompletableFuture.completedFuture(added.tablets())
                             : change(decision, id, deadlineNanos));
         });
+    }
+
+    private CompletableFuture<Reply> executeAllSteps(CatalogCommand command, RequestId id, long deadlineNanos) {
+        return router.execute(TabletId.CATALOG, id, command, deadlineNanos, OptionalLong.empty())
+                .thenCompose(reply -> command instanceof CatalogCommand.AbandonTablet abandon
+                                && reply instanceof CatalogReply.Abandoning rest
+                        ? executeAllSteps(
+                                new CatalogCommand.AbandonTablet(abandon.epoch(), abandon.set(), rest.next()),
+                                RequestId.NONE,
+                                deadlineNanos)
+                        : CompletableFuture.completedFuture(reply));
     }
 
     /** Changes a replica set, unless a move of it has begun or ended since it was read. Blocks. */

@@ -221,7 +221,11 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
         if (command.epoch() != stored.epoch() || stored.find(tablet).isEmpty()) {
             return new Reply.Rejected(RejectionCode.RESOURCE_BUSY);
         }
-        TabletContents.abandon(tablet, context, resource -> retire(new CatalogCommand.Retire(resource), context));
+        Optional<ResourceId> next = TabletContents.abandon(
+                tablet, command.from(), context, resource -> retire(new CatalogCommand.Retire(resource), context));
+        if (next.isPresent()) {
+            return new CatalogReply.Abandoning(next.get());
+        }
         return PlacementRules.set(
                 new CatalogCommand.SetPlacement(stored.with(command.set()).inNextGeneration(tablet), 0), context);
     }

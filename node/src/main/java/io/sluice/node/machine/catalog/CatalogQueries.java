@@ -54,6 +54,9 @@ final class CatalogQueries implements CatalogQuery.Rules<ReadContext, Reply> {
         Keys.Text end =
                 CatalogTables.nameKey(new ResourceName(query.kind(), query.account(), query.prefix() + AFTER_ALL));
         context.view().scan(CatalogTables.NAMES, start, end, (key, name) -> {
+            if (name.blockedUntilMillis() != 0) {
+                return true;
+            }
             Optional<ResourceName> active = resource(context.view(), name.resource())
                     .filter(row -> row.state() == State.ACTIVE)
                     .map(ResourceRow::name)

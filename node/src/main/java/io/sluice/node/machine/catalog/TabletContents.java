@@ -10,6 +10,7 @@ import io.sluice.node.state.View;
 import io.sluice.node.state.catalog.CatalogTables;
 import io.sluice.node.state.catalog.ResourceRow;
 import io.sluice.node.state.stream.StreamTables;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -30,8 +31,7 @@ final class TabletContents {
     static SortedMap<ResourceId, ResourceRow> of(View view, TabletId tablet, int countMax) {
         SortedMap<ResourceId, ResourceRow> held = new TreeMap<>();
         view.scan(CatalogTables.RESOURCES, Keys.OfResource.FIRST, Keys.OfResource.END, (key, row) -> {
-            if (row.state() != ResourceRow.State.RETIRED
-                    && tabletsOf(view, key.resource(), row).contains(tablet)) {
+            if (isOn(tablet, view, key.resource(), row)) {
                 held.put(key.resource(), row);
             }
             return held.size() < countMax;
@@ -39,11 +39,32 @@ final class TabletContents {
         return held;
     }
 
-    /** A stream stays, and a new revision opens its lost shards again. Every other resource is deleted. */
-    static void abandon(TabletId tablet, ApplyContext context, Consumer<ResourceId> retire) {
-        of(context.tx(), tablet, Integer.MAX_VALUE)
-                .forEach((resource, row) -> definition(context.tx(), resource, row)
-                        .ifPresentOrElse(stream -> revise(resource, stream, context), () -> retire.accept(resource)));
+    /**
+     * A stream stays, and a new revision opens its lost shards again. Every other resource is deleted. Looks at as many
+     * resources as the entry may, and returns the next if there are more.
+     */
+    static Optional<ResourceId> abandon(
+            TabletId tablet, ResourceId from, ApplyContext context, Consumer<ResourceId> retire) {
+        int[] left = {context.cleanup().isShared() ? context.cleanup().limit() : Integer.MAX_VALUE};
+        List<ResourceId> next = new ArrayList<>();
+        SortedMap<ResourceId, ResourceRow> held = new TreeMap<>();
+        context.tx().scan(CatalogTables.RESOURCES, new Keys.OfResource(from), Keys.OfResource.END, (key, row) -> {
+            if (left[0]-- == 0) {
+                next.add(key.resource());
+            } else if (isOn(tablet, context.tx(), key.resource(), row)) {
+                held.put(key.resource(), row);
+            }
+            return next.isEmpty();
+        });
+        context.cleanup().spend(held.size());
+        held.forEach((resource, row) -> definition(context.tx(), resource, row)
+                .ifPresentOrElse(stream -> revise(resource, stream, context), () -> retire.accept(resource)));
+        return next.stream().findFirst();
+    }
+
+    private static boolean isOn(TabletId tablet, View view, ResourceId resource, ResourceRow row) {
+        return row.state() != ResourceRow.State.RETIRED
+                && tabletsOf(view, resource, row).contains(tablet);
     }
 
     private static void revise(ResourceId resource, StreamDefinition stream, ApplyContext context) {
