@@ -296,7 +296,8 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
 
     List<Effect> hints() {
         List<Effect> hints = new ArrayList<>();
-        return guarded(() -> store.readIfOpen(view -> {
+        // On a snapshot: it reads rows of every resource, and entries must not wait for that.
+        return guarded(() -> store.scanIfOpen(view -> {
                     machine.hints(view, clock.millis(), hints::add);
                     return hints;
                 }))
