@@ -233,7 +233,9 @@ type NodeStatus struct {
 	// Whether it still warms up after its start. It answers calls, but slowly, and is given no leadership.
 	WarmingUp bool `protobuf:"varint,20,opt,name=warming_up,json=warmingUp,proto3" json:"warming_up,omitempty"`
 	// Why it gives up its leaderships: its disk is far slower than the others', or lately was. Empty otherwise.
-	SlowDisk      string `protobuf:"bytes,21,opt,name=slow_disk,json=slowDisk,proto3" json:"slow_disk,omitempty"`
+	SlowDisk string `protobuf:"bytes,21,opt,name=slow_disk,json=slowDisk,proto3" json:"slow_disk,omitempty"`
+	// Deleted data that its files still hold. It frees that when much of a file is deleted, or when its disk is low.
+	GarbageBytes  int64 `protobuf:"varint,22,opt,name=garbage_bytes,json=garbageBytes,proto3" json:"garbage_bytes,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -413,6 +415,13 @@ func (x *NodeStatus) GetSlowDisk() string {
 		return x.SlowDisk
 	}
 	return ""
+}
+
+func (x *NodeStatus) GetGarbageBytes() int64 {
+	if x != nil {
+		return x.GarbageBytes
+	}
+	return 0
 }
 
 // Requests the list of tablets.
@@ -1187,7 +1196,7 @@ const file_sluice_api_v1_admin_proto_rawDesc = "" +
 	"\x05nodes\x18\x02 \x03(\v2\x19.sluice.api.v1.NodeStatusR\x05nodes\x12\x1d\n" +
 	"\n" +
 	"aws_access\x18\x03 \x01(\tR\tawsAccess\x12\x14\n" +
-	"\x05epoch\x18\x04 \x01(\x03R\x05epoch\"\xd4\x05\n" +
+	"\x05epoch\x18\x04 \x01(\x03R\x05epoch\"\xf9\x05\n" +
 	"\n" +
 	"NodeStatus\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\tR\x06nodeId\x12!\n" +
@@ -1214,7 +1223,8 @@ const file_sluice_api_v1_admin_proto_rawDesc = "" +
 	"\bdisk_low\x18\x13 \x01(\bR\adiskLow\x12\x1d\n" +
 	"\n" +
 	"warming_up\x18\x14 \x01(\bR\twarmingUp\x12\x1b\n" +
-	"\tslow_disk\x18\x15 \x01(\tR\bslowDisk\"\x14\n" +
+	"\tslow_disk\x18\x15 \x01(\tR\bslowDisk\x12#\n" +
+	"\rgarbage_bytes\x18\x16 \x01(\x03R\fgarbageBytes\"\x14\n" +
 	"\x12ListTabletsRequest\"L\n" +
 	"\x13ListTabletsResponse\x125\n" +
 	"\atablets\x18\x01 \x03(\v2\x1b.sluice.api.v1.TabletStatusR\atablets\"\xd5\x01\n" +

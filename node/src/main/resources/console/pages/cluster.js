@@ -159,6 +159,7 @@ const nodeTable = (nodes, zones) =>
       Number(node.diskBytes) > 0 && [
         loadBar(1 - Number(node.diskFreeBytes) / Number(node.diskBytes), node.diskLow ? 'bad' : undefined),
         ` ${bytes(node.diskFreeBytes)} free`,
+        Number(node.garbageBytes) > 0 && `, ${bytes(node.garbageBytes)} garbage`,
       ],
     '#Leads': (node) => (node.reachable ? `${node.tabletsLed} of ${node.tabletsHeld}` : '–'),
     '#Up for': (node) => duration(node.uptimeMillis),

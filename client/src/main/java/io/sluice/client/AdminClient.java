@@ -165,7 +165,8 @@ public final class AdminClient {
                 node.getFormat(),
                 Duration.ofMillis(node.getClockDifferenceMillis()),
                 node.getWarmingUp(),
-                node.getSlowDisk());
+                node.getSlowDisk(),
+                node.getGarbageBytes());
     }
 
     private static TabletInfo tablet(TabletStatus tablet) {

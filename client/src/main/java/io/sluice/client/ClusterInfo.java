@@ -41,6 +41,7 @@ public record ClusterInfo(String clusterId, List<Node> nodes, String awsAccess) 
      * @param warmingUp whether the node still warms up after its start, and so answers slowly
      * @param slowDisk why the node gives up its leaderships: its disk is far slower than the others', or lately was;
      *     empty otherwise
+     * @param garbageBytes deleted data that the node's files still hold
      */
     public record Node(
             String nodeId,
@@ -56,8 +57,9 @@ public record ClusterInfo(String clusterId, List<Node> nodes, String awsAccess) 
             int format,
             Duration clockDifference,
             boolean warmingUp,
-            String slowDisk) {
-        /** Creates a node whose disk is not slow. */
+            String slowDisk,
+            long garbageBytes) {
+        /** Creates a node whose disk is not slow and holds no garbage. */
         public Node(
                 String nodeId,
                 String grpcAddress,
@@ -86,7 +88,8 @@ public record ClusterInfo(String clusterId, List<Node> nodes, String awsAccess) 
                     format,
                     clockDifference,
                     warmingUp,
-                    "");
+                    "",
+                    0);
         }
 
         /** Creates a node that does not warm up. */

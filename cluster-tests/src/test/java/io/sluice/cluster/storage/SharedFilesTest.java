@@ -10,6 +10,7 @@ import io.sluice.cluster.harness.ClusterPlan;
 import io.sluice.cluster.harness.Endpoint;
 import io.sluice.cluster.harness.Metrics;
 import io.sluice.cluster.harness.NodeProcess;
+import io.sluice.cluster.harness.Operator;
 import io.sluice.cluster.harness.Requests;
 import io.sluice.cluster.harness.SmallDisk;
 import java.io.IOException;
@@ -35,7 +36,7 @@ final class SharedFilesTest {
     private static final Path DIRECTORY = Path.of("target", "clusters", "SharedFilesTest");
 
     @Test
-    void purgingAThirdOfTheBacklogsLetsSendsResume() throws Exception {
+    void garbageIsShownAndPurgingAThirdOfTheBacklogsLetsSendsResume() throws Exception {
         try (SmallDisk disk = SmallDisk.mount(
                         DIRECTORY.resolveSibling("SharedFilesTest-disk").toAbsolutePath(), DISK_MEGABYTES);
                 Cluster cluster = Cluster.start(plan(disk.directory()), DIRECTORY)) {
@@ -64,6 +65,35 @@ final class SharedFilesTest {
                             .isEmpty());
             assertThat(cluster.nodes()).allMatch(NodeProcess::isAlive);
             assertThat(cluster.awaitConverged()).isEmpty();
+        }
+    }
+
+    @Test
+    void aDiskWithRoomKeepsTheGarbageAndShowsIt() throws Exception {
+        ClusterPlan plan = ClusterPlan.ofOne()
+                .with("SLUICE_CLUSTER_DATA_TABLETS", "1")
+                .with("SLUICE_RAFT_SNAPSHOT_INTERVAL", "5s");
+        try (Cluster cluster = Cluster.start(plan, DIRECTORY.resolveSibling("SharedFilesTest-garbage"))) {
+            Endpoint endpoint = cluster.endpoints().get(0);
+            String purged = cluster.createQueue("purged", Map.of());
+            String kept = cluster.createQueue("kept", Map.of());
+            for (int round = 0; round < 10; round++) {
+                List.of(purged, kept, kept).forEach(url -> Requests.sendTen(endpoint, url, BODY));
+            }
+            await("rows on disk").atMost(DEADLINE).until(() -> isFlushed(Metrics.of(cluster)));
+            Operator operator = new Operator(cluster);
+            assertThat(operator.run("status")).doesNotContain("garbage");
+
+            var unused = endpoint.queues()
+                    .purgeQueue(
+                            PurgeQueueRequest.newBuilder().setQueueUrl(purged).build());
+
+            await("garbage")
+                    .atMost(DEADLINE)
+                    .until(() -> Metrics.of(cluster).sum("sluice_tablet_garbage_bytes") >= 10_000_000);
+            await("garbage in the status")
+                    .atMost(DEADLINE)
+                    .until(() -> operator.run("status").contains("when its disk is low: n1 9 MiB"));
         }
     }
 

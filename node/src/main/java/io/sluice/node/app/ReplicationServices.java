@@ -256,6 +256,7 @@ final class ReplicationServices {
                 NodeSettings.store(config.storage()),
                 config.raft().freeBytesMin().bytes());
         shutdown.add("storage", engine::close);
+        disk.reportGarbage(() -> engine.garbageBytes(dataDir));
         SegmentTransfer segments = new SegmentTransfer(engine, Machines.TABLES);
         Leadership leadership = leadership(timer);
         StoreRepair repair = new StoreRepair(copies::otherHolders, new PeerReplicas(links), meters);

@@ -71,7 +71,7 @@ public interface Administration {
             String slowDisk) {}
 
     /** The file system of a node's data directory, and the newest restore point that was read from it. */
-    record Disk(long freeBytes, long bytes, boolean low, long lastBackupMillis) {}
+    record Disk(long freeBytes, long bytes, boolean low, long garbageBytes, long lastBackupMillis) {}
 
     /**
      * A tablet as reported by its replicas.

@@ -228,6 +228,7 @@ public final class ClusterAdministration implements Administration {
                             known.getDiskFreeBytes(),
                             known.getDiskBytes(),
                             known.getDiskLow(),
+                            known.getGarbageBytes(),
                             known.getLastBackupMillis()),
                     // A slow node tells earlier releases that it warms up.
                     known.getWarmingUp() && known.getSlowDisk().isEmpty(),

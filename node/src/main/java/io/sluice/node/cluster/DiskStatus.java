@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * What a node tells the others about its room for data. Measured ahead, because a status must not wait for a disk.
@@ -37,6 +38,7 @@ public final class DiskStatus {
     private final long freeBytesMin;
     private final LastBackup lastBackup;
     private volatile Usage usage = new Usage(0, 0, Map.of());
+    private volatile LongSupplier garbageBytes = () -> 0;
     private long replicasDueNanos = System.nanoTime();
     private final Map<TabletId, WriteRate> writeRates = new ConcurrentHashMap<>();
 
@@ -113,6 +115,11 @@ public final class DiskStatus {
         return rate == null ? 0 : (long) rate.perSecond;
     }
 
+    /** The stores open after the first status is asked for. The figure must not wait for a disk. */
+    public void reportGarbage(LongSupplier bytes) {
+        garbageBytes = bytes;
+    }
+
     public LastBackup lastBackup() {
         return lastBackup;
     }
@@ -128,6 +135,7 @@ public final class DiskStatus {
         status.setDiskFreeBytes(latest.freeBytes)
                 .setDiskFreeBytesMin(freeBytesMin)
                 .setDiskBytes(latest.bytes)
+                .setGarbageBytes(garbageBytes.getAsLong())
                 .setLastBackupMillis(lastBackup.millis());
         reports.forEach(report -> report.accept(status));
         long replicasMax = Math.min(

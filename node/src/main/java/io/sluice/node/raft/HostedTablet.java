@@ -434,6 +434,11 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
                 "entries in the heap that are in the log of this replica and not in its rows",
                 stateMachine,
                 TabletStateMachine::unappliedBytes);
+        meters.counter(
+                "entries.over.limit",
+                "entries that took more work than their limit",
+                stateMachine,
+                TabletStateMachine::entriesOverLimit);
         meters.gauge(
                 "stalled.seconds",
                 "for how long this replica has applied nothing though there is something to apply",

@@ -260,7 +260,7 @@ final class EdgeServerTest {
                             "r",
                             MemberState.ACTIVE,
                             2,
-                            new Administration.Disk(0, 0, false, 0),
+                            new Administration.Disk(0, 0, false, 0, 0),
                             false,
                             ""))));
         }

@@ -68,6 +68,11 @@ public final class StoreMeters {
         meters.add(bytes("sst", tablet, store, StoreStats::sstBytes));
         meters.add(bytes("blob", tablet, store, StoreStats::blobBytes));
         meters.add(bytes("segment", tablet, store, StoreStats::segmentBytes));
+        meters.add(Gauge.builder("sluice.tablet.garbage", store, RocksStore::garbageBytes)
+                .baseUnit("bytes")
+                .tag("tablet", Integer.toString(tablet.value()))
+                .description("deleted data that the blob and segment files of this replica still hold")
+                .register(registry));
         meters.add(Gauge.builder("sluice.tablet.scrub.age", store, of -> of.scrubAgeMillis() / 1000.0)
                 .baseUnit("seconds")
                 .tag("tablet", Integer.toString(tablet.value()))

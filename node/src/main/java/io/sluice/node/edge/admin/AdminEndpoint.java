@@ -100,6 +100,7 @@ public final class AdminEndpoint implements BindableService {
                         .setDiskFreeBytes(node.disk().freeBytes())
                         .setDiskBytes(node.disk().bytes())
                         .setDiskLow(node.disk().low())
+                        .setGarbageBytes(node.disk().garbageBytes())
                         .setLastBackupMillis(node.disk().lastBackupMillis())
                         .setVersion(node.version())
                         .setFormat(node.format())

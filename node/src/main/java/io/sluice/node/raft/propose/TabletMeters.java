@@ -1,6 +1,7 @@
 package io.sluice.node.raft.propose;
 
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -56,6 +57,13 @@ public final class TabletMeters {
 
     public <T> void gauge(String name, String description, T of, ToDoubleFunction<T> value) {
         Gauge.builder("sluice.tablet." + name, of, value)
+                .description(description)
+                .tags(tags)
+                .register(registry);
+    }
+
+    public <T> void counter(String name, String description, T of, ToDoubleFunction<T> count) {
+        FunctionCounter.builder("sluice.tablet." + name, of, count)
                 .description(description)
                 .tags(tags)
                 .register(registry);

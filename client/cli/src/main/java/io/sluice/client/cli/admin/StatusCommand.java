@@ -58,7 +58,7 @@ public final class StatusCommand implements Callable<Integer> {
                     () -> "cluster " + nodes.clusterId() + aws(nodes) + "\n\n" + nodes(nodes, readiness)
                             + "\n\n"
                             + tablets(tablets) + "\n\n" + placement.text() + advice(readiness) + slowDisks(nodes)
-                            + upgradeAdvice(nodes, tablets) + "\n\n"
+                            + garbage(nodes) + upgradeAdvice(nodes, tablets) + "\n\n"
                             + (TierCommands.summary(tier) + "\n").stripLeading() + EncryptionCommands.summary(keys)
                             + WITHOUT_EFFECT);
             boolean healthy = readiness.ready() && slowDisks(nodes).isEmpty();
@@ -89,6 +89,14 @@ public final class StatusCommand implements Callable<Integer> {
                 .map(node -> "\n\n" + node.nodeId() + " gives up its leaderships, because its disk is slow: "
                         + node.slowDisk())
                 .collect(Collectors.joining());
+    }
+
+    private static String garbage(ClusterInfo cluster) {
+        String amounts = cluster.nodes().stream()
+                .filter(node -> node.garbageBytes() >> 20 > 0)
+                .map(node -> node.nodeId() + " " + (node.garbageBytes() >> 20) + " MiB")
+                .collect(Collectors.joining(", "));
+        return amounts.isEmpty() ? "" : "\n\ngarbage, which a node frees when its disk is low: " + amounts;
     }
 
     private static String upgradeAdvice(ClusterInfo cluster, List<TabletInfo> tablets) {
@@ -208,6 +216,7 @@ public final class StatusCommand implements Callable<Integer> {
         object.put("format", node.format());
         object.put("clock_difference_ms", node.clockDifference().toMillis());
         object.put("slow_disk", node.slowDisk());
+        object.put("garbage_bytes", node.garbageBytes());
         return object;
     }
 
