@@ -160,10 +160,11 @@ class LowDiskTest {
     void aLowDiskDoesNotWaitForTheStoreToBeIdle() {
         RocksStore store = filled("a");
         leaveFree(100 * MIB);
-        // So many ranges spill the write buffer, and nothing flushes the memtables.
+        // So many deletions spill the write buffer, and nothing flushes the memtables.
         store.write(tx -> {
-            for (long range = 0; range <= RocksStore.CLEARED_MAX; range++) {
-                tx.deleteRange(LARGE, key(1, range), key(1, ROWS + range));
+            tx.deleteRange(LARGE, key(1, 0), key(1, ROWS));
+            for (long row = 0; row < StoreConfig.defaults().overlayBytesMax() / 100; row++) {
+                tx.delete(LARGE, key(QUEUES + 1, row));
             }
             return true;
         });
