@@ -36,7 +36,7 @@ import org.rocksdb.RocksDBException;
  * StoreFailure}, and no part of an incompletely applied entry ever reaches the disk.
  */
 public final class RocksStore implements AutoCloseable {
-    /** Maximum number of cleared ranges in one write buffer; every lookup checks them all. */
+    /** Cleared ranges at which a write buffer is spilled, because they do not count towards its size. */
     static final int CLEARED_MAX = 16;
 
     /** Log files that fill faster than this are worth a wait, because a spill in the middle of one copies its rows. */

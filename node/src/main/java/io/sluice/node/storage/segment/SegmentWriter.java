@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,8 +51,8 @@ final class SegmentWriter {
     /** Fsyncs all that the batch points to. Returns the lengths of the files that nothing points to after it. */
     Map<Long, Integer> write(Layer<Keys.InLine, Bytes> layer, LoggedRows logged, WriteBatch batch)
             throws RocksDBException {
-        for (KeyRange<Keys.InLine> range : new LinkedHashSet<>(layer.cleared())) {
-            release(range, layer);
+        for (KeyRange<Keys.InLine> range : layer.cleared()) {
+            release(range);
             index.delete(batch, range);
         }
         Map<ResourceId, Map<Keys.InLine, Bytes>> added = new TreeMap<>();
@@ -171,7 +170,7 @@ final class SegmentWriter {
         }
     }
 
-    private void release(KeyRange<Keys.InLine> range, Layer<Keys.InLine, Bytes> layer) {
+    private void release(KeyRange<Keys.InLine> range) {
         ResourceId resource = range.from().resource();
         if (range.equals(new KeyRange<>(new Keys.InLine(resource, 0, 0), new Keys.InLine(resource, -1L, 0)))) {
             // A deleted stream may have millions of rows, and they need not be counted.
@@ -184,10 +183,7 @@ final class SegmentWriter {
         }
         try (RowIterator<Keys.InLine, Bytes> values = index.values(range.from(), range.to())) {
             for (; values.valid(); values.next()) {
-                // Ranges may overlap, and only the first over a key counts it.
-                if (range.equals(layer.spanOver(values.key()))) {
-                    release(values.row().array());
-                }
+                release(values.row().array());
             }
         }
     }
