@@ -35,8 +35,13 @@ import io.sluice.node.model.item.ItemAction;
 import io.sluice.node.model.item.ItemTable;
 import io.sluice.node.model.item.ItemWrite;
 import io.sluice.node.model.item.TableSettings;
+import io.sluice.node.model.stream.ArchivedShard;
 import io.sluice.node.model.stream.GroupMember;
+import io.sluice.node.model.stream.ShardPlacement;
+import io.sluice.node.state.Keys;
 import io.sluice.node.state.TableId;
+import io.sluice.node.state.stream.StreamTables;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -98,6 +103,11 @@ final class OldCatalog {
                         List.of(new ConsumerQuery.Describe(FIRST, "g0"), new ConsumerQuery.ListGroups(FIRST)),
                         true),
                 new OldState(
+                        "many streams, and archived shards of one",
+                        OldCatalog::fillStreams,
+                        List.of(Event.of("a deletion", new TabletCommand.DropResource(FIRST), TableId.ARCHIVED_SHARDS)),
+                        List.of(new StreamQuery.Describe(FIRST, true), new StreamQuery.Archived(FIRST, 0, 100))),
+                new OldState(
                         "items with a time to live",
                         OldCatalog::fillItems,
                         List.of(
@@ -158,6 +168,22 @@ final class OldCatalog {
         for (int number = 0; number < size / 500; number++) {
             tablet.apply(new ConsumerCommand.Create(FIRST, "g" + number, List.of()));
         }
+    }
+
+    /** The rules archive only beyond 10,000 shards, so those rows are written directly. */
+    private static void fillStreams(AgeingTablet tablet, int size) {
+        form(tablet);
+        for (int number = 0; number < size / 10; number++) {
+            ResourceId stream = reserve(tablet, ResourceKind.STREAM, "s" + number);
+            tablet.apply(new StreamCommand.Define(stream, 1, map(), map()));
+        }
+        tablet.store().write(tx -> {
+            for (int index = 1; index <= size; index++) {
+                var shard = ShardPlacement.open(index, DATA, BigInteger.ZERO, BigInteger.ONE, List.of(), 0);
+                tx.put(StreamTables.ARCHIVED, new Keys.InResource(FIRST, index), new ArchivedShard(shard, List.of()));
+            }
+            return true;
+        });
     }
 
     private static void fillItems(AgeingTablet tablet, int size) {
