@@ -1,23 +1,28 @@
 package io.sluice.node.leader;
 
+import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.ResourceId;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A duty that runs a step for each resource when log time reaches its due time, one step at a time per resource. The
  * state machine decides what a step does, so a superfluous one has no effect.
  *
  * <p>After an outage every resource is due at once. So only {@link #RUNNING_MAX} steps run at a time, which leaves room
- * in the log for callers, and the resources take turns.
+ * in the log for callers, and the resources take turns. Steps start in batches, each in a new order, because the first
+ * commands of an entry get most of its budget. The next batch starts when one has completed, or at the next tick.
  */
 public final class TimedDuty implements Duty {
     static final int RUNNING_MAX = 100;
@@ -27,11 +32,13 @@ public final class TimedDuty implements Duty {
     private final Step step;
     private final Map<ResourceId, Long> dueMillis = new ConcurrentHashMap<>();
 
-    /** Due resources in the order of their turns. Guarded by this, like the two fields below. */
+    /** Due resources in the order of their turns. Guarded by this, like the fields below. */
     private final Set<ResourceId> waiting = new LinkedHashSet<>();
 
     /** Resources whose step has not completed; none of them is waiting. */
     private final Set<ResourceId> running = new HashSet<>();
+
+    private final Random order = new Random(0);
 
     /** Whether a thread is starting steps. Others leave that to it, so steps that complete at once do not recurse. */
     private boolean starting;
@@ -103,35 +110,32 @@ public final class TimedDuty implements Duty {
             }
             starting = true;
         }
-        for (ResourceId next = takeTurn(); next != null; next = takeTurn()) {
-            start(next);
+        for (List<ResourceId> batch = takeBatch(); !batch.isEmpty(); batch = takeBatch()) {
+            var unused = Futures.each(batch, this::run).thenRun(this::startSteps);
         }
     }
 
-    /** The next resource that is still due; null if there is none or no room for its step, and then starting ends. */
-    private synchronized @Nullable ResourceId takeTurn() {
+    /** The next resources that are still due. Empty if there are none or there is no room, and then starting ends. */
+    private synchronized List<ResourceId> takeBatch() {
+        List<ResourceId> batch = new ArrayList<>();
         for (Iterator<ResourceId> turns = waiting.iterator(); turns.hasNext() && running.size() < RUNNING_MAX; ) {
             ResourceId resource = turns.next();
             turns.remove();
             if (dueMillis.getOrDefault(resource, Long.MAX_VALUE) <= context.logMillis()) {
                 running.add(resource);
-                return resource;
+                batch.add(resource);
             }
         }
-        starting = false;
-        return null;
+        Collections.shuffle(batch, order);
+        starting = !batch.isEmpty();
+        return batch;
     }
 
-    private void start(ResourceId resource) {
+    private CompletableFuture<Boolean> run(ResourceId resource) {
         // Composed, so that a step that throws frees its place too.
-        var unused = CompletableFuture.completedFuture(resource)
+        return CompletableFuture.completedFuture(resource)
                 .thenCompose(step::run)
-                .whenComplete((again, failure) -> {
-                    finish(resource, failure == null && again);
-                    if (failure == null) {
-                        startSteps();
-                    }
-                });
+                .whenComplete((again, failure) -> finish(resource, failure == null && again));
     }
 
     private synchronized void finish(ResourceId resource, boolean again) {

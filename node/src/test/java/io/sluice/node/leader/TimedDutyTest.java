@@ -8,11 +8,15 @@ import io.sluice.node.model.TabletId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a duty proposes when more resources are due than it runs at a time. */
 final class TimedDutyTest implements TimedDuty.Step {
@@ -38,6 +42,12 @@ final class TimedDutyTest implements TimedDuty.Step {
         return running.getLast();
     }
 
+    private void completeRunning() {
+        for (int left = running.size(); left > 0; left--) {
+            running.removeFirst().complete(true);
+        }
+    }
+
     private void makeDue(int resources) {
         for (int number = 1; number <= resources; number++) {
             duty.notice(new Effect.Due(new ResourceId(number), 0));
@@ -51,11 +61,40 @@ final class TimedDutyTest implements TimedDuty.Step {
 
         while (started.size() < 3 * TimedDuty.RUNNING_MAX) {
             assertThat(running).hasSize(TimedDuty.RUNNING_MAX);
-            running.removeFirst().complete(true);
-            duty.tick();
+            completeRunning();
         }
 
         assertThat(started).doesNotHaveDuplicates();
+    }
+
+    /** The first commands of an entry get most of its budget. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 5, 8})
+    void everyBacklogIsFirstInAboutItsShareOfTheEntries(int resources) {
+        int entries = 100 * resources;
+        Map<Long, Integer> timesFirst = new HashMap<>();
+        makeDue(resources);
+
+        for (int entry = 0; entry < entries; entry++) {
+            timesFirst.merge(started.get(0), 1, Integer::sum);
+            started.clear();
+            completeRunning();
+        }
+
+        assertThat(timesFirst.values()).hasSize(resources).allMatch(times -> times > 50);
+    }
+
+    @Test
+    void aSlowStepDelaysTheOthersOnlyUntilTheNextTick() {
+        makeDue(2);
+        running.removeFirst();
+        completeRunning();
+
+        duty.tick();
+        completeRunning();
+        completeRunning();
+
+        assertThat(started).hasSize(5);
     }
 
     @Test
@@ -75,7 +114,7 @@ final class TimedDutyTest implements TimedDuty.Step {
         LongStream.rangeClosed(1, 2L * TimedDuty.RUNNING_MAX)
                 .forEach(number -> duty.notice(new Effect.Gone(new ResourceId(number))));
 
-        running.removeFirst().complete(true);
+        completeRunning();
 
         assertThat(started).hasSize(TimedDuty.RUNNING_MAX);
     }
