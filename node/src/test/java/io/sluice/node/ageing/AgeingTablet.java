@@ -52,8 +52,12 @@ final class AgeingTablet implements AutoCloseable {
 
     /** Opens a directory, and goes on from its last entry. */
     AgeingTablet(StoreEngine engine, Path directory, int format) {
+        this(engine, directory, Machines.create(PayloadFilter.Maker.UNSEALED, format));
+    }
+
+    AgeingTablet(StoreEngine engine, Path directory, Machine machine) {
         store = RocksStore.open(engine, directory, Machines.TABLES);
-        machine = Machines.create(PayloadFilter.Maker.UNSEALED, format);
+        this.machine = machine;
         Machine.Applied applied = store.read(view -> {
             machine.open(view);
             return machine.applied(view);

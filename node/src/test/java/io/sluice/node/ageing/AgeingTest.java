@@ -2,9 +2,24 @@ package io.sluice.node.ageing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.node.command.Command;
+import io.sluice.node.command.Query;
+import io.sluice.node.command.Reply;
+import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.machine.KindRules;
+import io.sluice.node.machine.Machine;
+import io.sluice.node.machine.PayloadFilter;
+import io.sluice.node.machine.ReadContext;
+import io.sluice.node.machine.TabletMachine;
+import io.sluice.node.machine.assembly.Machines;
+import io.sluice.node.machine.queue.QueueInbox;
+import io.sluice.node.machine.queue.QueueMachine;
 import io.sluice.node.machine.work.Work;
 import io.sluice.node.model.Format;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.state.Keys;
 import io.sluice.node.state.TableId;
+import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.storage.StoreEngine;
 import io.sluice.node.storage.rocks.StoreConfig;
 import java.nio.file.Path;
@@ -15,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -107,20 +123,47 @@ final class AgeingTest {
     @ParameterizedTest
     @MethodSource("states")
     void noStepGrowsWith(OldState state) {
-        assertThat(growingSteps(state, Format.NEWEST)).isEmpty();
+        assertThat(growingSteps(state, Machines::create)).isEmpty();
         TESTED.add(state);
     }
 
     @Test
-    void findsThatAnEarlierFormatExpiresAWholeBacklogInOneEntry() {
-        assertThat(growingSteps(OldQueues.SLOW_BACKLOG, Format.BOUNDED_ENTRIES - 1))
+    void findsASweepThatReadsAWholeBacklog() {
+        Supplier<Machine> planted = () -> new TabletMachine(
+                List.of(new ReadsAllSpans(), new QueueMachine(PayloadFilter.Maker.UNSEALED)),
+                List.of(new QueueInbox()),
+                Format.NEWEST);
+
+        assertThat(growingSteps(OldQueues.SLOW_BACKLOG, planted))
                 .anyMatch(step -> step.startsWith("an entry after a shorter retention"));
     }
 
-    private List<String> growingSteps(OldState state, int format) {
+    private static final class ReadsAllSpans implements KindRules {
+        @Override
+        public Optional<Reply> apply(Command command, ApplyContext context) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<Reply> query(Query query, ReadContext context) {
+            return Optional.empty();
+        }
+
+        @Override
+        public void sweep(ResourceId queue, ApplyContext context) {
+            context.tx()
+                    .scan(
+                            QueueTables.SPANS,
+                            new Keys.InResource(queue, 0),
+                            new Keys.InResource(queue, -1L),
+                            (key, span) -> true);
+        }
+    }
+
+    private List<String> growingSteps(OldState state, Supplier<Machine> machines) {
         List<String> growing = new ArrayList<>();
-        try (AgeingTablet small = new AgeingTablet(engine, directory.resolve("small"), format);
-                AgeingTablet large = new AgeingTablet(engine, directory.resolve("large"), format)) {
+        try (AgeingTablet small = new AgeingTablet(engine, directory.resolve("small"), machines.get());
+                AgeingTablet large = new AgeingTablet(engine, directory.resolve("large"), machines.get())) {
             state.fill().accept(small, SIZE);
             state.fill().accept(large, 10 * SIZE);
             Map<TableId, Long> fewRows = small.rowCounts();
@@ -130,8 +173,9 @@ final class AgeingTest {
                 }
             });
             for (OldState.Event event : state.events()) {
-                Steps few = stepsAfter(event, state, small, directory.resolve("small " + event.name()));
-                Steps many = stepsAfter(event, state, large, directory.resolve("large " + event.name()));
+                Steps few = stepsAfter(event, state, machines.get(), small, directory.resolve("small " + event.name()));
+                Steps many =
+                        stepsAfter(event, state, machines.get(), large, directory.resolve("large " + event.name()));
                 if (!state.growsToLimit()) {
                     growth(few.entry(), many.entry())
                             .ifPresent(how -> growing.add("an entry after " + event.name() + how));
@@ -146,9 +190,9 @@ final class AgeingTest {
     /** The largest of each kind. */
     private record Steps(Work entry, Work query) {}
 
-    private Steps stepsAfter(OldState.Event event, OldState state, AgeingTablet filled, Path copy) {
+    private Steps stepsAfter(OldState.Event event, OldState state, Machine machine, AgeingTablet filled, Path copy) {
         filled.store().checkpoint(copy);
-        try (AgeingTablet tablet = new AgeingTablet(engine, copy, Format.NEWEST)) {
+        try (AgeingTablet tablet = new AgeingTablet(engine, copy, machine)) {
             event.action().accept(tablet);
             state.queries().forEach(tablet::ask);
             if (event.tablesEmptied().isEmpty()) {

@@ -6,10 +6,10 @@ import io.sluice.node.state.Tx;
 import io.sluice.node.state.queue.QueueStateRow.Spans;
 import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.state.queue.SpanRow;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.Objects;
-import java.util.TreeMap;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Removes messages past the retention of their queue. Sequences rise with log time, so the messages of a second or more
@@ -22,8 +22,11 @@ public final class Retention {
     private final Tx tx;
     private final long nowMillis;
 
-    /** Messages and spans that {@link #expire} may still remove. */
+    /** Messages that {@link #expire} may still remove one by one. */
     private int left;
+
+    /** The first sequence of a span, and the log time at which it began. */
+    private record Span(long first, long millis) {}
 
     /** Removes messages that have rows of their own. */
     public interface Dropper {
@@ -71,41 +74,57 @@ public final class Retention {
     public boolean expire() {
         int limit = ledger.cleanup().limit();
         left = limit - dropper.dropArrivals(limit);
-        while (left > 0 && isExpired(ledger.prompt())) {
-            ledger.setPrompt(dropSpans(ledger.prompt(), ledger.nextSequence(), limit));
+        if (left > 0 && isExpired(ledger.prompt())) {
+            ledger.setPrompt(dropSpans(ledger.prompt(), ledger.nextSequence()));
         }
-        while (left > 0 && isExpired(ledger.late())) {
-            ledger.setLate(dropSpans(ledger.late(), QueueTables.DELAYED_SPACE | ledger.nextDelayed(), limit));
+        if (left > 0 && isExpired(ledger.late())) {
+            ledger.setLate(dropSpans(ledger.late(), QueueTables.DELAYED_SPACE | ledger.nextDelayed()));
         }
         ledger.cleanup().spend(limit - left);
         return left > 0;
     }
 
     /**
-     * Removes the first expired spans of a sequence space together, and returns those that stay. In earlier formats
-     * spans are free, so one command removes all, and only taking many in each step makes that affordable.
+     * Removes the expired spans of a sequence space together, and returns those that stay.
      *
      * @param end the next sequence of the space
      */
-    private Spans dropSpans(Spans spans, long end, int spansMax) {
-        NavigableMap<Long, Long> starts = new TreeMap<>(Long::compareUnsigned);
-        starts.put(spans.first(), spans.firstMillis());
-        long[] expiredEnd = {end};
-        tx.scan(QueueTables.SPANS, key(spans.first() + 1), key(end), (key, span) -> {
-            starts.put(key.number(), span.firstMillis());
-            boolean goes = starts.size() <= spansMax && isExpired(span.firstMillis());
-            expiredEnd[0] = goes ? end : key.number();
-            return goes;
-        });
-        long last = dropMessages(spans.first(), expiredEnd[0]);
+    private Spans dropSpans(Spans spans, long end) {
+        Span first = new Span(spans.first(), spans.firstMillis());
+        Optional<Span> unexpired = firstSpan(lastSpan(first, end, span -> isExpired(span.millis)).first + 1, end);
+        long last = dropMessages(first.first, unexpired.map(Span::first).orElse(end));
         // At the limit, the span of the last removed message may have more, and stays.
-        long kept = left > 0 ? expiredEnd[0] : Objects.requireNonNull(starts.floorKey(last));
-        tx.deleteRange(QueueTables.SPANS, key(spans.first()), key(kept));
-        if (ledger.cleanup().isShared()) {
-            left -= starts.headMap(kept).size();
+        Optional<Span> kept = left > 0 ? unexpired : Optional.of(lastSpan(first, last + 1, any -> true));
+        tx.deleteRange(
+                QueueTables.SPANS, key(first.first), key(kept.map(Span::first).orElse(end)));
+        return kept.map(span -> new Spans(span.first, span.millis, spans.lastMillis()))
+                .orElse(Spans.NONE);
+    }
+
+    /**
+     * The last span before a sequence that meets a condition, which {@code from} meets and no span after one that does
+     * not. A queue has a span for each second with a send, so this searches in growing and then halving steps.
+     */
+    private Span lastSpan(Span from, long end, Predicate<Span> condition) {
+        Span found = from;
+        long limit = end;
+        for (long step = 1; limit - found.first > 1; step = Math.min(2 * step, (limit - found.first) / 2)) {
+            long probe = found.first + step;
+            Optional<Span> next = firstSpan(probe, limit).filter(condition);
+            found = next.orElse(found);
+            limit = next.isPresent() ? limit : probe;
         }
-        Long keptMillis = starts.get(kept);
-        return keptMillis == null ? Spans.NONE : new Spans(kept, keptMillis, spans.lastMillis());
+        return found;
+    }
+
+    private Optional<Span> firstSpan(long from, long end) {
+        List<Span> found = new ArrayList<>(1);
+        tx.scan(
+                QueueTables.SPANS,
+                key(from),
+                key(end),
+                (key, row) -> !found.add(new Span(key.number(), row.firstMillis())));
+        return found.stream().findFirst();
     }
 
     /** Removes the messages of a range. If that uses up {@link #left}, returns the sequence of the last one. */
