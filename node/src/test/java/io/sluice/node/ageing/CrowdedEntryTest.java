@@ -96,6 +96,27 @@ final class CrowdedEntryTest {
         assertThatThrownBy(() -> tablet.applyTogether(receives)).hasMessageContaining("more than WorkLimit");
     }
 
+    /** A queue keeps a row for each second with a send, also after its messages were deleted. */
+    @Test
+    void queuesThatWereBusyForHoursExpireInOneSmallEntryInAnEarlierFormat() {
+        tablet.close();
+        tablet = new AgeingTablet(engine, directory.resolve("earlier"), Format.BOUNDED_ENTRIES - 1);
+        List<ResourceId> queues = forEachQueue(20, queue -> queue);
+        queues.forEach(queue -> OldQueues.create(tablet, queue));
+        List<Command> sends =
+                forEachQueue(20, queue -> new QueueCommand.Send(queue, List.of(OldQueues.message(0, ""))));
+        for (int second = 0; second < 7_200; second++) {
+            tablet.pass(OldQueues.SECOND);
+            tablet.applyTogether(sends);
+        }
+        tablet.pass(AgeingTablet.TWO_WEEKS);
+
+        assertThat(tablet.runDuties(2)).isTrue();
+
+        assertThat(tablet.largestEntry().rows()).isLessThan(2_000);
+        assertThat(tablet.rowCounts()).doesNotContainKeys(TableId.QUEUE_MESSAGES, TableId.QUEUE_SPANS);
+    }
+
     @Test
     void largeDeadLettersMoveOverSeveralEntries() {
         List<Command> receives = forEachQueue(QUEUES, queue -> {
@@ -139,12 +160,24 @@ final class CrowdedEntryTest {
     }
 
     @Test
+    void largeDeadLettersAreDeletedWithoutBeingRead() {
+        fillWithLargeDeadLetters(HEALTHY, 20);
+        var received = (QueueReply.Received) tablet.apply(OldQueues.receive(HEALTHY, 20));
+        long before = tablet.largestEntry().bytes();
+
+        tablet.apply(new QueueCommand.Delete(HEALTHY, received.receipts()));
+
+        assertThat(tablet.largestEntry().bytes()).isEqualTo(before);
+        assertThat(tablet.rowCounts()).doesNotContainKeys(TableId.QUEUE_MESSAGES, TableId.QUEUE_ARRIVALS);
+    }
+
+    @Test
     void aSelectiveMoveOfLargeMessagesStopsBeforeTheFirstThatItMayNotMove() {
         fillWithLargeDeadLetters(HEALTHY, 50);
         var to = new QueueCommand.Destination(REMOTE, AgeingTablet.ELSEWHERE, "remote");
         tablet.apply(new QueueCommand.StartMove(HEALTHY, Optional.of(to), 0, Optional.of(BrowseFilter.ALL)));
 
-        for (int steps = 1; steps <= 4; steps++) {
+        for (int steps = 1; steps <= 2; steps++) {
             tablet.pass(OldQueues.SECOND);
             var step = (QueueReply.SelectiveMoveStep) tablet.apply(new QueueCommand.ContinueMove(HEALTHY));
             BrowseCursor from = step.selection().cursor();
@@ -153,7 +186,7 @@ final class CrowdedEntryTest {
                     .toList();
             tablet.apply(new QueueCommand.MoveSelected(
                     HEALTHY, step.number(), from, sequences, BrowseCursor.END, false, 50));
-            assertThat(messagesUnderWay()).isLessThan(20L * steps);
+            assertThat(messagesUnderWay()).isLessThan(35L * steps);
         }
 
         assertThat(messagesUnderWay()).isEqualTo(50);

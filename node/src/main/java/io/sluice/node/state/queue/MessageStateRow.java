@@ -13,6 +13,8 @@ import io.sluice.node.model.queue.ReceiveFailure;
  * @param returnNumber position among the returned messages; 0 if not returned
  * @param history own expiry time, current consumer and failed receives
  * @param rank tenant and priority
+ * @param arrivalMillis its time in {@link QueueTables#ARRIVALS}, so that a deletion need not read its payload; 0 if it
+ *     is not there, or arrived in an earlier format
  */
 public record MessageStateRow(
         State state,
@@ -22,7 +24,21 @@ public record MessageStateRow(
         long dueMillis,
         long returnNumber,
         @Proto(value = "life", absent = "PLAIN") MessageHistory history,
-        @Proto(inline = true) Rank rank) {
+        @Proto(inline = true) Rank rank,
+        long arrivalMillis) {
+    /** Message that was sent to this queue. */
+    public MessageStateRow(
+            State state,
+            long leases,
+            long firstReceivedMillis,
+            long lastReceivedMillis,
+            long dueMillis,
+            long returnNumber,
+            MessageHistory history,
+            Rank rank) {
+        this(state, leases, firstReceivedMillis, lastReceivedMillis, dueMillis, returnNumber, history, rank, 0);
+    }
+
     /** Message without a tenant and with the default priority. */
     public MessageStateRow(
             State state,
@@ -55,13 +71,29 @@ public record MessageStateRow(
     /** Copy with another end of the lease. */
     public MessageStateRow leasedUntil(long newDueMillis, MessageHistory newHistory) {
         return new MessageStateRow(
-                State.LEASED, leases, firstReceivedMillis, lastReceivedMillis, newDueMillis, 0, newHistory, rank);
+                State.LEASED,
+                leases,
+                firstReceivedMillis,
+                lastReceivedMillis,
+                newDueMillis,
+                0,
+                newHistory,
+                rank,
+                arrivalMillis);
     }
 
     /** Copy that is visible again. */
     public MessageStateRow returned(long newReturnNumber, MessageHistory newHistory) {
         return new MessageStateRow(
-                State.RETURNED, leases, firstReceivedMillis, lastReceivedMillis, 0, newReturnNumber, newHistory, rank);
+                State.RETURNED,
+                leases,
+                firstReceivedMillis,
+                lastReceivedMillis,
+                0,
+                newReturnNumber,
+                newHistory,
+                rank,
+                arrivalMillis);
     }
 
     /** The receive count: the leases without those that were returned unseen. */

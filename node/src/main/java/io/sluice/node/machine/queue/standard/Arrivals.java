@@ -6,6 +6,7 @@ import io.sluice.node.model.Limits;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.queue.MessageRow;
+import io.sluice.node.state.queue.MessageStateRow;
 import io.sluice.node.state.queue.QueueTables;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,11 +27,16 @@ final class Arrivals {
     }
 
     /** Removes a message from the expiry index; call this before removing the message. */
-    void forget(long sequence) {
+    void forget(long sequence, MessageStateRow row) {
+        forget(new Keys.Due(
+                ledger.queue(), row.arrivalMillis() != 0 ? row.arrivalMillis() : readSentMillis(sequence), sequence));
+    }
+
+    private long readSentMillis(long sequence) {
         MessageRow message = tx.get(QueueTables.MESSAGES, new Keys.InResource(ledger.queue(), sequence))
                 .orElseThrow(() -> new IllegalStateException("a held message is not there: " + sequence));
         ledger.cleanup().spendPayload(message.payload().size());
-        forget(new Keys.Due(ledger.queue(), message.sentMillis(), sequence));
+        return message.sentMillis();
     }
 
     private void forget(Keys.Due key) {

@@ -105,7 +105,8 @@ public final class HeldMessages implements Retention.Dropper {
                 dueMillis,
                 0,
                 row.history().heldBy(consumer),
-                row.rank());
+                row.rank(),
+                row.arrivalMillis());
         hide(sequence, leased);
         return leased;
     }
@@ -137,7 +138,7 @@ public final class HeldMessages implements Retention.Dropper {
     /** Removes a message and all its rows. */
     public void remove(long sequence, MessageStateRow row) {
         if (QueueTables.arrived(sequence)) {
-            new Arrivals(ledger, tx).forget(sequence);
+            new Arrivals(ledger, tx).forget(sequence, row);
         }
         removeRows(sequence, row);
     }

@@ -8,6 +8,7 @@ import io.sluice.node.machine.queue.departure.MessageLifetimes;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.Retention;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.MessageHistory;
 import io.sluice.node.model.queue.MessageSnapshot;
@@ -127,7 +128,8 @@ public final class StandardSends {
                 0,
                 0,
                 snapshot.history(),
-                arrivalRank(snapshot));
+                arrivalRank(snapshot),
+                context.moment().format() >= Format.BOUNDED_ENTRIES ? snapshot.sentMillis() : 0);
         held.show(sequence, row);
         context.tx()
                 .insert(
