@@ -12,6 +12,7 @@ import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.model.catalog.Placement;
 import io.sluice.node.model.catalog.ReplicaSet;
+import io.sluice.node.model.quota.Quota;
 import java.util.List;
 
 /** Commands of the catalog, tablet 0. */
@@ -57,6 +58,12 @@ public sealed interface CatalogCommand extends Command {
         R setEncryptionKeys(SetEncryptionKeys command, T context);
 
         R reserveDedicated(ReserveDedicated command, T context);
+
+        R setQuota(SetQuota command, T context);
+
+        R setQuotaReached(SetQuotaReached command, T context);
+
+        R countResources(CountResources command, T context);
     }
 
     /**
@@ -317,6 +324,45 @@ public sealed interface CatalogCommand extends Command {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.encryptSecret(this, context);
+        }
+    }
+
+    /** Replaces the quota of an account, or the default. */
+    record SetQuota(String account, Quota quota) implements CatalogCommand {
+        @Override
+        public int formatMin() {
+            return Format.QUOTAS;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.setQuota(this, context);
+        }
+    }
+
+    /** Records the quota on bytes that an account has reached; 0 once it has room again. */
+    record SetQuotaReached(String account, long reachedBytes) implements CatalogCommand {
+        @Override
+        public int formatMin() {
+            return Format.QUOTAS;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.setQuotaReached(this, context);
+        }
+    }
+
+    /** Counts a bounded number of the resources from earlier formats towards their accounts. */
+    record CountResources() implements CatalogCommand {
+        @Override
+        public int formatMin() {
+            return Format.QUOTAS;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.countResources(this, context);
         }
     }
 }

@@ -39,6 +39,10 @@ public sealed interface CatalogQuery extends Query {
         R getName(GetName query, T context);
 
         R listHeld(ListHeld query, T context);
+
+        R listAccounts(ListAccounts query, T context);
+
+        R getUsage(GetUsage query, T context);
     }
 
     /** Reads an access key from the catalog. Replies with {@link CatalogReply.Keys} that has one key or none. */
@@ -200,6 +204,37 @@ public sealed interface CatalogQuery extends Query {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.getOrigin(this, context);
+        }
+    }
+
+    /** Reads the accounts from an id on. Replies with {@link CatalogReply.Accounts}. */
+    record ListAccounts(String from, int countMax) implements CatalogQuery {
+        @Override
+        public int formatMin() {
+            return Format.QUOTAS;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.listAccounts(this, context);
+        }
+    }
+
+    /**
+     * Asks for the largest resources and a page of accounts. Replies with {@link CatalogReply.Usage}. The rows give
+     * only the accounts; the catalog's leader adds the sizes that it has collected from all tablets.
+     *
+     * @param account whose resources are wanted; empty for those of all
+     */
+    record GetUsage(String account, int resourcesMax, String accountsFrom, int accountsMax) implements CatalogQuery {
+        @Override
+        public int formatMin() {
+            return Format.QUOTAS;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.getUsage(this, context);
         }
     }
 }

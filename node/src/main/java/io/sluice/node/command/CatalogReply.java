@@ -10,13 +10,30 @@ import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.model.catalog.KnownTablet;
 import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.model.catalog.Placement;
+import io.sluice.node.model.quota.AccountState;
+import io.sluice.node.model.quota.AccountUsage;
+import io.sluice.node.model.quota.QueueLimits;
+import io.sluice.node.model.quota.Quota;
+import io.sluice.node.model.quota.ResourceUsage;
 import java.util.List;
 
 /** Replies of the catalog. */
 public sealed interface CatalogReply extends Reply {
 
-    /** Number, tablet and state of a resource. */
-    record Placed(ResourceId resource, TabletId tablet, boolean active) implements CatalogReply {}
+    /**
+     * Number, tablet and state of a resource.
+     *
+     * @param defaultLimits of a queue that is being created: those that its account gives to new queues
+     */
+    record Placed(
+            ResourceId resource,
+            TabletId tablet,
+            boolean active,
+            @Proto(absent = "NONE") QueueLimits defaultLimits) implements CatalogReply {
+        public Placed(ResourceId resource, TabletId tablet, boolean active) {
+            this(resource, tablet, active, QueueLimits.NONE);
+        }
+    }
 
     /** A page of names; {@code more} is true if greater names exist. */
     record Names(List<ResourceName> names, boolean more) implements CatalogReply {
@@ -38,7 +55,7 @@ public sealed interface CatalogReply extends Reply {
     record Member(NodeId node, boolean draining) {}
 
     /** A retired resource and a tablet that may still have rows of it. All its tablets are listed together. */
-    @Proto(unused = "active")
+    @Proto(unused = {"active", "default_limits"})
     record Retired(ResourceId resource, TabletId tablet) {}
 
     /**
@@ -98,4 +115,24 @@ public sealed interface CatalogReply extends Reply {
 
     /** The tablet is not abandoned yet: repeat the command from this resource on. */
     record Abandoning(ResourceId next) implements CatalogReply {}
+
+    /**
+     * A page of accounts, in the order of their ids.
+     *
+     * @param counted false while resources from earlier formats are missing from the counts
+     */
+    record Accounts(List<AccountState> accounts, Quota defaultQuota, boolean counted) implements CatalogReply {
+        public Accounts {
+            accounts = List.copyOf(accounts);
+        }
+    }
+
+    /** The largest resources, and a page of accounts in the order of their ids. */
+    record Usage(List<ResourceUsage> resources, List<AccountUsage> accounts, Quota defaultQuota, boolean incomplete)
+            implements CatalogReply {
+        public Usage {
+            resources = List.copyOf(resources);
+            accounts = List.copyOf(accounts);
+        }
+    }
 }

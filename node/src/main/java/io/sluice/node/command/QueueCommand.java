@@ -131,20 +131,22 @@ public sealed interface QueueCommand extends Command {
      * Sends messages. Replies with {@link QueueReply.Sent}, which has one result per message.
      *
      * @param stopGroupAtFailure true to reject, in a FIFO queue, what follows a rejected message of its message group
+     * @param ignoresLimits true for dead letters and restored messages, which have no sender that could wait
      */
     @Proto("queue_send")
-    record Send(ResourceId queue, List<Outgoing> messages, boolean stopGroupAtFailure) implements QueueCommand {
+    record Send(ResourceId queue, List<Outgoing> messages, boolean stopGroupAtFailure, boolean ignoresLimits)
+            implements QueueCommand {
         public Send {
             messages = List.copyOf(messages);
         }
 
         public Send(ResourceId queue, List<Outgoing> messages) {
-            this(queue, messages, false);
+            this(queue, messages, false, false);
         }
 
         @Override
         public int formatMin() {
-            return stopGroupAtFailure ? Format.STOPPED_GROUPS : Format.FIRST;
+            return ignoresLimits ? Format.QUOTAS : stopGroupAtFailure ? Format.STOPPED_GROUPS : Format.FIRST;
         }
 
         @Override

@@ -16,6 +16,7 @@ import io.sluice.node.model.queue.browse.BrowseEntry;
 import io.sluice.node.model.queue.browse.DeadLetterCount;
 import io.sluice.node.model.queue.browse.MoveEntry;
 import io.sluice.node.model.queue.browse.SelectiveMove;
+import io.sluice.node.model.quota.ResourceSize;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -179,7 +180,8 @@ public sealed interface QueueReply extends Reply {
             long delayed,
             long oldestMillis,
             long keys,
-            long withheld)
+            long withheld,
+            @Proto(absent = "EMPTY") ResourceSize size)
             implements QueueReply {
 
         public QueueDescribed {

@@ -136,7 +136,13 @@ public enum RejectionCode {
     /** Queues and channels need an on-demand stream. */
     NOT_ON_DEMAND(151),
     /** The settings no longer have the expected version. */
-    VERSION_CHANGED(152);
+    VERSION_CHANGED(152),
+    /** The queue has reached a limit. The detail is the attribute and its value. */
+    QUEUE_FULL(153),
+    /** The account stores as many bytes as its quota allows. The detail says so in a sentence. */
+    BYTES_QUOTA_REACHED(154),
+    /** The account has as many resources as its quota allows. The detail says so in a sentence. */
+    RESOURCES_QUOTA_REACHED(155);
 
     private final int number;
 

@@ -2,6 +2,7 @@ package io.sluice.node.command;
 
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.DeliveryBatch;
+import io.sluice.node.model.DeliveryTarget;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
@@ -134,7 +135,7 @@ public sealed interface TabletCommand extends Command {
 
     /**
      * Delivers records of a journal. Idempotent: each cursor takes each number once. Replies {@link
-     * TabletReply.Accepted} with the ids of the targets that this tablet does not have.
+     * TabletReply.Accepted} with the ids of the targets that this tablet does not have, and of those that are full.
      */
     record Deliver(@Proto(inline = true) DeliveryBatch batch) implements TabletCommand {
         @Override
@@ -144,7 +145,7 @@ public sealed interface TabletCommand extends Command {
 
         @Override
         public int formatMin() {
-            return Format.THIRD;
+            return batch.targets().stream().anyMatch(DeliveryTarget::limited) ? Format.QUOTAS : Format.THIRD;
         }
 
         @Override

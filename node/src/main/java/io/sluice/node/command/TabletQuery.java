@@ -3,7 +3,10 @@ package io.sluice.node.command;
 import io.sluice.codegen.Proto;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Format;
+import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.quota.SizePosition;
+import java.util.Optional;
 
 /** Queries of every tablet, whatever it stores. */
 public sealed interface TabletQuery extends Query {
@@ -17,6 +20,8 @@ public sealed interface TabletQuery extends Query {
         R unfinished(Unfinished query, T read);
 
         R outbox(Outbox query, T read);
+
+        R sizes(Sizes query, T context);
     }
 
     /** Lists the work that a new leader of the tablet must continue. Replies with {@link TabletReply.Unfinished}. */
@@ -54,6 +59,19 @@ public sealed interface TabletQuery extends Query {
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.keyUses(this, context);
+        }
+    }
+
+    /** Reads what all resources of the tablet store, or only one. Replies with {@link TabletReply.Sizes}. */
+    record Sizes(SizePosition from, Optional<ResourceId> only) implements TabletQuery {
+        @Override
+        public int formatMin() {
+            return Format.QUOTAS;
+        }
+
+        @Override
+        public <T, R> R accept(Rules<T, R> rules, T context) {
+            return rules.sizes(this, context);
         }
     }
 }

@@ -5,7 +5,10 @@ import io.sluice.node.model.Bytes;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.KeyUse;
+import io.sluice.node.model.quota.ResourceSize;
+import io.sluice.node.model.quota.SizePosition;
 import java.util.List;
+import java.util.Optional;
 
 /** Replies of every tablet, whatever it stores. */
 public sealed interface TabletReply extends Reply {
@@ -13,11 +16,17 @@ public sealed interface TabletReply extends Reply {
     /**
      * What was refused: sequences of outbox messages, or ids of the targets of a delivery. The others have been
      * accepted, now or earlier.
+     *
+     * @param full ids of the limited targets of a delivery that have taken nothing, because they are full
      */
-    record Accepted(List<Long> refused) implements TabletReply {
-
+    record Accepted(List<Long> refused, List<Long> full) implements TabletReply {
         public Accepted {
             refused = List.copyOf(refused);
+            full = List.copyOf(full);
+        }
+
+        public Accepted(List<Long> refused) {
+            this(refused, List.of());
         }
     }
 
@@ -48,6 +57,13 @@ public sealed interface TabletReply extends Reply {
     record KeyUses(List<KeyUse> uses, long bytes, int table, Bytes from) implements TabletReply {
         public KeyUses {
             uses = List.copyOf(uses);
+        }
+    }
+
+    /** A page of sizes, without empty ones. A resource may have several, also on different pages. */
+    record Sizes(List<ResourceSize> sizes, Optional<SizePosition> next) implements TabletReply {
+        public Sizes {
+            sizes = List.copyOf(sizes);
         }
     }
 }

@@ -7,10 +7,12 @@ import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.topic.AccountEntry;
 import io.sluice.node.model.topic.AttemptReport;
+import io.sluice.node.model.topic.DeliveryProgress;
 import io.sluice.node.model.topic.Publication;
 import io.sluice.node.model.topic.Subscriber;
 import io.sluice.node.model.topic.TopicSettings;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -176,7 +178,16 @@ public sealed interface TopicCommand extends Command {
      *
      * @param next number of the first message that may not be delivered yet
      */
-    record Advance(ResourceId topic, long next) implements TopicCommand {
+    record Advance(ResourceId topic, long next, Optional<DeliveryProgress> progress) implements TopicCommand {
+        public Advance(ResourceId topic, long next) {
+            this(topic, next, Optional.empty());
+        }
+
+        @Override
+        public int formatMin() {
+            return progress.isPresent() ? Format.QUOTAS : TopicCommand.super.formatMin();
+        }
+
         @Override
         public <T, R> R accept(Rules<T, R> rules, T context) {
             return rules.advance(this, context);

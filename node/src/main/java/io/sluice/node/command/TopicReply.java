@@ -5,11 +5,13 @@ import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.JournalSummary;
 import io.sluice.node.model.topic.AccountEntry;
 import io.sluice.node.model.topic.DeliveryAttempt;
+import io.sluice.node.model.topic.DeliveryProgress;
 import io.sluice.node.model.topic.OutboundDelivery;
 import io.sluice.node.model.topic.Replay;
 import io.sluice.node.model.topic.SubscriptionVersion;
 import io.sluice.node.model.topic.TopicSettings;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -69,8 +71,12 @@ public sealed interface TopicReply extends Reply {
      *
      * @param revision of the topic
      * @param replays those of confirmed subscriptions
+     * @param backlogBytes of all messages that some subscriber may still need
+     * @param deleted whether the topic only delivers what it has acknowledged
      */
-    record Undelivered(long revision, List<JournalBatch> messages, List<Replay> replays) implements TopicReply {
+    record Undelivered(
+            long revision, List<JournalBatch> messages, List<Replay> replays, long backlogBytes, boolean deleted)
+            implements TopicReply {
         public Undelivered {
             messages = List.copyOf(messages);
             replays = List.copyOf(replays);
@@ -78,7 +84,11 @@ public sealed interface TopicReply extends Reply {
     }
 
     /** Where the messages of a topic go. */
-    record Routes(long revision, TopicSettings settings, List<SubscriptionVersion> subscriptions)
+    record Routes(
+            long revision,
+            TopicSettings settings,
+            List<SubscriptionVersion> subscriptions,
+            Optional<DeliveryProgress> progress)
             implements TopicReply {
         public Routes {
             subscriptions = List.copyOf(subscriptions);

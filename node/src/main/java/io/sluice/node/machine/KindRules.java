@@ -23,6 +23,11 @@ public interface KindRules {
         return false;
     }
 
+    /** Whether a resource has reached a limit that its owner has set. */
+    default boolean isFull(ResourceId resource, ApplyContext context) {
+        return false;
+    }
+
     /** Removes every row of a resource. */
     default void drop(ResourceId resource, ApplyContext context) {}
 

@@ -9,6 +9,7 @@ import io.sluice.node.machine.part.DeliveryCursors;
 import io.sluice.node.machine.part.Inbox;
 import io.sluice.node.machine.part.KeySearch;
 import io.sluice.node.machine.part.Outbox;
+import io.sluice.node.machine.part.SizeScan;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.state.Keys;
@@ -64,6 +65,11 @@ final class TabletRules implements TabletCommand.Rules<ApplyContext, Reply>, Tab
     }
 
     @Override
+    public Reply sizes(TabletQuery.Sizes query, ReadContext context) {
+        return SizeScan.page(query, context.view());
+    }
+
+    @Override
     public Reply dropResource(TabletCommand.DropResource command, ApplyContext context) {
         kinds.forEach(kind -> kind.drop(command.resource(), context));
         DeliveryCursors.drop(context.tx(), command.resource());
@@ -108,10 +114,11 @@ final class TabletRules implements TabletCommand.Rules<ApplyContext, Reply>, Tab
 
     @Override
     public Reply deliver(TabletCommand.Deliver command, ApplyContext context) {
-        return new TabletReply.Accepted(DeliveryCursors.deliver(
+        return DeliveryCursors.deliver(
                 context.tx(),
                 command.batch(),
-                (resource, items) -> kinds.stream().anyMatch(kind -> kind.deliver(resource, items, context))));
+                resource -> kinds.stream().anyMatch(kind -> kind.isFull(resource, context)),
+                (resource, items) -> kinds.stream().anyMatch(kind -> kind.deliver(resource, items, context)));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.sluice.node.model;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Records of one journal for resources of one tablet. Each payload travels once.
@@ -29,5 +30,28 @@ public record DeliveryBatch(ResourceId source, List<DeliveryItem> items, List<De
             }
         }
         return bytes;
+    }
+
+    /** The same batch, in which exactly these receivers refuse items when they are full. */
+    public DeliveryBatch limitedFor(Predicate<ResourceId> limited) {
+        return new DeliveryBatch(
+                source,
+                items,
+                targets.stream()
+                        .map(one -> new DeliveryTarget(
+                                one.resource(),
+                                one.cursor(),
+                                one.suffix(),
+                                one.grouped(),
+                                one.items(),
+                                limited.test(one.resource())))
+                        .toList());
+    }
+
+    public DeliveryBatch without(Predicate<ResourceId> left) {
+        return new DeliveryBatch(
+                source,
+                items,
+                targets.stream().filter(one -> !left.test(one.resource())).toList());
     }
 }

@@ -10,12 +10,18 @@ import java.util.List;
  * @param suffix appended to each payload for this receiver
  * @param grouped whether the items keep their message groups
  * @param items ascending indexes into the items of the batch
+ * @param limited whether a queue that has reached a limit refuses the items
  */
-public record DeliveryTarget(ResourceId resource, long cursor, Bytes suffix, boolean grouped, List<Integer> items) {
+public record DeliveryTarget(
+        ResourceId resource, long cursor, Bytes suffix, boolean grouped, List<Integer> items, boolean limited) {
     private static final long LAYOUT_STEP = 1L << 40;
 
     public DeliveryTarget {
         items = List.copyOf(items);
+    }
+
+    public DeliveryTarget(ResourceId resource, long cursor, Bytes suffix, boolean grouped, List<Integer> items) {
+        this(resource, cursor, suffix, grouped, items, false);
     }
 
     /** Replays have negative cursors of their own, one for the subscriber and one for its dead letters. */

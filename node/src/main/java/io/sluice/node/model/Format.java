@@ -98,8 +98,14 @@ public final class Format {
     /** The commands of an entry share one budget for overdue work, and the rest waits for later entries. */
     public static final int BOUNDED_ENTRIES = ELEVENTH;
 
+    /** Adds the feature below. */
+    public static final int TWELFTH = 12;
+
+    /** Queues count their bytes and can be limited, accounts have quotas, and topics record who is behind. */
+    public static final int QUOTAS = TWELFTH;
+
     /** The newest version that this release supports. */
-    public static final int NEWEST = ELEVENTH;
+    public static final int NEWEST = TWELFTH;
 
     private Format() {}
 

@@ -231,6 +231,12 @@ public final class Limits {
     /** Undelivered bytes of a topic above which publishers are throttled. */
     public static final long TOPIC_BACKLOG_BYTES_MAX = 256L << 20;
 
+    /** The highest limit of a queue or an account. */
+    public static final long QUOTA_MAX = 1_000_000_000_000_000L;
+
+    /** A message counts as at least so many bytes, because its rows take about as many. */
+    public static final int MESSAGE_COUNTED_BYTES_MIN = 128;
+
     /** Subscriptions of one topic. */
     public static final int SUBSCRIPTIONS_MAX = 10_000;
 

@@ -31,6 +31,10 @@ public enum QueueAttribute {
     MESSAGE_PRIORITIES("MessagePriorities", choice(Kind.FLAG, "false", "true"), Shown.IF_SET),
     /** Not in AWS: whether sends can ask for Sluice's own features through AWS's parameters. */
     EXTENSIONS("Extensions", choice(Kind.FLAG, "false", "true"), Shown.IF_SET),
+    /** Not in AWS: from so many messages on, sends are refused; 0 for no limit. */
+    MAXIMUM_MESSAGES("MaximumMessages", number(0, Limits.QUOTA_MAX, 0), Shown.IF_SET),
+    /** Not in AWS: likewise, from so many bytes on. */
+    MAXIMUM_BYTES("MaximumBytes", number(0, Limits.QUOTA_MAX, 0), Shown.IF_SET),
     FIFO_QUEUE("FifoQueue", new Values(Kind.FIFO, 0, 0, List.of("true"), ""), Shown.IF_SET),
     CONTENT_BASED_DEDUPLICATION("ContentBasedDeduplication", choice(Kind.FIFO, "false", "true"), Shown.ALWAYS),
     DEDUPLICATION_SCOPE("DeduplicationScope", choice(Kind.FIFO, "queue", "messageGroup"), Shown.ALWAYS),
@@ -40,7 +44,11 @@ public enum QueueAttribute {
     LAST_MODIFIED_TIMESTAMP("LastModifiedTimestamp", Kind.COMPUTED),
     APPROXIMATE_NUMBER_OF_MESSAGES("ApproximateNumberOfMessages", Kind.COMPUTED),
     APPROXIMATE_NUMBER_OF_MESSAGES_NOT_VISIBLE("ApproximateNumberOfMessagesNotVisible", Kind.COMPUTED),
-    APPROXIMATE_NUMBER_OF_MESSAGES_DELAYED("ApproximateNumberOfMessagesDelayed", Kind.COMPUTED);
+    APPROXIMATE_NUMBER_OF_MESSAGES_DELAYED("ApproximateNumberOfMessagesDelayed", Kind.COMPUTED),
+    /** Not in AWS: the size of all messages and schedules. */
+    APPROXIMATE_NUMBER_OF_BYTES("ApproximateNumberOfBytes", Kind.COMPUTED),
+    /** Not in AWS: those that this size leaves out, because they were sent before the cluster counted sizes. */
+    APPROXIMATE_NUMBER_OF_MESSAGES_WITHOUT_SIZE("ApproximateNumberOfMessagesWithoutSize", Kind.COMPUTED);
 
     /** Requests all attributes. */
     public static final String ALL = "All";
@@ -113,6 +121,11 @@ public enum QueueAttribute {
         return kind() == Kind.FIFO;
     }
 
+    /** Whether this is a number whose range goes beyond that of an {@code int}. */
+    public boolean isLarge() {
+        return values.greatest() > Integer.MAX_VALUE;
+    }
+
     /** Whether the number is within the attribute's range. */
     public boolean holds(long value) {
         return value >= values.least() && value <= values.greatest();
@@ -127,8 +140,8 @@ public enum QueueAttribute {
 
     private String unit() {
         return switch (this) {
-            case MAXIMUM_MESSAGE_SIZE -> "bytes";
-            case IN_FLIGHT_LIMIT -> "messages";
+            case MAXIMUM_MESSAGE_SIZE, MAXIMUM_BYTES -> "bytes";
+            case IN_FLIGHT_LIMIT, MAXIMUM_MESSAGES -> "messages";
             default -> "seconds";
         };
     }

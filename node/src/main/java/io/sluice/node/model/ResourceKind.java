@@ -1,5 +1,7 @@
 package io.sluice.node.model;
 
+import java.util.Locale;
+
 /** Kind of a resource. The number is stored on disk and must never change. */
 public enum ResourceKind {
     /** A queue as in Amazon SQS. */
@@ -48,6 +50,13 @@ public enum ResourceKind {
     /** Whether a resource may have rows on every tablet, the catalog included. */
     public boolean spansTablets() {
         return this == STREAM || this == DELIVERY_STREAM;
+    }
+
+    /** What people call it. */
+    public String noun() {
+        return this == TOPIC_ACCOUNT
+                ? "direct messages"
+                : name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
     /** What stands before the name in an ARN. */

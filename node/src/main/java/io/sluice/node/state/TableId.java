@@ -27,6 +27,8 @@ public enum TableId {
     PLACEMENT(24, false),
     ENCRYPTION_KEYS(25, false),
     ORIGIN(26, false),
+    ACCOUNTS(27, false),
+    COUNTED_RESOURCES(28, false),
     /** Queue settings by queue. */
     QUEUE_SETTINGS(32, false),
     /** Queue counters and cursors, by queue. */
@@ -86,6 +88,8 @@ public enum TableId {
     SEND_KEYS_DUE(90, false),
     /** Messages with their own TTL, by queue, expiry time and sequence. */
     QUEUE_LIFETIMES(91, false),
+    /** Sizes of messages, by queue and the first of 64 sequences. */
+    QUEUE_SIZES(92, false),
     /** Tenant counters of standard queues, by queue. */
     TENANT_STATES(82, false),
     /** Numbers of tenants by queue and name. */
@@ -142,6 +146,7 @@ public enum TableId {
     PAYLOAD_USES(147, false),
     PAYLOAD_REFERENCES(148, false),
     BACKLOG_CLEANUPS(149, false),
+    DELIVERY_PROGRESS(151, false),
     STREAMS(112, false),
     SHARDS(113, false),
     HOSTED_SHARDS(114, false),

@@ -35,11 +35,14 @@ import io.sluice.node.model.item.ItemAction;
 import io.sluice.node.model.item.ItemTable;
 import io.sluice.node.model.item.ItemWrite;
 import io.sluice.node.model.item.TableSettings;
+import io.sluice.node.model.quota.AccountState;
+import io.sluice.node.model.quota.Quota;
 import io.sluice.node.model.stream.ArchivedShard;
 import io.sluice.node.model.stream.GroupMember;
 import io.sluice.node.model.stream.ShardPlacement;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.TableId;
+import io.sluice.node.state.catalog.CatalogTables;
 import io.sluice.node.state.stream.StreamTables;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -85,6 +88,15 @@ final class OldCatalog {
                                 new CatalogQuery.ListNames(ResourceKind.QUEUE, "account", "", "", 100),
                                 new CatalogQuery.ListSources(FIRST, "", 100),
                                 new CatalogQuery.DescribeCluster())),
+                new OldState(
+                        "accounts",
+                        OldCatalog::fillAccounts,
+                        List.of(
+                                Event.of(
+                                        "a default quota",
+                                        new CatalogCommand.SetQuota(AccountState.DEFAULT, Quota.UNSET)),
+                                new Event("their resources are counted after an upgrade", OldCatalog::countAnew)),
+                        List.of(new CatalogQuery.ListAccounts("", 100), new CatalogQuery.GetUsage("", 100, "", 100))),
                 new OldState(
                         "shards and consumer groups",
                         OldCatalog::fillStream,
@@ -136,6 +148,28 @@ final class OldCatalog {
                     new TabletCommand.Accept(DATA, number + 1L, List.of(new OutboxMessage.Link(queue, FIRST))),
                     number % 2 == 0 ? new TabletCommand.NoOp() : new CatalogCommand.Retire(queue)));
         }
+    }
+
+    private static void fillAccounts(AgeingTablet tablet, int size) {
+        form(tablet);
+        inBatches(
+                size,
+                number -> new CatalogCommand.Reserve(
+                        new ResourceName(ResourceKind.QUEUE, "%012d".formatted(number), "q")),
+                tablet::applyTogether);
+    }
+
+    private static void countAnew(AgeingTablet tablet) {
+        long accounts = tablet.rowCounts().get(TableId.ACCOUNTS);
+        tablet.store().write(tx -> {
+            tx.deleteRange(CatalogTables.ACCOUNTS, new Keys.Text(""), new Keys.Text(":"));
+            tx.delete(CatalogTables.COUNTED_RESOURCES, new Keys.Only());
+            return true;
+        });
+        while (!((CatalogReply.Accounts) tablet.ask(new CatalogQuery.ListAccounts("", 0))).counted()) {
+            tablet.apply(new CatalogCommand.CountResources());
+        }
+        assertThat(tablet.rowCounts()).containsEntry(TableId.ACCOUNTS, accounts);
     }
 
     private static void abandon(AgeingTablet tablet) {

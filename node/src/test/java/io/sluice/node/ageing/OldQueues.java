@@ -22,6 +22,7 @@ import io.sluice.node.model.queue.GroupState;
 import io.sluice.node.model.queue.IdempotencyKey;
 import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.model.queue.Rate;
+import io.sluice.node.model.quota.SizePosition;
 import io.sluice.node.state.TableId;
 import java.time.Duration;
 import java.util.List;
@@ -53,6 +54,7 @@ final class OldQueues {
             new QueueQuery.DueSchedules(QUEUE),
             new QueueQuery.Trace(QUEUE, QUEUE, 1),
             new QueueQuery.CountMessages(0, 100),
+            new TabletQuery.Sizes(SizePosition.FIRST, Optional.empty()),
             new TabletQuery.Outbox(AgeingTablet.ELSEWHERE, Limits.OUTBOX_BATCH_MAX, Limits.OUTBOX_BATCH_BYTES_MAX));
 
     private static final List<Event> EVENTS = List.of(
@@ -60,6 +62,7 @@ final class OldQueues {
                     "two weeks pass, and callers come first",
                     OldQueues::callAfterTwoWeeks,
                     TableId.QUEUE_MESSAGES,
+                    TableId.QUEUE_SIZES,
                     TableId.QUEUE_SPANS,
                     TableId.SCHEDULES,
                     TableId.SEND_KEYS),
@@ -78,8 +81,8 @@ final class OldQueues {
                 tablet.apply(new QueueCommand.StartMove(QUEUE, Optional.of(to), 0));
                 tablet.pass(SECOND);
             }),
-            Event.of("a purge", new QueueCommand.Purge(QUEUE, false), TableId.QUEUE_MESSAGES),
-            Event.of("a deletion", new TabletCommand.DropResource(QUEUE), TableId.QUEUE_MESSAGES));
+            Event.of("a purge", new QueueCommand.Purge(QUEUE, false), TableId.QUEUE_MESSAGES, TableId.QUEUE_SIZES),
+            Event.of("a deletion", new TabletCommand.DropResource(QUEUE), TableId.QUEUE_MESSAGES, TableId.QUEUE_SIZES));
 
     static final OldState SLOW_BACKLOG = state("a slow backlog", (tablet, size) -> {
         create(tablet, QUEUE);

@@ -7,6 +7,7 @@ import io.sluice.node.ageing.OldState.Event;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.TabletQuery;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicQuery;
 import io.sluice.node.command.TopicReply;
@@ -15,10 +16,12 @@ import io.sluice.node.model.DeliveryBatch;
 import io.sluice.node.model.DeliveryItem;
 import io.sluice.node.model.DeliveryTarget;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.quota.SizePosition;
 import io.sluice.node.model.topic.AccountEntry;
 import io.sluice.node.model.topic.AttemptOutcome;
 import io.sluice.node.model.topic.AttemptReport;
 import io.sluice.node.model.topic.DeliveryAttempt;
+import io.sluice.node.model.topic.DeliveryProgress;
 import io.sluice.node.model.topic.Publication;
 import io.sluice.node.model.topic.Subscriber;
 import io.sluice.node.model.topic.TopicSettings;
@@ -26,6 +29,7 @@ import io.sluice.node.state.TableId;
 import io.sluice.node.state.topic.TopicStateRow;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -47,7 +51,8 @@ final class OldTopics {
             new TopicQuery.DueDeliveries(TOPIC, FIRST_SUBSCRIPTION, List.of(), 100),
             new TopicQuery.ListAttempts(TOPIC, FIRST_SUBSCRIPTION, 0),
             new TopicQuery.ListEntries(TOPIC, "entry", "", 100),
-            new TopicQuery.Statistics(100));
+            new TopicQuery.Statistics(100),
+            new TabletQuery.Sizes(SizePosition.FIRST, Optional.empty()));
 
     private static final Event DELETION = Event.of("a deletion", new TabletCommand.DropResource(TOPIC));
 
@@ -101,6 +106,10 @@ final class OldTopics {
                             for (int number = 0; number < size / 10; number++) {
                                 create(tablet, new ResourceId(100L + number), TopicSettings.ARCHIVE, "7");
                                 publish(tablet, new ResourceId(100L + number), 1);
+                                tablet.apply(new TopicCommand.Advance(
+                                        new ResourceId(100L + number),
+                                        0,
+                                        Optional.of(new DeliveryProgress(1, List.of(1L)))));
                             }
                         },
                         List.of(Event.twoWeeks(TableId.JOURNAL_BATCHES)),

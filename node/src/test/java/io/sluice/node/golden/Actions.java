@@ -174,7 +174,7 @@ final class Actions {
                     key(line, each(line, "key", i), body),
                     priority(line, i)));
         }
-        return new QueueCommand.Send(queue(line), messages, line.has("stop-group"));
+        return new QueueCommand.Send(queue(line), messages, line.has("stop-group"), false);
     }
 
     static OptionalLong ttl(ScriptLine line) {

@@ -52,7 +52,8 @@ final class RowFaultInjection {
                 row.delivery(),
                 row.keys(),
                 row.lifetimes(),
-                row.tenants());
+                row.tenants(),
+                row.size());
     }
 
     /** The queue's rate is as if nothing had been given. */
@@ -76,7 +77,8 @@ final class RowFaultInjection {
                         row.delivery().pausedMillis(), row.delivery().limits(), 0),
                 row.keys(),
                 row.lifetimes(),
-                row.tenants());
+                row.tenants(),
+                row.size());
     }
 
     /** What is visible again is in the order in which it came, and no more in that of its return. */

@@ -235,6 +235,7 @@ final class SimulatedCluster {
             } else {
                 history.add("applied ", slot.index(), ": ", applied.filled());
                 lastFilled = applied.filled();
+                replica.checkSizes();
                 checker.applied(
                         EntryCodec.decode(new Bytes(slot.bytes().array())),
                         applied.result(),

@@ -5,12 +5,16 @@ import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.EntryCodec;
 import io.sluice.node.fixture.BoundedWork;
+import io.sluice.node.fixture.SizeCheck;
 import io.sluice.node.machine.ApplyResult;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.sim.SimulatedLog.Slot;
+import io.sluice.node.state.Keys;
+import io.sluice.node.state.tablet.TabletTables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -72,6 +76,18 @@ final class SimulatedReplica {
             return replies;
         });
         return new Applied(result, filled);
+    }
+
+    /** A machine with a planted bug is left to the rule that must catch it. */
+    void checkSizes() {
+        if (!(machine instanceof MutantMachine)) {
+            store.read(view -> {
+                SizeCheck.check(
+                        view,
+                        view.get(TabletTables.FORMAT, new Keys.Only()).isEmpty() && machine.format() >= Format.QUOTAS);
+                return true;
+            });
+        }
     }
 
     Reply query(Query query, long clockMillis) {

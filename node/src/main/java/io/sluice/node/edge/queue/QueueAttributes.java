@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class QueueAttributes {
     /** More digits than any range needs, few enough to parse as a long. */
-    private static final int NUMBER_CHARS_MAX = 10;
+    private static final int NUMBER_CHARS_MAX = 18;
 
     private static final int KEY_ID_CHARS_MAX = 2048;
 

@@ -147,7 +147,12 @@ final class QueueLifecycle {
             CatalogReply.Placed placed,
             SortedMap<String, String> attributes,
             Optional<QueueCommand.Redrive> redrive) {
-        var create = new QueueCommand.Create(placed.resource(), plan.name().name(), attributes, plan.tags(), redrive);
+        var create = new QueueCommand.Create(
+                placed.resource(),
+                plan.name().name(),
+                placed.defaultLimits().asDefaultsOf(attributes),
+                plan.tags(),
+                redrive);
         return routing.execute(call, placed.tablet(), plan.id().step(SECOND), create);
     }
 

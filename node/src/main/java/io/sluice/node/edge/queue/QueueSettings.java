@@ -22,6 +22,8 @@ import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.QueueAttribute;
+import io.sluice.node.model.quota.QueueLimits;
+import io.sluice.node.model.quota.ResourceSize;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,6 +94,7 @@ final class QueueSettings {
             }
             return routing.query(call, locatedQueue.tablet(), new QueueQuery.DescribeQueue(locatedQueue.id()))
                     .thenApply(reply -> answer(
+                            call,
                             asked,
                             locatedQueue,
                             QueueRouting.expect(QueueReply.QueueDescribed.class, reply, locatedQueue.name())));
@@ -108,11 +111,16 @@ final class QueueSettings {
     }
 
     private GetQueueAttributesResponse answer(
-            List<String> asked, LocatedResource locatedQueue, QueueReply.QueueDescribed queue) {
+            ApiCall call, List<String> asked, LocatedResource locatedQueue, QueueReply.QueueDescribed queue) {
         Map<String, String> all = all(locatedQueue, queue);
         GetQueueAttributesResponse.Builder answer = GetQueueAttributesResponse.newBuilder();
         if (asked.contains(QueueAttribute.ALL)) {
-            return answer.putAllAttributes(all).build();
+            answer.putAllAttributes(all);
+            // AWS's protocols give AWS's set of attributes, unless the queue uses a limit or the caller names more.
+            if (!call.isGrpc() && queue.size().limits().equals(QueueLimits.NONE)) {
+                answer.removeAttributes(QueueAttribute.APPROXIMATE_NUMBER_OF_BYTES.awsName())
+                        .removeAttributes(QueueAttribute.APPROXIMATE_NUMBER_OF_MESSAGES_WITHOUT_SIZE.awsName());
+            }
         }
         for (String name : asked) {
             String value = all.get(name);
@@ -145,7 +153,17 @@ final class QueueSettings {
             case APPROXIMATE_NUMBER_OF_MESSAGES -> Long.toString(queue.visible());
             case APPROXIMATE_NUMBER_OF_MESSAGES_NOT_VISIBLE -> Long.toString(queue.inFlight());
             case APPROXIMATE_NUMBER_OF_MESSAGES_DELAYED -> Long.toString(queue.delayed());
+            case APPROXIMATE_NUMBER_OF_BYTES -> Long.toString(queue.size().bytes());
+            case APPROXIMATE_NUMBER_OF_MESSAGES_WITHOUT_SIZE -> withoutSize(queue);
             default -> attribute.shownIn(queue.attributes());
         };
+    }
+
+    /** Also right if the leader runs an earlier release, which tells no size. */
+    private static String withoutSize(QueueReply.QueueDescribed queue) {
+        long messages = queue.size().equals(ResourceSize.EMPTY)
+                ? queue.visible() + queue.inFlight() + queue.delayed()
+                : queue.size().withoutSize();
+        return messages == 0 ? "" : Long.toString(messages);
     }
 }

@@ -125,7 +125,12 @@ public final class TabletCuts {
                     && deliver.batch().items().stream().anyMatch(item -> item.number() < first);
         }
         if (owed) {
-            tablets.get(to.value()).apply(command);
+            // At the cut a queue may be fuller than when it took these, and no sender would try again.
+            tablets.get(to.value())
+                    .apply(
+                            command instanceof TabletCommand.Deliver deliver
+                                    ? new TabletCommand.Deliver(deliver.batch().limitedFor(any -> false))
+                                    : command);
         }
     }
 
@@ -142,6 +147,7 @@ public final class TabletCuts {
         }
         resources(catalog(), CatalogTables.RESOURCES).forEach(this::checkRows);
         tablets.forEach(TabletCuts::skipRevisions);
+        tablets.forEach(TabletCuts::forgetProgress);
         pauseOutsidePipes();
         ClusterRow old = cluster();
         catalog().write(tx -> {
@@ -214,6 +220,11 @@ public final class TabletCuts {
             TopicStateRow state = get(tablet, TopicTables.STATES, key).orElseThrow();
             tablet.write(tx -> tx.put(TopicTables.STATES, key, state.withRevision(state.revision() + IDS_SKIPPED)));
         }
+    }
+
+    /** Receivers may lack what a topic has delivered but not trimmed, so it must begin at the front of its journal. */
+    private static void forgetProgress(Tablet tablet) {
+        tablet.write(tx -> tx.deleteRange(TopicTables.PROGRESS, Keys.OfResource.FIRST, Keys.OfResource.END));
     }
 
     private void dropUnnamedOf(Tablet tablet) {

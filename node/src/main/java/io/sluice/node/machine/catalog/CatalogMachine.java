@@ -16,6 +16,7 @@ import io.sluice.node.model.Limits;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.DedicatedTablet;
 import io.sluice.node.model.catalog.EncryptionKeys;
@@ -127,7 +128,9 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
                 tx.delete(CatalogTables.NAMES, nameKey); // nobody has seen the resource, so its name is not blocked
                 return place(command, dedicated, context);
             }
-            return new CatalogReply.Placed(name.get().resource(), row.tablet(), row.state() == State.ACTIVE);
+            return row.state() == State.ACTIVE
+                    ? new CatalogReply.Placed(name.get().resource(), row.tablet(), true)
+                    : reserved(tx, name.get().resource(), row);
         }
         if (name.isPresent() && name.get().blockedUntilMillis() > context.nowMillis() && !command.early()) {
             return new Reply.Rejected(
@@ -136,6 +139,12 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
         if (cluster.get().resources() >= Limits.RESOURCES_MAX) {
             return new Reply.Rejected(RejectionCode.TOO_MANY, "resources: " + Limits.RESOURCES_MAX);
         }
+        return AccountRules.refusal(tx, command.name())
+                .orElseGet(() -> add(command.name(), dedicated, cluster.get(), context));
+    }
+
+    private static Reply add(ResourceName name, int dedicated, ClusterRow cluster, ApplyContext context) {
+        Tx tx = context.tx();
         List<TabletId> spares = StoredPlacement.spares(tx, dedicated);
         if (spares.size() < dedicated) {
             return StoredPlacement.needsSpares(dedicated);
@@ -145,22 +154,22 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
             return new Reply.Rejected(RejectionCode.NOT_READY, "no data tablet is ready yet");
         }
         if (context.moment().format() >= Format.SIXTH) {
-            IdMaskRules.beforeNewResource(tx, cluster.get());
+            IdMaskRules.beforeNewResource(tx, cluster);
         }
-        ResourceId resource = new ResourceId(cluster.get().nextResource());
-        tx.put(
-                CatalogTables.CLUSTER,
-                ONLY,
-                cluster.get().withResources(resource.value() + 1, cluster.get().resources() + 1));
-        tx.put(CatalogTables.NAMES, nameKey, new NameRow(resource, 0));
-        tx.put(
-                CatalogTables.RESOURCES,
-                new Keys.OfResource(resource),
-                new ResourceRow(command.name(), tablet.get(), State.RESERVED));
+        ResourceId resource = new ResourceId(cluster.nextResource());
+        ResourceRow row = new ResourceRow(name, tablet.get(), State.RESERVED);
+        tx.put(CatalogTables.CLUSTER, ONLY, cluster.withResources(resource.value() + 1, cluster.resources() + 1));
+        tx.put(CatalogTables.NAMES, CatalogTables.nameKey(name), new NameRow(resource, 0));
+        tx.put(CatalogTables.RESOURCES, new Keys.OfResource(resource), row);
         count(tx, tablet.get(), 1);
+        AccountRules.countResources(context);
         StoredPlacement.dedicate(tx, spares, resource, context.nowMillis());
         context.catalogChanged();
-        return new CatalogReply.Placed(resource, tablet.get(), false);
+        return reserved(tx, resource, row);
+    }
+
+    private static Reply reserved(Tx tx, ResourceId resource, ResourceRow row) {
+        return new CatalogReply.Placed(resource, row.tablet(), false, AccountRules.defaultLimits(tx, row.name()));
     }
 
     @Override
@@ -182,6 +191,7 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
         context.tx().put(CatalogTables.RETIRED, new Keys.OfResource(command.resource()), EmptyRow.MARK);
         CatalogInbox.unlink(context.tx(), command.resource());
         ActiveMoves.forget(row.get().name(), context);
+        AccountRules.retired(context.tx(), command.resource(), row.get().name());
         if (row.get().name().kind() == ResourceKind.QUEUE || row.get().name().kind() == ResourceKind.DELIVERY_STREAM) {
             groups.drop(command.resource(), context);
         }
@@ -316,6 +326,22 @@ public final class CatalogMachine implements CatalogCommand.Rules<ApplyContext, 
     @Override
     public Reply noteKeyUses(CatalogCommand.NoteKeyUses command, ApplyContext context) {
         return AccessKeys.noteUses(command, context);
+    }
+
+    @Override
+    public Reply setQuota(CatalogCommand.SetQuota command, ApplyContext context) {
+        return AccountRules.setQuota(command, context);
+    }
+
+    @Override
+    public Reply setQuotaReached(CatalogCommand.SetQuotaReached command, ApplyContext context) {
+        return AccountRules.setReached(command, context);
+    }
+
+    @Override
+    public Reply countResources(CatalogCommand.CountResources command, ApplyContext context) {
+        AccountRules.countResources(context);
+        return Reply.Done.DONE;
     }
 
     private static Reply change(ResourceId resource, State from, State to, ApplyContext context) {

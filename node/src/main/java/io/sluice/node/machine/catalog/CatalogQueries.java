@@ -13,6 +13,7 @@ import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.model.catalog.KnownTablet;
+import io.sluice.node.model.quota.AccountUsage;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
 import io.sluice.node.state.catalog.CatalogTables;
@@ -152,6 +153,23 @@ final class CatalogQueries implements CatalogQuery.Rules<ReadContext, Reply> {
                 TabletContents.of(context.view(), query.tablet(), max + 1).values();
         return new CatalogReply.Names(
                 held.stream().limit(max).map(ResourceRow::name).toList(), held.size() > max);
+    }
+
+    @Override
+    public Reply listAccounts(CatalogQuery.ListAccounts query, ReadContext context) {
+        return AccountRules.list(context.view(), query.from(), query.countMax());
+    }
+
+    @Override
+    public Reply getUsage(CatalogQuery.GetUsage query, ReadContext context) {
+        CatalogReply.Accounts page = AccountRules.list(context.view(), query.accountsFrom(), query.accountsMax());
+        return new CatalogReply.Usage(
+                List.of(),
+                page.accounts().stream()
+                        .map(account -> new AccountUsage(account, 0, 0))
+                        .toList(),
+                page.defaultQuota(),
+                !page.counted());
     }
 
     @Override

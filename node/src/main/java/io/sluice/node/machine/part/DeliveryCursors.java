@@ -1,5 +1,6 @@
 package io.sluice.node.machine.part;
 
+import io.sluice.node.command.TabletReply;
 import io.sluice.node.model.DeliveryBatch;
 import io.sluice.node.model.DeliveryItem;
 import io.sluice.node.model.DeliveryTarget;
@@ -11,6 +12,7 @@ import io.sluice.node.state.journal.JournalTables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /**
  * Makes deliveries from a journal take effect once. The cursor is stored with the receiver and moves in the entry that
@@ -19,9 +21,14 @@ import java.util.function.BiPredicate;
 public final class DeliveryCursors {
     private DeliveryCursors() {}
 
-    /** Offers each target its new items, and returns the ids of those for which {@code receiver} returned false. */
-    public static List<Long> deliver(Tx tx, DeliveryBatch batch, BiPredicate<ResourceId, List<DeliveryItem>> receiver) {
+    /** Offers each target its new items. {@code receiver} returns false for a target that is missing. */
+    public static TabletReply.Accepted deliver(
+            Tx tx,
+            DeliveryBatch batch,
+            Predicate<ResourceId> isFull,
+            BiPredicate<ResourceId, List<DeliveryItem>> receiver) {
         List<Long> missing = new ArrayList<>();
+        List<Long> full = new ArrayList<>();
         for (DeliveryTarget target : batch.targets()) {
             Keys.InLine key = new Keys.InLine(target.resource(), batch.source().value(), target.cursor());
             long next = tx.get(JournalTables.CURSORS, key).map(CursorRow::next).orElse(0L);
@@ -39,13 +46,15 @@ public final class DeliveryCursors {
             if (items.isEmpty()) {
                 continue;
             }
-            if (receiver.test(target.resource(), items)) {
+            if (target.limited() && isFull.test(target.resource())) {
+                full.add(target.resource().value());
+            } else if (receiver.test(target.resource(), items)) {
                 tx.put(JournalTables.CURSORS, key, new CursorRow(next));
             } else {
                 missing.add(target.resource().value());
             }
         }
-        return missing;
+        return new TabletReply.Accepted(missing, full);
     }
 
     public static void drop(Tx tx, ResourceId receiver) {

@@ -40,19 +40,18 @@ final class QueueAttributes {
     /** The first given attribute that must be a number and is not a valid one. */
     static Optional<String> firstInvalid(SortedMap<String, String> given) {
         return given.entrySet().stream()
-                .filter(one -> isNumber(one.getKey()) && !one.getValue().isEmpty() && !isReadable(one.getValue()))
+                .filter(one -> QueueAttribute.named(one.getKey())
+                        .filter(attribute -> attribute.kind() == QueueAttribute.Kind.NUMBER)
+                        .filter(attribute -> !one.getValue().isEmpty() && !isReadable(attribute, one.getValue()))
+                        .isPresent())
                 .map(Map.Entry::getKey)
                 .findFirst();
     }
 
-    private static boolean isNumber(String name) {
-        return QueueAttribute.named(name)
-                .filter(attribute -> attribute.kind() == QueueAttribute.Kind.NUMBER)
-                .isPresent();
-    }
-
     /** The bound keeps sums of times from overflowing; the edge checks the ranges of AWS. */
-    private static boolean isReadable(String value) {
-        return value.matches("[0-9]{1,10}") && Long.parseLong(value) <= Integer.MAX_VALUE;
+    private static boolean isReadable(QueueAttribute attribute, String value) {
+        return attribute.isLarge()
+                ? value.matches("[0-9]{1,18}")
+                : value.matches("[0-9]{1,10}") && Long.parseLong(value) <= Integer.MAX_VALUE;
     }
 }

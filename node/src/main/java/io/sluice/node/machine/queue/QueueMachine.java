@@ -19,6 +19,7 @@ import io.sluice.node.machine.queue.fifo.FifoRules;
 import io.sluice.node.machine.queue.fifo.GroupChanges;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.SendKeys;
+import io.sluice.node.machine.queue.ledger.SizeLimits;
 import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.machine.queue.schedule.ScheduleQueries;
 import io.sluice.node.machine.queue.schedule.ScheduleRules;
@@ -82,6 +83,10 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
     @Override
     public Reply send(QueueCommand.Send command, ApplyContext context) {
         return QueueRuleRunner.run(command, context, fifo -> FifoRules.send(command, fifo, context), (ledger, held) -> {
+            Optional<Reply> refusal = SizeLimits.refusal(command, ledger, context, message -> false);
+            if (refusal.isPresent()) {
+                return refusal.get();
+            }
             StandardSends sends = new StandardSends(ledger, held, context);
             SendKeys keys = new SendKeys(ledger, context.tx(), context.nowMillis());
             List<Reply> replies = new ArrayList<>(command.messages().size());
@@ -245,6 +250,13 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
     @Override
     public boolean deliver(ResourceId resource, List<DeliveryItem> items, ApplyContext context) {
         return IncomingMessages.delivered(resource, items, context);
+    }
+
+    @Override
+    public boolean isFull(ResourceId resource, ApplyContext context) {
+        return QueueLedger.of(context, resource)
+                .flatMap(ledger -> SizeLimits.refusal(ledger, context))
+                .isPresent();
     }
 
     @Override

@@ -14,6 +14,8 @@ import io.sluice.node.machine.queue.fifo.FifoQueries;
 import io.sluice.node.machine.queue.fifo.GroupQueries;
 import io.sluice.node.machine.queue.ledger.ExpiredMessages;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
+import io.sluice.node.machine.queue.ledger.QueueLevel;
+import io.sluice.node.machine.queue.ledger.SizeLimits;
 import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.machine.queue.move.Moves;
 import io.sluice.node.machine.queue.schedule.ScheduleQueries;
@@ -74,8 +76,8 @@ public final class QueueQueries implements QueueQuery.Rules<ReadContext, Reply> 
                     if (ledger.settings().isFifo()) {
                         return FifoQueries.peek(FifoLedger.of(context.view(), ledger), context, due);
                     }
-                    return ledger.readiness(
-                            ledger.available() > 0, Math.min(due, ledger.openMillis()), context.nowMillis());
+                    return QueueLevel.readiness(
+                            ledger, ledger.available() > 0, Math.min(due, ledger.openMillis()), context.nowMillis());
                 })
                 .orElseGet(() -> new QueueReply.Readiness(false, false, Long.MAX_VALUE, 0));
     }
@@ -206,7 +208,8 @@ public final class QueueQueries implements QueueQuery.Rules<ReadContext, Reply> 
                 ledger.delayed() - unsettled[1] - expired.delayed(),
                 oldestMillis(ledger, context.view()),
                 ledger.keys().count(),
-                ledger.withheld(context.nowMillis()));
+                ledger.withheld(context.nowMillis()),
+                SizeLimits.size(context.view(), ledger));
     }
 
     private static long firstDue(QueueLedger ledger, View view) {

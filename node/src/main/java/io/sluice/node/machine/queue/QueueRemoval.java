@@ -45,7 +45,7 @@ final class QueueRemoval {
             return new Reply.Rejected(
                     RejectionCode.PURGE_IN_PROGRESS, ledger.settings().row().name());
         }
-        clear(ledger.queue(), context.tx());
+        clear(ledger, context.tx());
         ledger.purged();
         SendKeys.clear(ledger, context.tx());
         MessageLifetimes.clear(ledger, context.tx());
@@ -57,7 +57,7 @@ final class QueueRemoval {
         Keys.OfResource key = new Keys.OfResource(resource);
         Optional<QueueLedger> ledger = QueueLedger.of(context, resource);
         if (ledger.isPresent()) {
-            clear(resource, context.tx());
+            clear(ledger.get(), context.tx());
             SendKeys.clear(ledger.get(), context.tx());
             MessageLifetimes.clear(ledger.get(), context.tx());
             FifoRules.clear(resource, context.tx());
@@ -73,10 +73,11 @@ final class QueueRemoval {
         }
     }
 
-    private static void clear(ResourceId queue, Tx tx) {
+    private static void clear(QueueLedger ledger, Tx tx) {
+        ResourceId queue = ledger.queue();
         Keys.InResource from = new Keys.InResource(queue, 0);
         Keys.InResource to = new Keys.InResource(new ResourceId(queue.value() + 1), 0);
-        tx.deleteRange(QueueTables.MESSAGES, from, to);
+        ledger.stored().clear(tx);
         tx.deleteRange(QueueTables.MESSAGE_STATES, from, to);
         tx.deleteRange(QueueTables.RETURNED, from, to);
         tx.deleteRange(QueueTables.SPANS, from, to);

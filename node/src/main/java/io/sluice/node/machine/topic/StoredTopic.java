@@ -139,6 +139,9 @@ record StoredTopic(ResourceId id, TopicRow row, TopicStateRow state, Journal jou
         Keys.TextIn afterAll = new Keys.TextIn(new ResourceId(id.value() + 1), "");
         tx.delete(TopicTables.TOPICS, new Keys.OfResource(id));
         tx.delete(TopicTables.STATES, new Keys.OfResource(id));
+        if (tx.get(TopicTables.PROGRESS, new Keys.OfResource(id)).isPresent()) {
+            tx.delete(TopicTables.PROGRESS, new Keys.OfResource(id));
+        }
         tx.deleteRange(TopicTables.SUBSCRIPTIONS, key(0), key(-1L));
         tx.deleteRange(TopicTables.FORMER_SUBSCRIPTIONS, formerKey(0), formerKey(-1L));
         tx.deleteRange(TopicTables.ENDPOINTS, key(""), afterAll);

@@ -205,6 +205,8 @@ public final class TopicMachine implements KindRules, TopicCommand.Rules<ApplyCo
     public Reply advance(TopicCommand.Advance command, ApplyContext context) {
         Tx tx = context.tx();
         StoredTopic.find(tx, command.topic()).ifPresent(topic -> {
+            command.progress()
+                    .ifPresent(progress -> tx.put(TopicTables.PROGRESS, new Keys.OfResource(topic.id()), progress));
             Journal journal = topic.journal();
             long before = journal.first();
             journal.trim(tx, message -> message.next() <= command.next());

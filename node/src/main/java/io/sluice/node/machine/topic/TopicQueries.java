@@ -9,6 +9,7 @@ import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.topic.Replay;
 import io.sluice.node.model.topic.SubscriptionVersion;
+import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
 import io.sluice.node.state.topic.TopicTables;
 import java.util.ArrayList;
@@ -65,7 +66,9 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
                 .<Reply>map(topic -> new TopicReply.Undelivered(
                         topic.state().revision(),
                         topic.journal().read(query.from(), Limits.DELIVERY_ROUND_MAX, Limits.DELIVERY_ROUND_BYTES_MAX),
-                        runningReplays(topic, context.view())))
+                        runningReplays(topic, context.view()),
+                        topic.journal().bytes(),
+                        topic.state().deleted()))
                 .orElse(StoredTopic.MISSING);
     }
 
@@ -84,7 +87,12 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
                 topic.formerKey(-1L),
                 (key, row) -> versions.add(row));
         view.scan(TopicTables.SUBSCRIPTIONS, topic.key(0), topic.key(-1L), (key, row) -> versions.add(row));
-        return new TopicReply.Routes(topic.state().revision(), topic.settings(), versions);
+        return new TopicReply.Routes(
+                topic.state().revision(),
+                topic.settings(),
+                versions,
+                view.get(TopicTables.PROGRESS, new Keys.OfResource(topic.id()))
+                        .filter(progress -> progress.next() > topic.journal().first()));
     }
 
     @Override
@@ -117,7 +125,9 @@ final class TopicQueries implements TopicQuery.Rules<ReadContext, Reply> {
                         topic.state().revision(),
                         topic.archive(context.view())
                                 .read(query.from(), Limits.REPLAY_ROUND_MAX, Limits.JOURNAL_READ_BYTES_MAX),
-                        List.of()));
+                        List.of(),
+                        0,
+                        false));
     }
 
     @Override

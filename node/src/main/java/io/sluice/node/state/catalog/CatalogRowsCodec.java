@@ -7,7 +7,9 @@ import io.sluice.node.model.catalog.AccessKey;
 import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.model.catalog.Placement;
+import io.sluice.node.model.quota.AccountState;
 import io.sluice.record.v1.AccessKeyRecord;
+import io.sluice.record.v1.AccountRecord;
 import io.sluice.record.v1.ActiveMoveRecord;
 import io.sluice.record.v1.BlockRecord;
 import io.sluice.record.v1.ClusterRecord;
@@ -45,4 +47,6 @@ interface CatalogRowsCodec extends ValueCodec {
     MessageCodec<Placement, PlacementRecord> placement();
 
     MessageCodec<EncryptionKeys, EncryptionKeysRecord> encryptionKeys();
+
+    MessageCodec<AccountState, AccountRecord> account();
 }

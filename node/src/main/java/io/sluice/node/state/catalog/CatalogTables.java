@@ -7,6 +7,7 @@ import io.sluice.node.model.catalog.AccessKey;
 import io.sluice.node.model.catalog.EncryptionKeys;
 import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.model.catalog.Placement;
+import io.sluice.node.model.quota.AccountState;
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.ProtobufRowCodec;
@@ -80,6 +81,14 @@ public final class CatalogTables {
     /** The id of the cluster that this one was restored from, in UTF-8; absent if none, or before format 10. */
     public static final Table<Keys.Only, Bytes> ORIGIN = new Table<>(TableId.ORIGIN, Keys.ONLY, RowCodec.BYTES);
 
+    /** The accounts that have resources or a quota, and the default quota, by id. */
+    public static final Table<Keys.Text, AccountState> ACCOUNTS =
+            new Table<>(TableId.ACCOUNTS, Keys.TEXT, ProtobufRowCodec.of(CODEC.account()));
+
+    /** The resources with a smaller number are counted in {@link #ACCOUNTS}. */
+    public static final Table<Keys.Only, Long> COUNTED_RESOURCES =
+            new Table<>(TableId.COUNTED_RESOURCES, Keys.ONLY, RowCodec.NUMBER);
+
     public static final List<Table<?, ?>> ALL = List.of(
             CLUSTER,
             NODES,
@@ -96,7 +105,9 @@ public final class CatalogTables {
             ID_MASKS,
             PLACEMENT,
             ENCRYPTION_KEYS,
-            ORIGIN);
+            ORIGIN,
+            ACCOUNTS,
+            COUNTED_RESOURCES);
 
     private CatalogTables() {}
 

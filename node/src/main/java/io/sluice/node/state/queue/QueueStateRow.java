@@ -22,6 +22,7 @@ import io.sluice.node.model.queue.DeliverySettings;
  * @param keys remembered idempotency keys
  * @param lifetimes messages with their own TTL
  * @param tenants messages indexed by tenant or priority, and messages blocked by limits
+ * @param size the messages in {@link QueueTables#SIZES}
  */
 public record QueueStateRow(
         long nextSequence,
@@ -41,7 +42,8 @@ public record QueueStateRow(
         @Proto(absent = "FREE") DeliverySettings delivery,
         @Proto(absent = "NONE") KeysCount keys,
         @Proto(absent = "NONE") LifetimesCount lifetimes,
-        @Proto(absent = "NONE") TenantsCount tenants) {
+        @Proto(absent = "NONE") TenantsCount tenants,
+        @Proto(absent = "NONE") StoredSize size) {
     public static final QueueStateRow EMPTY = new QueueStateRow(
             1,
             1,
@@ -60,7 +62,13 @@ public record QueueStateRow(
             DeliverySettings.FREE,
             KeysCount.NONE,
             LifetimesCount.NONE,
-            TenantsCount.NONE);
+            TenantsCount.NONE,
+            StoredSize.NONE);
+
+    /** Messages in any state. */
+    public long messages() {
+        return nextSequence - cursor + returned + tenants.visible() + leased + delayed;
+    }
 
     /**
      * Bounds of the rows in {@link QueueTables#SPANS} for one sequence space.

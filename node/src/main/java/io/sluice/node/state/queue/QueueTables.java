@@ -1,8 +1,10 @@
 package io.sluice.node.state.queue;
 
+import io.sluice.node.model.Bytes;
 import io.sluice.node.state.EmptyRow;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.ProtobufRowCodec;
+import io.sluice.node.state.RowCodec;
 import io.sluice.node.state.Table;
 import io.sluice.node.state.TableId;
 import java.util.List;
@@ -77,6 +79,13 @@ public final class QueueTables {
     public static final Table<Keys.Due, EmptyRow> LIFETIMES =
             new Table<>(TableId.QUEUE_LIFETIMES, Keys.DUE, EmptyRow.CODEC);
 
+    /**
+     * The counted bytes of 64 neighbouring messages as 32-bit numbers, by queue and first sequence. 0 stands for a
+     * message that is gone or has no size, and a row has at least one other number.
+     */
+    public static final Table<Keys.InResource, Bytes> SIZES =
+            new Table<>(TableId.QUEUE_SIZES, Keys.IN_RESOURCE, RowCodec.BYTES);
+
     public static final List<Table<?, ?>> ALL = List.of(
             SETTINGS,
             STATES,
@@ -89,7 +98,8 @@ public final class QueueTables {
             MOVES,
             RUNNING_MOVES,
             ARRIVALS,
-            LIFETIMES);
+            LIFETIMES,
+            SIZES);
 
     private QueueTables() {}
 

@@ -5,6 +5,7 @@ import io.sluice.node.command.codec.MessageCodec;
 import io.sluice.node.command.codec.ValueCodec;
 import io.sluice.node.model.topic.AccountEntry;
 import io.sluice.node.model.topic.DeliveryAttempt;
+import io.sluice.node.model.topic.DeliveryProgress;
 import io.sluice.node.model.topic.OutboundDelivery;
 import io.sluice.node.model.topic.Replay;
 import io.sluice.node.model.topic.SubscriptionVersion;
@@ -12,6 +13,7 @@ import io.sluice.record.v1.AccountEntryRecord;
 import io.sluice.record.v1.BacklogRowRecord;
 import io.sluice.record.v1.DeduplicationRowRecord;
 import io.sluice.record.v1.DeliveryAttemptRecord;
+import io.sluice.record.v1.DeliveryProgressRecord;
 import io.sluice.record.v1.OutboundDeliveryRecord;
 import io.sluice.record.v1.ReplayRecord;
 import io.sluice.record.v1.SubscriptionVersionRecord;
@@ -41,4 +43,6 @@ interface TopicRowsCodec extends ValueCodec {
     MessageCodec<DeliveryAttempt, DeliveryAttemptRecord> deliveryAttempt();
 
     MessageCodec<AccountEntry, AccountEntryRecord> accountEntry();
+
+    MessageCodec<DeliveryProgress, DeliveryProgressRecord> deliveryProgress();
 }

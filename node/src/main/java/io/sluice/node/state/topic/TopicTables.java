@@ -3,6 +3,7 @@ package io.sluice.node.state.topic;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.topic.AccountEntry;
 import io.sluice.node.model.topic.DeliveryAttempt;
+import io.sluice.node.model.topic.DeliveryProgress;
 import io.sluice.node.model.topic.OutboundDelivery;
 import io.sluice.node.model.topic.Replay;
 import io.sluice.node.model.topic.SubscriptionVersion;
@@ -112,6 +113,13 @@ public final class TopicTables {
             Keys.TEXT_IN,
             ProtobufRowCodec.of(CODEC.accountEntry(), row -> 256 + ProtobufRowCodec.weight(row.attributes())));
 
+    /** By topic; absent if no subscriber has been behind. */
+    public static final Table<Keys.OfResource, DeliveryProgress> PROGRESS = new Table<>(
+            TableId.DELIVERY_PROGRESS,
+            Keys.OF_RESOURCE,
+            ProtobufRowCodec.of(
+                    CODEC.deliveryProgress(), row -> 64 + 24 * row.behind().size()));
+
     public static final List<Table<?, ?>> ALL = List.of(
             TOPICS,
             STATES,
@@ -131,7 +139,8 @@ public final class TopicTables {
             WAITING,
             FAILED,
             ATTEMPTS,
-            ENTRIES);
+            ENTRIES,
+            PROGRESS);
 
     private TopicTables() {}
 }

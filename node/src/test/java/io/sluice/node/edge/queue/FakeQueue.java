@@ -6,6 +6,7 @@ import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.DeliverySettings;
 import io.sluice.node.model.queue.GroupChange;
 import io.sluice.node.model.queue.GroupEntry;
@@ -22,6 +23,7 @@ import io.sluice.node.model.queue.browse.MoveEntry;
 import io.sluice.node.model.queue.browse.MoveState;
 import io.sluice.node.model.queue.browse.SelectiveMove;
 import io.sluice.node.model.queue.browse.SelectivePass;
+import io.sluice.node.model.quota.ResourceSize;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,7 +75,17 @@ public final class FakeQueue implements QueueCommand.Rules<Object, Reply> {
     Reply describe() {
         long leased = messages.values().stream().filter(stored -> stored.leased).count();
         return new QueueReply.QueueDescribed(
-                name, attributes, NOW_MILLIS, NOW_MILLIS + 5_000, messages.size() - leased, leased, 0, 0, 0, 0);
+                name,
+                attributes,
+                NOW_MILLIS,
+                NOW_MILLIS + 5_000,
+                messages.size() - leased,
+                leased,
+                0,
+                0,
+                0,
+                0,
+                ResourceSize.of(new ResourceId(1), messages.size(), 128L * messages.size(), Long.MAX_VALUE));
     }
 
     private boolean isFifo() {

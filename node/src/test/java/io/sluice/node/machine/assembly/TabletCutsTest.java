@@ -41,6 +41,7 @@ import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.PipeHandler;
 import io.sluice.node.model.stream.ShardLease;
 import io.sluice.node.model.stream.ShardPosition;
+import io.sluice.node.model.topic.DeliveryProgress;
 import io.sluice.node.model.topic.TopicSettings;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Table;
@@ -50,8 +51,10 @@ import io.sluice.node.state.catalog.CatalogTables;
 import io.sluice.node.state.queue.MessageRow;
 import io.sluice.node.state.queue.QueueTables;
 import io.sluice.node.state.stream.StreamTables;
+import io.sluice.node.state.topic.TopicTables;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -98,6 +101,28 @@ final class TabletCutsTest {
         assertThat(messages())
                 .as("the first of each, and neither the second nor a later replay")
                 .isEqualTo(2);
+    }
+
+    @Test
+    void aQueueThatIsFullAtTheCutStillTakesWhatItsSenderHasForgotten() {
+        receiver.apply(new QueueCommand.Configure(QUEUE, new TreeMap<>(Map.of("MaximumMessages", "1"))));
+        for (long number = 1; number <= 2; number++) {
+            sender.write(tx -> new Journal(tx, TOPIC, 0).skip(tx));
+            DeliveryBatch batch = ((TabletCommand.Deliver) deliver(number, 0)).batch();
+            cuts.completeDelivery(RECEIVER, new TabletCommand.Deliver(batch.limitedFor(queue -> true)));
+        }
+
+        assertThat(messages()).isEqualTo(2);
+    }
+
+    @Test
+    void aTopicBeginsAtTheFrontOfItsJournalBecauseReceiversMayBeBehind() {
+        sender.apply(new TopicCommand.Advance(TOPIC, 0, Optional.of(new DeliveryProgress(5, List.of(1L)))));
+        assertThat(sender.row(TopicTables.PROGRESS, TOPIC)).isPresent();
+
+        refound();
+
+        assertThat(sender.row(TopicTables.PROGRESS, TOPIC)).isEmpty();
     }
 
     @Test

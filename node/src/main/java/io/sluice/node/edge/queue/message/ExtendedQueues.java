@@ -11,6 +11,7 @@ import io.sluice.node.model.Format;
 import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.quota.QueueLimits;
 import io.sluice.node.raft.api.ProposeFailure;
 import java.time.Duration;
 import java.util.Map;
@@ -42,11 +43,14 @@ public final class ExtendedQueues {
         this.clockMillis = clockMillis;
     }
 
-    /** Refuses the attribute while some node would not understand it. */
+    /** Refuses attributes of our own while some node would not understand them. */
     public static void requireFormat(Map<String, String> attributes, QueueRouting routing) {
+        int needed = QueueLimits.areIn(attributes)
+                ? Format.QUOTAS
+                : attributes.containsKey(QueueAttribute.EXTENSIONS.awsName()) ? Format.QUEUE_EXTENSIONS : Format.FIRST;
         int format = routing.format(TabletId.CATALOG);
-        if (format < Format.QUEUE_EXTENSIONS && attributes.containsKey(QueueAttribute.EXTENSIONS.awsName())) {
-            throw ProposeFailure.laterFormat(TabletId.CATALOG, Format.QUEUE_EXTENSIONS, format);
+        if (needed > Format.FIRST && format < needed) {
+            throw ProposeFailure.laterFormat(TabletId.CATALOG, needed, format);
         }
     }
 

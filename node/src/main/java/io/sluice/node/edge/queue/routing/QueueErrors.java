@@ -282,7 +282,8 @@ public final class QueueErrors {
             case GROUP_MISSING -> missingGroup(detail, queue);
             case NO_DEAD_LETTERS -> noDeadLetters(queue);
             case TOO_MANY -> new ApiError(ErrorShape.OVER_LIMIT, "The cluster has no room for more queues.");
-            case LIMIT_REACHED -> new ApiError(ErrorShape.OVER_LIMIT, detail);
+            case LIMIT_REACHED, BYTES_QUOTA_REACHED, RESOURCES_QUOTA_REACHED ->
+                new ApiError(ErrorShape.OVER_LIMIT, detail);
             case TOO_MANY_TAGS -> tooManyTags(queue);
             case POLICY_CHANGED ->
                 new ApiError(
@@ -302,7 +303,7 @@ public final class QueueErrors {
             case BROWSE_BUSY, EXPRESSION_INVALID -> looking(rejected, queue);
             case REQUEST_ID_REUSED, REQUEST_ID_EXPIRED, REQUEST_IDS_FULL ->
                 RequestIdErrors.of(rejected.code()).orElseThrow();
-            case KEY_REUSED, KEYS_FULL, LIFETIME_TOO_LONG -> sending(rejected, queue);
+            case KEY_REUSED, KEYS_FULL, QUEUE_FULL, LIFETIME_TOO_LONG -> sending(rejected, queue);
             default -> throw new IllegalStateException("not a rejection of queues: " + rejected);
         };
     }
@@ -364,6 +365,12 @@ public final class QueueErrors {
 
     /** Why a queue rejects a send with such options. */
     private static ApiError sending(Reply.Rejected rejected, ResourceName queue) {
+        if (rejected.code() == RejectionCode.QUEUE_FULL) {
+            return new ApiError(
+                    ErrorShape.OVER_LIMIT,
+                    "Queue " + queue.name() + " is full: it has reached its " + rejected.detail()
+                            + ". Sends resume when messages are deleted.");
+        }
         if (rejected.code() == RejectionCode.KEY_REUSED) {
             return new ApiError(
                     ErrorShape.IDEMPOTENT_PARAMETER_MISMATCH,

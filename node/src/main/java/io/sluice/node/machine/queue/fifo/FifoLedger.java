@@ -3,6 +3,7 @@ package io.sluice.node.machine.queue.fifo;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
+import io.sluice.node.machine.queue.ledger.QueueLevel;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.GroupPolicy;
@@ -136,11 +137,11 @@ public final class FifoLedger {
                 Math.min(visibleMillis, Math.min(base.expiryMillis(), forgetMillis)),
                 base.settings().waitMillis(),
                 ThrottleReason.ofQueue(offered, hasShut(), room));
-        return base.delivery().hasNoQueueLimits() ? level : base.held(level, offered, nowMillis);
+        return base.delivery().hasNoQueueLimits() ? level : QueueLevel.held(base, level, offered, nowMillis);
     }
 
     /** What a queue of either kind can deliver. */
     public static Effect.Level levelOf(View view, QueueLedger ledger, long nowMillis) {
-        return ledger.settings().isFifo() ? of(view, ledger).level(nowMillis) : ledger.level(nowMillis);
+        return ledger.settings().isFifo() ? of(view, ledger).level(nowMillis) : QueueLevel.of(ledger, nowMillis);
     }
 }

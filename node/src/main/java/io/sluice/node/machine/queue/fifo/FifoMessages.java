@@ -69,7 +69,7 @@ public final class FifoMessages {
         QueueLedger base = ledger.base();
         long sequence = base.takeSequence();
         base.setCursor(base.nextSequence());
-        tx.insert(QueueTables.MESSAGES, key(sequence), message);
+        base.stored().insert(tx, sequence, message);
         FifoGroup group = groups.of(groupName);
         boolean delayed = base.settings().delayMillis() > 0 || base.delayed() > 0;
         State state = delayed ? State.DELAYED : State.FRESH;
@@ -92,7 +92,7 @@ public final class FifoMessages {
     /** Puts back a message that left as the first of its group: it is the first again, and visible. */
     void restore(long sequence, String groupName, MessageRow message, FifoEntryRow received) {
         FifoGroup group = groups.of(groupName);
-        tx.put(QueueTables.MESSAGES, key(sequence), message);
+        ledger.base().stored().restore(tx, sequence, message);
         FifoEntryRow row = received.entered(State.RETURNED, group.number, message.sentMillis());
         giveBack(sequence, row, group, row.history());
         begin(sequence, row.history());
@@ -252,7 +252,7 @@ public final class FifoMessages {
     void remove(long sequence, FifoEntryRow row) {
         FifoGroup group = groups.of(row.group());
         tx.delete(FifoTables.ENTRIES, key(sequence));
-        tx.delete(QueueTables.MESSAGES, key(sequence));
+        ledger.base().stored().delete(tx, sequence);
         if (row.history().isLimited()) {
             MessageLifetimes.end(ledger.base(), tx, row.history(), sequence);
         }

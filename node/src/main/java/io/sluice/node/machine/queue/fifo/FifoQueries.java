@@ -5,6 +5,8 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ReadContext;
 import io.sluice.node.machine.queue.ledger.ExpiredMessages;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
+import io.sluice.node.machine.queue.ledger.QueueLevel;
+import io.sluice.node.machine.queue.ledger.SizeLimits;
 import io.sluice.node.model.Limits;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.View;
@@ -32,7 +34,8 @@ public final class FifoQueries {
                 base.delayed() - ripe - expiredMessages.delayed(),
                 oldestMillis(ledger, context.view()),
                 base.keys().count(),
-                withheld(ledger, context));
+                withheld(ledger, context),
+                SizeLimits.size(context.view(), base));
     }
 
     /**
@@ -64,7 +67,7 @@ public final class FifoQueries {
     public static Reply peek(FifoLedger ledger, ReadContext context, long firstDueMillis) {
         long nextMillis = Math.min(
                 Math.min(firstDueMillis, ledger.ripeMillis()), ledger.base().openMillis());
-        return ledger.base().readiness(ledger.offered > 0, nextMillis, context.nowMillis());
+        return QueueLevel.readiness(ledger.base(), ledger.offered > 0, nextMillis, context.nowMillis());
     }
 
     private static long expired(QueueLedger base, ReadContext context) {

@@ -9,6 +9,7 @@ import io.sluice.node.machine.queue.departure.MessageLifetimes;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.QueueSettings;
 import io.sluice.node.machine.queue.ledger.SendKeys;
+import io.sluice.node.machine.queue.ledger.SizeLimits;
 import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
@@ -44,6 +45,14 @@ public final class FifoRules {
             if (message.deduplicationId().isEmpty() || (message.byContent() && !settings.deduplicatesByContent())) {
                 return new Reply.Rejected(RejectionCode.DEDUPLICATION_REQUIRED, "");
             }
+        }
+        Optional<Reply> refusal = SizeLimits.refusal(
+                command,
+                queue.ledger().base(),
+                context,
+                message -> queue.memory().original(message).isPresent());
+        if (refusal.isPresent()) {
+            return refusal.get();
         }
         queue.messages().showDelayed();
         List<Reply> replies = new ArrayList<>(command.messages().size());

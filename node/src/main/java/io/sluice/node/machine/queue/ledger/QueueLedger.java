@@ -1,9 +1,6 @@
 package io.sluice.node.machine.queue.ledger;
 
-import io.sluice.node.command.QueueReply;
-import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
-import io.sluice.node.machine.Effect;
 import io.sluice.node.machine.work.CleanupBudget;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
@@ -37,6 +34,7 @@ public final class QueueLedger {
     private final long nowMillis;
 
     private final CleanupBudget cleanup;
+    private final StoredMessages stored;
 
     private long nextSequence;
     private long nextDelayed;
@@ -67,7 +65,13 @@ public final class QueueLedger {
     private Optional<TenantCache> tenants = Optional.empty();
 
     private QueueLedger(
-            ResourceId queue, QueueSettings settings, QueueStateRow row, long nowMillis, CleanupBudget cleanup) {
+            ResourceId queue,
+            QueueSettings settings,
+            QueueStateRow row,
+            long nowMillis,
+            int format,
+            CleanupBudget cleanup) {
+        this.stored = new StoredMessages(queue, row.size(), format);
         this.cleanup = cleanup;
         this.queue = queue;
         this.settings = settings;
@@ -99,22 +103,24 @@ public final class QueueLedger {
 
     /** The ledger of a queue for changes, if this tablet has the queue. */
     public static Optional<QueueLedger> of(ApplyContext context, ResourceId queue) {
-        return of(context.tx(), queue, context.nowMillis(), context.cleanup());
+        return of(context.tx(), queue, context.nowMillis(), context.moment().format(), context.cleanup());
     }
 
     /** The ledger of a queue for reading only, if this tablet has the queue. */
     public static Optional<QueueLedger> of(View view, ResourceId queue) {
-        return of(view, queue, 0, new CleanupBudget(Format.NEWEST));
+        return of(view, queue, 0, Format.NEWEST, new CleanupBudget(Format.NEWEST));
     }
 
-    private static Optional<QueueLedger> of(View view, ResourceId queue, long nowMillis, CleanupBudget cleanup) {
+    private static Optional<QueueLedger> of(
+            View view, ResourceId queue, long nowMillis, int format, CleanupBudget cleanup) {
         Keys.OfResource key = new Keys.OfResource(queue);
         Optional<QueueSettingsRow> settings = view.get(QueueTables.SETTINGS, key);
         if (settings.isEmpty()) {
             return Optional.empty();
         }
         QueueStateRow state = view.get(QueueTables.STATES, key).orElse(QueueStateRow.EMPTY);
-        return Optional.of(new QueueLedger(queue, new QueueSettings(settings.get()), state, nowMillis, cleanup));
+        return Optional.of(
+                new QueueLedger(queue, new QueueSettings(settings.get()), state, nowMillis, format, cleanup));
     }
 
     /** The rows of tenants that a command has changed and not written yet. */
@@ -176,7 +182,7 @@ public final class QueueLedger {
     /** Stores the ledger and reports what the queue can deliver. */
     public void close(ApplyContext context) {
         store(context.tx());
-        context.level(level(context.nowMillis()));
+        context.level(QueueLevel.of(this, context.nowMillis()));
     }
 
     /** What the limits set by the queue's owner allow at a log time. */
@@ -187,19 +193,6 @@ public final class QueueLedger {
     /** Visible messages that the owner's limits hold back, without those that are due and not yet processed. */
     public long withheld(long atMillis) {
         return allowance(atMillis).messages() == 0 ? visible() : throttled;
-    }
-
-    /** What the queue can deliver. */
-    public Effect.Level level(long nowMillis) {
-        long room = Math.max(0, settings.inFlightMax() - leased);
-        Effect.Level level = new Effect.Level(
-                queue,
-                Math.min(available(), room),
-                available() > 0 && room == 0,
-                Math.min(Math.min(dueFloorMillis, expiryMillis()), openMillis()),
-                settings.waitMillis(),
-                ThrottleReason.ofQueue(available(), throttled > 0, room));
-        return delivery.hasNoQueueLimits() ? level : held(level, available(), nowMillis);
     }
 
     /** Log time before which no throttled message group opens by time; {@link Long#MAX_VALUE} when none will. */
@@ -226,6 +219,7 @@ public final class QueueLedger {
 
     public void store(Tx tx) {
         tenants.ifPresent(TenantCache::close);
+        stored.save(tx);
         tx.put(
                 QueueTables.STATES,
                 new Keys.OfResource(queue),
@@ -247,42 +241,8 @@ public final class QueueLedger {
                         delivery,
                         keys,
                         lifetimes,
-                        new TenantsCount(backlogged, throttled, wakeMillis)));
-    }
-
-    /** Reduces a level to what the queue's owner allows; more follows when the rate allows it. */
-    public Effect.Level held(Effect.Level level, long all, long nowMillis) {
-        DeliveryQuota quota = allowance(nowMillis);
-        if (quota.messages() >= all) {
-            return level;
-        }
-        boolean later = quota.messages() == 0 && quota.reason() == ThrottleReason.RATE;
-        long nextMillis = later ? DeliveryQuota.nextMillis(delivery) : Long.MAX_VALUE;
-        return new Effect.Level(
-                queue,
-                Math.min(level.visible(), quota.messages()),
-                level.limited() && quota.messages() > 0,
-                Math.min(level.dueMillis(), nextMillis),
-                level.waitMillis(),
-                quota.messages() == 0 ? quota.reason() : level.reason());
-    }
-
-    /**
-     * Whether a receive would find a message, or may. While the owner's limits hold back everything, nothing is ready.
-     */
-    public Reply readiness(boolean visible, long dueMillis, long nowMillis) {
-        boolean due = dueMillis <= nowMillis;
-        boolean ready = visible || due;
-        DeliveryQuota quota = allowance(nowMillis);
-        // An expired lease may make room under the in-flight limit.
-        boolean mayGo = quota.messages() > 0 || (due && quota.reason() == ThrottleReason.IN_FLIGHT);
-        if (!ready || mayGo) {
-            return new QueueReply.Readiness(true, ready, dueMillis, settings.waitMillis());
-        }
-        boolean byTime = quota.reason() == ThrottleReason.RATE;
-        long laterMillis = due ? Long.MAX_VALUE : dueMillis;
-        long nextMillis = byTime ? Math.min(laterMillis, DeliveryQuota.nextMillis(delivery)) : laterMillis;
-        return new QueueReply.Readiness(true, false, nextMillis, settings.waitMillis());
+                        new TenantsCount(backlogged, throttled, wakeMillis),
+                        stored.size()));
     }
 
     /** Assigns the sequence of a message that is visible at once. */
@@ -368,6 +328,10 @@ public final class QueueLedger {
 
     public CleanupBudget cleanup() {
         return cleanup;
+    }
+
+    public StoredMessages stored() {
+        return stored;
     }
 
     public long nextSequence() {

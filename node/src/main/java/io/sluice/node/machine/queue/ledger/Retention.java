@@ -140,7 +140,7 @@ public final class Retention {
         return ledger.cursor() - 1;
     }
 
-    /** Removes messages that nobody received, as one range. They are free unless each needs a trace event. */
+    /** Removes messages that nobody received, as one range. Only their trace events or rows of sizes are work. */
     private void dropFresh(long from, long end) {
         long to = end;
         if (ledger.traceMillis() > 0) {
@@ -149,8 +149,11 @@ public final class Retention {
             for (long sequence = from; sequence < to; sequence++) {
                 Traces.expired(sequence, nowMillis, ledger, tx);
             }
+        } else if (ledger.stored().size().messages() > 0) {
+            to = Math.min(end, from + (long) left * StoredMessages.SIZES_PER_ROW);
+            left -= (int) ((to - from) / StoredMessages.SIZES_PER_ROW);
         }
-        tx.deleteRange(QueueTables.MESSAGES, key(from), key(to));
+        ledger.stored().deleteRange(tx, from, to);
         ledger.setCursor(to);
     }
 

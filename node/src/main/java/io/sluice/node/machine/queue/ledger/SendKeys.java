@@ -58,6 +58,13 @@ public final class SendKeys {
         return reply;
     }
 
+    /** Whether {@link #once} would send nothing under this key. */
+    boolean remembers(Optional<IdempotencyKey> key) {
+        return key.flatMap(one -> tx.get(SendKeyTables.KEYS, key(one.key())))
+                .filter(row -> row.untilMillis() > nowMillis)
+                .isPresent();
+    }
+
     private static Reply answer(SendKeyRow row) {
         return row.scheduleId().isEmpty()
                 ? new QueueReply.SentOne(row.sequence(), true)

@@ -12,6 +12,7 @@ import io.sluice.node.machine.queue.fifo.FifoQueue;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.QueueSettings;
 import io.sluice.node.machine.queue.ledger.SendKeys;
+import io.sluice.node.machine.queue.ledger.SizeLimits;
 import io.sluice.node.machine.work.CleanupBudget;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.Outgoing;
@@ -45,11 +46,10 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
             return scheduleDeduplicated(command, ledger.get(), context);
         }
         if (command.message().key().isEmpty()) {
-            return add(command, ledger.get().settings(), context);
+            return add(command, ledger.get(), context);
         }
         SendKeys keys = new SendKeys(ledger.get(), context.tx(), context.nowMillis());
-        Reply reply = keys.once(
-                command.message().key(), () -> add(command, ledger.get().settings(), context));
+        Reply reply = keys.once(command.message().key(), () -> add(command, ledger.get(), context));
         keys.save();
         ledger.get().store(context.tx());
         context.level(FifoLedger.levelOf(context.tx(), ledger.get(), context.nowMillis()));
@@ -66,7 +66,7 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
             if (original.isPresent()) {
                 return new QueueReply.SentOne(original.getAsLong());
             }
-            Reply added = add(command, ledger.settings(), context);
+            Reply added = add(command, ledger, context);
             if (added instanceof QueueReply.Scheduled) {
                 queue.memory().sent(command.message(), NO_SEQUENCE);
             }
@@ -77,9 +77,10 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
         return reply;
     }
 
-    private static Reply add(ScheduleCommand.Schedule command, QueueSettings settings, ApplyContext context) {
+    private static Reply add(ScheduleCommand.Schedule command, QueueLedger ledger, ApplyContext context) {
         ScheduleStore book = ScheduleStore.of(command.queue(), context.tx());
-        Optional<Reply> refusal = refusal(command, settings, book, context);
+        Optional<Reply> refusal =
+                refusal(command, ledger.settings(), book, context).or(() -> SizeLimits.refusal(ledger, context));
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -94,7 +95,11 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
                 message.groupId(),
                 message.priority());
         String idWhenDue = command.deduplicateNow() ? "" : message.deduplicationId();
-        book.add(command.id(), row, new ScheduledMessageRow(message.payload(), idWhenDue, message.ttlMillis()));
+        book.add(
+                command.id(),
+                row,
+                new ScheduledMessageRow(message.payload(), idWhenDue, message.ttlMillis()),
+                context.moment().format());
         book.close(context);
         return new QueueReply.Scheduled(command.id(), command.dueMillis());
     }
@@ -179,8 +184,9 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
         List<String> due = pass(command, book, context);
         SortedMap<Long, Following> following = new TreeMap<>();
         command.following().forEach(one -> following.put(one.schedule(), one));
+        boolean full = SizeLimits.isFullOfMessages(ledger.get(), context);
         ScheduledSends sends = new ScheduledSends(ledger.get(), context);
-        Run run = new Run(book, sends, context.cleanup(), Math.min(command.asOfMillis(), context.nowMillis()));
+        Run run = new Run(book, sends, full, context.cleanup(), Math.min(command.asOfMillis(), context.nowMillis()));
         due.forEach(id -> run.take(id, following));
         sends.close();
         book.close(context);
@@ -221,10 +227,15 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
         private final ScheduledSends sends;
         private final CleanupBudget cleanup;
         private final long asOfMillis;
+
+        /** A full queue skips recurring runs. A single one adds nothing, because its schedule was counted. */
+        private final boolean full;
+
         private long bytes;
         private long taken;
 
-        Run(ScheduleStore book, ScheduledSends sends, CleanupBudget cleanup, long asOfMillis) {
+        Run(ScheduleStore book, ScheduledSends sends, boolean full, CleanupBudget cleanup, long asOfMillis) {
+            this.full = full;
             this.cleanup = cleanup;
             this.book = book;
             this.sends = sends;
@@ -243,7 +254,7 @@ public final class ScheduleRules implements ScheduleCommand.Rules<ApplyContext, 
                 return;
             }
             taken++;
-            boolean skips = recurs && isSkipped(row.recurrence().orElseThrow(), row.dueMillis());
+            boolean skips = recurs && (full || isSkipped(row.recurrence().orElseThrow(), row.dueMillis()));
             cleanup.spendPayload(skips ? 0 : row.sizeBytes());
             if (!skips) {
                 bytes += row.sizeBytes();

@@ -1,6 +1,8 @@
 package io.sluice.node.machine.queue.schedule;
 
 import io.sluice.node.machine.ApplyContext;
+import io.sluice.node.machine.queue.ledger.StoredMessages;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
@@ -10,6 +12,7 @@ import io.sluice.node.state.queue.ScheduleRow;
 import io.sluice.node.state.queue.ScheduleStateRow;
 import io.sluice.node.state.queue.ScheduleTables;
 import io.sluice.node.state.queue.ScheduledMessageRow;
+import io.sluice.node.state.queue.StoredSize;
 import java.util.Optional;
 
 /** The schedules of one queue during one command: keeps rows, due index and counters consistent. */
@@ -19,6 +22,8 @@ public final class ScheduleStore {
     private long nextNumber;
     private long count;
     private long dueFloorMillis;
+    private StoredSize size;
+    private long firstSized;
 
     private ScheduleStore(ResourceId queue, Tx tx, ScheduleStateRow row) {
         this.queue = queue;
@@ -26,6 +31,8 @@ public final class ScheduleStore {
         nextNumber = row.nextNumber();
         count = row.count();
         dueFloorMillis = row.dueFloorMillis();
+        size = row.size();
+        firstSized = row.firstSized();
     }
 
     static ScheduleStore of(ResourceId queue, Tx tx) {
@@ -83,9 +90,12 @@ public final class ScheduleStore {
     }
 
     /** Adds a schedule, whose number must be {@link #nextNumber}. */
-    void add(String id, ScheduleRow row, ScheduledMessageRow message) {
+    void add(String id, ScheduleRow row, ScheduledMessageRow message, int format) {
+        if (firstSized == 0 && format >= Format.QUOTAS) {
+            firstSized = nextNumber;
+        }
         nextNumber++;
-        count++;
+        count(row, 1);
         tx.insert(ScheduleTables.MESSAGES, new Keys.InResource(queue, row.number()), message);
         put(id, row);
     }
@@ -97,7 +107,7 @@ public final class ScheduleStore {
     }
 
     void remove(String id, ScheduleRow row) {
-        count--;
+        count(row, -1);
         tx.delete(ScheduleTables.DUE, due(row));
         tx.delete(ScheduleTables.SCHEDULES, new Keys.TextIn(queue, id));
         tx.delete(ScheduleTables.MESSAGES, new Keys.InResource(queue, row.number()));
@@ -108,8 +118,17 @@ public final class ScheduleStore {
         tx.put(
                 ScheduleTables.STATES,
                 new Keys.OfResource(queue),
-                new ScheduleStateRow(nextNumber, count, count == 0 ? Long.MAX_VALUE : dueFloorMillis));
+                new ScheduleStateRow(
+                        nextNumber, count, count == 0 ? Long.MAX_VALUE : dueFloorMillis, size, firstSized));
         context.scheduled(queue, count == 0 ? Long.MAX_VALUE : dueFloorMillis);
+    }
+
+    private void count(ScheduleRow row, int change) {
+        count += change;
+        if (firstSized != 0 && row.number() >= firstSized) {
+            long bytes = StoredMessages.countedBytes(row.sizeBytes());
+            size = new StoredSize(size.messages() + change, size.bytes() + change * bytes);
+        }
     }
 
     private void put(String id, ScheduleRow row) {

@@ -150,7 +150,7 @@ public final class HeldMessages implements Retention.Dropper {
             MessageLifetimes.end(ledger, tx, row.history(), sequence);
         }
         tx.delete(QueueTables.MESSAGE_STATES, key(sequence));
-        tx.delete(QueueTables.MESSAGES, key(sequence));
+        ledger.stored().delete(tx, sequence);
     }
 
     @Override

@@ -94,7 +94,7 @@ public final class StandardMessageRemoval implements MessageRemoval, MessageLife
                                     () -> new IllegalStateException("a returned message is not held: " + sequence)));
         }
         MessageSnapshot snapshot = snapshot(sequence, message(sequence), NEVER_HELD);
-        tx.delete(QueueTables.MESSAGES, new Keys.InResource(ledger.queue(), sequence));
+        ledger.stored().delete(tx, sequence);
         ledger.takeFresh();
         return snapshot;
     }

@@ -69,7 +69,7 @@ public final class StandardSends {
      */
     public long show(MessageRow row, String tenant, int priority) {
         long sequence = QueueTables.DELAYED_SPACE | ledger.takeDelayedNumber();
-        context.tx().insert(QueueTables.MESSAGES, new Keys.InResource(ledger.queue(), sequence), row);
+        ledger.stored().insert(context.tx(), sequence, row);
         ledger.setLate(retention.sent(ledger.late(), sequence));
         Rank rank = rank(tenant, priority);
         held.show(
@@ -93,7 +93,7 @@ public final class StandardSends {
         MessageRow row = new MessageRow(context.nowMillis(), payload);
         if (rank.isPlain() && delayMillis == 0 && ttlMillis.isEmpty()) {
             long sequence = ledger.takeSequence();
-            context.tx().insert(QueueTables.MESSAGES, new Keys.InResource(ledger.queue(), sequence), row);
+            ledger.stored().insert(context.tx(), sequence, row);
             ledger.setPrompt(retention.sent(ledger.prompt(), sequence));
             return sequence;
         }
@@ -101,7 +101,7 @@ public final class StandardSends {
                 ? MessageHistory.until(context.nowMillis() + ttlMillis.getAsLong())
                 : MessageHistory.PLAIN;
         long sequence = QueueTables.DELAYED_SPACE | ledger.takeDelayedNumber();
-        context.tx().insert(QueueTables.MESSAGES, new Keys.InResource(ledger.queue(), sequence), row);
+        ledger.stored().insert(context.tx(), sequence, row);
         ledger.setLate(retention.sent(ledger.late(), sequence));
         if (delayMillis == 0) {
             held.show(sequence, new MessageStateRow(MessageStateRow.State.RETURNED, 0, 0, 0, 0, 0, history, rank));
@@ -114,11 +114,10 @@ public final class StandardSends {
     /** Adds a message from another queue, which keeps its identity, send time and receive count. */
     public void arrive(MessageSnapshot snapshot) {
         long sequence = QueueTables.ARRIVED_SPACE | ledger.takeArrivalNumber();
-        Keys.InResource key = new Keys.InResource(ledger.queue(), sequence);
-        context.tx()
+        ledger.stored()
                 .insert(
-                        QueueTables.MESSAGES,
-                        key,
+                        context.tx(),
+                        sequence,
                         new MessageRow(snapshot.sentMillis(), snapshot.payload(), Optional.of(snapshot.origin())));
         MessageStateRow row = new MessageStateRow(
                 MessageStateRow.State.RETURNED,

@@ -68,6 +68,7 @@ final class PipedRecordsTest {
             store.write(tx -> DeliveryCursors.deliver(
                     tx,
                     batch,
+                    queue -> false,
                     (queue, items) -> bodies.addAll(items.stream()
                             .map(item -> Payloads.open(item.payload(), new PayloadCipher())
                                     .getBody()
