@@ -10,6 +10,7 @@ import io.sluice.node.command.StreamCommand;
 import io.sluice.node.command.StreamQuery;
 import io.sluice.node.command.StreamReply;
 import io.sluice.node.command.TabletCommand;
+import io.sluice.node.command.TabletReply;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicQuery;
 import io.sluice.node.command.TopicReply;
@@ -25,6 +26,7 @@ import io.sluice.node.model.stream.ShardBatch;
 import io.sluice.node.model.stream.ShardLease;
 import io.sluice.node.model.stream.ShardPlacement;
 import io.sluice.node.model.topic.AttemptReport;
+import io.sluice.node.model.topic.DeliveryProgress;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.Tx;
 import io.sluice.node.state.View;
@@ -78,7 +80,7 @@ enum JournalMutation implements Mistake {
                             && reply instanceof TopicReply.Undelivered read
                             && read.messages().size() > 1
                     ? new TopicReply.Undelivered(
-                            read.revision(), read.messages().stream().skip(1).toList(), List.of())
+                            read.revision(), read.messages().stream().skip(1).toList(), List.of(), 0, false)
                     : reply;
         }
     },
@@ -116,6 +118,25 @@ enum JournalMutation implements Mistake {
         public Command command(Command command, Tx tx) {
             return command instanceof TopicCommand.Advance advance
                     ? new TopicCommand.Advance(advance.topic(), advance.next() + 1)
+                    : command;
+        }
+    },
+    HIDES_THAT_A_QUEUE_IS_FULL(Rule.T1_COMPLETENESS) {
+        @Override
+        public Reply filled(Reply reply) {
+            return reply instanceof TabletReply.Accepted accepted
+                    ? new TabletReply.Accepted(accepted.refused())
+                    : reply;
+        }
+    },
+    FORGETS_WHO_IS_BEHIND(Rule.T1_COMPLETENESS) {
+        @Override
+        public Command command(Command command, Tx tx) {
+            return command instanceof TopicCommand.Advance advance
+                    ? new TopicCommand.Advance(
+                            advance.topic(),
+                            advance.next(),
+                            advance.progress().map(progress -> new DeliveryProgress(progress.next(), List.of())))
                     : command;
         }
     },
@@ -302,6 +323,10 @@ enum JournalMutation implements Mistake {
     @Override
     public List<Rule> broken() {
         return List.of(rule);
+    }
+
+    boolean isOfFullQueues() {
+        return this == HIDES_THAT_A_QUEUE_IS_FULL || this == FORGETS_WHO_IS_BEHIND;
     }
 
     boolean isOfTopics() {

@@ -42,6 +42,12 @@ final class JournalSimulationTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    void aFullQueueLosesNothingAndHoldsUpNobody(long seed) {
+        assertThat(new FullQueueSimulation(seed, Machines::create).run()).isPositive();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
     void readersSeeWhatWasPutAndHasNotExpired(long seed) {
         StreamSimulation.Result result = new StreamSimulation(seed, Machines::create, MemoryReplicaStore::new).run();
         assertThat(result.records()).isPositive();
@@ -97,7 +103,9 @@ final class JournalSimulationTest {
     }
 
     private static void run(JournalMutation mutation, long seed) {
-        if (mutation.broken().get(0).name().matches("T[3567].*")) {
+        if (mutation.isOfFullQueues()) {
+            new FullQueueSimulation(seed, mutation::machine).run();
+        } else if (mutation.broken().get(0).name().matches("T[3567].*")) {
             new EndpointSimulation(seed, mutation::machine, MemoryReplicaStore::new).run();
         } else if (mutation.broken().get(0).name().matches("S(3|4|9|10)_.*")) {
             new ReshardSimulation(seed, mutation::machine).run();

@@ -2,6 +2,7 @@ package io.sluice.node.edge.resource;
 
 import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.cluster.routing.Router;
+import io.sluice.node.cluster.routing.TabletSizes;
 import io.sluice.node.command.CatalogCommand;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
@@ -14,10 +15,13 @@ import io.sluice.node.edge.access.Action;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.RequestIdErrors;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.RequestId;
+import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.quota.ResourceSize;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -125,5 +129,12 @@ public class ResourceRouting {
     /** Sends a query to a tablet. The reply may be a rejection. */
     public CompletableFuture<Reply> query(ApiCall call, TabletId tablet, Query query) {
         return call.await(router.query(tablet, query, call.deadlineNanos()));
+    }
+
+    /** What a resource stores on a tablet; empty figures until all nodes can tell. */
+    public CompletableFuture<ResourceSize> size(ApiCall call, TabletId tablet, ResourceId resource) {
+        return format(tablet) < Format.QUOTAS
+                ? CompletableFuture.completedFuture(ResourceSize.EMPTY)
+                : TabletSizes.of(resource, query -> query(call, tablet, query));
     }
 }

@@ -31,6 +31,7 @@ import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.quota.ResourceSize;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.PipeOwner;
 import io.sluice.node.model.stream.StreamDefinition;
@@ -99,10 +100,22 @@ final class StreamDirectory {
                                 routing.consumers(call, stream),
                                 (found, consumers) ->
                                         summary(name, found.definition()).setConsumerCount(consumers.size()))
-                        .thenCompose(summary -> withReaders(call, stream, summary)))
-                .thenApply(summary -> DescribeStreamSummaryResponse.newBuilder()
-                        .setStreamDescriptionSummary(summary)
-                        .build());
+                        .thenCompose(summary -> withReaders(call, stream, summary))
+                        .thenApply(summary ->
+                                DescribeStreamSummaryResponse.newBuilder().setStreamDescriptionSummary(summary))
+                        .thenCompose(
+                                response -> request.getWithStoredBytes() && routing.catalogFormat() >= Format.QUOTAS
+                                        ? storedBytes(call, stream).thenApply(response::setStoredBytes)
+                                        : CompletableFuture.completedFuture(response)))
+                .thenApply(DescribeStreamSummaryResponse.Builder::build);
+    }
+
+    private CompletableFuture<Long> storedBytes(ApiCall call, LocatedResource stream) {
+        return routing.describe(call, stream, false)
+                .thenCompose(found -> Futures.map(
+                        found.definition().revision().tablets(), tablet -> routing.size(call, tablet, stream.id())))
+                .thenApply(
+                        sizes -> sizes.stream().mapToLong(ResourceSize::bytes).sum());
     }
 
     /** Counts queues and channels by the consumer groups of their pipes. */

@@ -47,6 +47,7 @@ import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.quota.ResourceSize;
 import io.sluice.node.model.topic.TopicSettings;
 import java.util.HashMap;
 import java.util.List;
@@ -147,16 +148,21 @@ final class TopicOperations {
     CompletableFuture<GetTopicAttributesResponse> get(ApiCall call, GetTopicAttributesRequest request) {
         return routing.locate(call, request.getTopicArn())
                 .thenCompose(topic -> routing.describe(call, topic)
-                        .thenApply(described -> GetTopicAttributesResponse.newBuilder()
-                                .putAllAttributes(TopicAttributes.show(
-                                        described,
-                                        call.caller()
-                                                .region()
-                                                .map(TopicArns::new)
-                                                .orElse(arns)
-                                                .of(topic.name())))
-                                .setUndeliveredMessages(described.undelivered())
-                                .build()));
+                        .thenCombine(
+                                call.isGrpc()
+                                        ? routing.size(call, topic.tablet(), topic.id())
+                                        : CompletableFuture.completedFuture(ResourceSize.EMPTY),
+                                (described, size) -> GetTopicAttributesResponse.newBuilder()
+                                        .putAllAttributes(TopicAttributes.show(
+                                                described,
+                                                call.caller()
+                                                        .region()
+                                                        .map(TopicArns::new)
+                                                        .orElse(arns)
+                                                        .of(topic.name())))
+                                        .setUndeliveredMessages(described.undelivered())
+                                        .setStoredBytes(size.bytes())
+                                        .build()));
     }
 
     CompletableFuture<SetTopicAttributesResponse> set(ApiCall call, SetTopicAttributesRequest request) {

@@ -1,10 +1,13 @@
 package io.sluice.node.leader.topic;
 
 import io.sluice.node.cluster.peer.ForwardedCommand;
+import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
+import io.sluice.node.command.TopicCommand;
 import io.sluice.node.leader.Duty;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceName;
 import io.sluice.node.raft.api.ProposeFailure;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -56,7 +59,18 @@ final class DeliveryDuty implements Duty {
 
     @Override
     public Optional<CompletableFuture<Reply>> serve(ForwardedCommand call) {
-        return throttles.serve(call);
+        Optional<ResourceName> full = call.command() instanceof TopicCommand.Publish publish
+                ? Optional.ofNullable(deliveries.get(publish.topic())).flatMap(TopicDelivery::fullQueue)
+                : Optional.empty();
+        return full.map(queue -> throttles.submit(call).thenApply(reply -> naming(queue, reply)))
+                .or(() -> throttles.serve(call));
+    }
+
+    /** Only the leader knows which queue has made the backlog grow. */
+    private static Reply naming(ResourceName full, Reply reply) {
+        return reply instanceof Reply.Rejected rejected && rejected.code() == RejectionCode.BACKLOG_FULL
+                ? new Reply.Rejected(rejected.code(), FullQueues.reason(full))
+                : reply;
     }
 
     @Override
@@ -66,7 +80,19 @@ final class DeliveryDuty implements Duty {
         failed.clear();
         waiting.addAll(lagging);
         lagging.clear();
+        deliveries.forEach(this::checkForRoom);
         startRounds();
+    }
+
+    private void checkForRoom(ResourceId topic, TopicDelivery delivery) {
+        if (delivery.fullQueue().isPresent()) {
+            var unused = parts.thenComposeAsync(ready -> delivery.checkForRoom(), executor)
+                    .thenAccept(room -> {
+                        if (room) {
+                            wake(topic);
+                        }
+                    });
+        }
     }
 
     @Override

@@ -11,14 +11,18 @@ import io.sluice.node.command.TopicCommand;
 import io.sluice.node.leader.DeliveryBatches;
 import io.sluice.node.model.DeliveryBatch;
 import io.sluice.node.model.DeliveryTarget;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.api.ProposeFailure;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -47,10 +51,15 @@ record Destinations(
     /** Queues share the bytes of a message, but each stream gets a copy. So many are made at once. */
     static final long COPIED_BYTES_MAX = 4 << 20;
 
+    private enum Refused {
+        MISSING,
+        FULL
+    }
+
     /** A transfer and its resource, which is absent if it is refused. Only a stream has a plan. */
     private record Resolved(
             Transfer transfer, Optional<CatalogReply.Placed> placed, Optional<StreamDelivery> plan, boolean allowed) {
-        Transfer.Refusal refusal() {
+        Transfer.Refusal refusal(boolean full) {
             if (plan.isPresent()) {
                 // The repeated round finds the new shards, or that the stream is gone.
                 throw ProposeFailure.unknown("a stream is being resharded");
@@ -58,8 +67,10 @@ record Destinations(
             ResourceName name = transfer.resource().orElseThrow();
             return new Transfer.Refusal(
                     transfer,
-                    "the " + name.kind().name().toLowerCase(Locale.ROOT) + " " + name.name()
-                            + (allowed ? " does not exist" : " does not allow this topic to send to it"));
+                    full
+                            ? FullQueues.reason(name)
+                            : "the " + name.kind().name().toLowerCase(Locale.ROOT) + " " + name.name()
+                                    + (allowed ? " does not exist" : " does not allow this topic to send to it"));
         }
     }
 
@@ -115,7 +126,10 @@ record Destinations(
         Set<Long> full = ConcurrentHashMap.newKeySet();
         transfers.forEach(one ->
                 batches.add(topic, one.route().subscription().id(), one.route().suffix(), false, one.items()));
-        return sendTo(home, batches, batch -> new TopicCommand.Enqueue(topic, replay, batch), full)
+        return Futures.inOrder(
+                        batches.finish(),
+                        batch -> execute(home, new TopicCommand.Enqueue(topic, replay, batch))
+                                .thenAccept(reply -> full.addAll(reply.refused())))
                 .thenApply(sent -> transfers.stream()
                         .filter(one -> full.contains(one.route().subscription().id()))
                         .map(one -> new Transfer.Refusal(one, "too many deliveries wait for the endpoint"))
@@ -177,17 +191,51 @@ record Destinations(
         transfers.forEach(one -> one.placed()
                 .ifPresent(placed -> pack(
                         one, placed, tablet -> byTablet.computeIfAbsent(tablet, any -> new DeliveryBatches(topic)))));
-        Set<Long> missing = ConcurrentHashMap.newKeySet();
+        Map<ResourceId, Resolved> limited = new HashMap<>();
+        transfers.stream()
+                .filter(one -> lagging.fullQueues().isLimited(one.transfer(), fanout))
+                .forEach(one -> one.placed().ifPresent(placed -> limited.put(placed.resource(), one)));
+        Map<ResourceId, Refused> refused = new ConcurrentHashMap<>();
         return Futures.each(
                         byTablet.entrySet(),
-                        tablet -> sendTo(tablet.getKey(), tablet.getValue(), TabletCommand.Deliver::new, missing))
+                        tablet -> Futures.inOrder(
+                                tablet.getValue().finish(), batch -> sendTo(tablet.getKey(), batch, limited, refused)))
                 .thenApply(sent -> transfers.stream()
-                        .filter(one -> one.placed()
-                                .filter(placed ->
-                                        !missing.contains(placed.resource().value()))
-                                .isEmpty())
-                        .map(Resolved::refusal)
+                        .flatMap(one -> one.placed()
+                                .map(placed -> Stream.ofNullable(refused.get(placed.resource())))
+                                .orElseGet(() -> Stream.of(Refused.MISSING))
+                                .map(why -> one.refusal(why == Refused.FULL)))
                         .toList());
+    }
+
+    /**
+     * A resource that has refused a batch gets no later one: if it had room by then, its cursor would pass the refused
+     * messages, and a repetition would take them for delivered.
+     */
+    private CompletableFuture<Void> sendTo(
+            TabletId tablet, DeliveryBatch batch, Map<ResourceId, Resolved> limited, Map<ResourceId, Refused> refused) {
+        boolean knowsLimits = router.format(tablet) >= Format.QUOTAS;
+        DeliveryBatch rest = batch.without(refused::containsKey)
+                .limitedFor(resource -> knowsLimits && limited.containsKey(resource));
+        if (rest.targets().isEmpty()) {
+            return CompletableFuture.allOf();
+        }
+        return execute(tablet, new TabletCommand.Deliver(rest)).thenAccept(reply -> {
+            reply.refused().forEach(id -> refused.put(new ResourceId(id), Refused.MISSING));
+            boolean waits = false;
+            for (long id : reply.full()) {
+                refused.put(new ResourceId(id), Refused.FULL);
+                waits |= awaitRoom(Objects.requireNonNull(limited.get(new ResourceId(id))));
+            }
+            if (waits) {
+                throw ProposeFailure.unknown("a subscribed queue is full");
+            }
+        });
+    }
+
+    private boolean awaitRoom(Resolved full) {
+        boolean foreign = !full.transfer().resource().orElseThrow().account().equals(fanout.account());
+        return lagging.awaitRoom(full.transfer(), full.placed().orElseThrow(), foreign);
     }
 
     private void pack(Resolved one, CatalogReply.Placed placed, Function<TabletId, DeliveryBatches> batches) {
@@ -211,16 +259,8 @@ record Destinations(
         return transfer.deadLetters() ? transfer.route().subscription().id() : 0;
     }
 
-    private CompletableFuture<Void> sendTo(
-            TabletId tablet, DeliveryBatches batches, Function<DeliveryBatch, Command> command, Set<Long> refused) {
-        return Futures.inOrder(
-                batches.finish(),
-                batch -> router.execute(
-                                tablet,
-                                RequestId.NONE,
-                                command.apply(batch),
-                                System.nanoTime() + CALL_NANOS,
-                                OptionalLong.empty())
-                        .thenAccept(reply -> refused.addAll(((TabletReply.Accepted) reply).refused())));
+    private CompletableFuture<TabletReply.Accepted> execute(TabletId tablet, Command command) {
+        return router.execute(tablet, RequestId.NONE, command, System.nanoTime() + CALL_NANOS, OptionalLong.empty())
+                .thenApply(TabletReply.Accepted.class::cast);
     }
 }

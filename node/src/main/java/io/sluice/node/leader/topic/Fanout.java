@@ -25,6 +25,9 @@ public interface Fanout {
 
     Message open(JournalBatch message, boolean replayed);
 
+    /** The topic's owner. */
+    String account();
+
     /** Whether the topic promises order. */
     boolean isFifo();
 

@@ -1,23 +1,32 @@
 package io.sluice.node.leader.topic;
 
+import io.sluice.node.command.CatalogReply;
+import io.sluice.node.command.TopicReply;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.topic.DeliveryProgress;
 import io.sluice.node.raft.api.ProposeFailure;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The subscribers of one topic that live rounds leave out, because a tablet that they need was unavailable. Each has
- * its own position in the journal, from which it catches up. For one round at a time; {@link #require} is thread-safe.
+ * The subscribers of one topic that live rounds leave out, because a tablet that they need was unavailable, or their
+ * queue was full. Each has its own position in the journal, from which it catches up. For one round at a time;
+ * {@link #require} and {@link #awaitRoom} are thread-safe.
  */
 final class LaggingSubscribers {
     private final Map<Key, Lag> lags = new LinkedHashMap<>();
     private final Map<Key, TabletId> found = new ConcurrentHashMap<>();
+    private final FullQueues fullQueues = new FullQueues();
+
+    // Both stay as they are during a round, or its end would advance subscribers that it has left out.
     private volatile List<TabletId> unavailable = List.of();
+    private volatile Set<ResourceName> full = Set.of();
 
     /** Successive subscriptions of one queue or stream share its cursor, so they lag together. */
     private record Key(Optional<ResourceName> resource, long subscription) {
@@ -30,10 +39,46 @@ final class LaggingSubscribers {
 
     private record Lag(long next, TabletId awaited) {}
 
-    /** Fixes which tablets count as unavailable during the next round. */
-    void beginRound(List<TabletId> tablets) {
+    /** Fixes which tablets count as unavailable during the next round, and which queues as full. */
+    void beginRound(List<TabletId> tablets, TopicReply.Undelivered topic) {
         unavailable = tablets;
+        full = fullQueues.beginRound(topic);
         found.clear();
+    }
+
+    FullQueues fullQueues() {
+        return fullQueues;
+    }
+
+    /** Whether the topic waits for a queue that was full. The caller must then fail the round. */
+    boolean awaitRoom(Transfer transfer, CatalogReply.Placed queue, boolean foreign) {
+        boolean waits = fullQueues.await(transfer, queue, foreign);
+        if (waits) {
+            found.put(Key.of(transfer.route()), queue.tablet());
+        }
+        return waits;
+    }
+
+    /** What the next leader needs to go on from a live position; empty if nobody is behind, or too many are. */
+    Optional<DeliveryProgress> progress(List<Fanout.Route> routes, long liveNext) {
+        if (lags.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Long> behind = routes.stream()
+                .filter(route -> !isLive(route))
+                .map(route -> route.subscription().id())
+                .distinct()
+                .toList();
+        return Optional.of(new DeliveryProgress(liveNext, behind))
+                .filter(any -> behind.size() <= DeliveryProgress.BEHIND_MAX);
+    }
+
+    /** Lets those that were behind at an earlier leader catch up from the front of the journal. */
+    void resume(DeliveryProgress progress, List<Fanout.Route> routes, TabletId home) {
+        Set<Long> behind = Set.copyOf(progress.behind());
+        routes.stream()
+                .filter(route -> behind.contains(route.subscription().id()))
+                .forEach(route -> lags.put(Key.of(route), new Lag(0, home)));
     }
 
     /** Fails the round if a route needs an unavailable tablet. */
@@ -62,31 +107,38 @@ final class LaggingSubscribers {
     }
 
     boolean waits(Fanout.Route route) {
-        Lag lag = lags.get(Key.of(route));
-        return lag != null && unavailable.contains(lag.awaited);
+        Key key = Key.of(route);
+        Lag lag = lags.get(key);
+        return lag != null && waits(key, lag);
+    }
+
+    private boolean waits(Key key, Lag lag) {
+        return unavailable.contains(lag.awaited)
+                || key.resource.filter(full::contains).isPresent();
     }
 
     /** The earliest position from which a subscriber can catch up now. */
     OptionalLong catchUpFrom() {
-        return lags.values().stream()
-                .filter(lag -> !unavailable.contains(lag.awaited))
-                .mapToLong(Lag::next)
+        return lags.entrySet().stream()
+                .filter(one -> !waits(one.getKey(), one.getValue()))
+                .mapToLong(one -> one.getValue().next)
                 .min();
     }
 
     boolean catchesUp(Fanout.Route route, long from) {
-        Lag lag = lags.get(Key.of(route));
-        return lag != null && catchesUp(lag, from);
+        Key key = Key.of(route);
+        Lag lag = lags.get(key);
+        return lag != null && catchesUp(key, lag, from);
     }
 
-    private boolean catchesUp(Lag lag, long from) {
-        return lag.next == from && !unavailable.contains(lag.awaited);
+    private boolean catchesUp(Key key, Lag lag, long from) {
+        return lag.next == from && !waits(key, lag);
     }
 
     /** Records a round of catching up. Subscribers that have reached the live position are live again. */
     void caughtUp(long from, long next, long liveNext) {
-        lags.values().removeIf(lag -> next >= liveNext && catchesUp(lag, from));
-        lags.replaceAll((key, lag) -> catchesUp(lag, from) ? new Lag(next, lag.awaited) : lag);
+        lags.entrySet().removeIf(one -> next >= liveNext && catchesUp(one.getKey(), one.getValue(), from));
+        lags.replaceAll((key, lag) -> catchesUp(key, lag, from) ? new Lag(next, lag.awaited) : lag);
     }
 
     /** The first message that any subscriber still needs. */

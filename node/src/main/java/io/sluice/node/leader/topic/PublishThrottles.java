@@ -26,6 +26,11 @@ final class PublishThrottles {
                 : Optional.empty();
     }
 
+    /** Proposes a publish, at once if its topic is not slowed. */
+    CompletableFuture<Reply> submit(ForwardedCommand call) {
+        return serve(call).orElseGet(() -> propose.apply(call));
+    }
+
     private CompletableFuture<Reply> submit(
             PublishThrottle throttle, TopicCommand.Publish publish, ForwardedCommand call) {
         CompletableFuture<Reply> answer = new CompletableFuture<>();

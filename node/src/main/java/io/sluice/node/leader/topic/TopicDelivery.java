@@ -10,12 +10,15 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicQuery;
 import io.sluice.node.command.TopicReply;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.topic.AttemptReport;
 import io.sluice.node.model.topic.DeliveryAttempt;
+import io.sluice.node.model.topic.DeliveryProgress;
 import io.sluice.node.model.topic.Replay;
 import io.sluice.node.model.topic.SubscriptionVersion;
 import io.sluice.node.raft.api.ProposeFailure;
@@ -44,7 +47,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Delivers the journal of one topic, one round at a time. Its state is only a cache: a new instance begins at the front
- * of the journal. Discard it after a failure, unless it {@link #hasLaggingSubscribers}.
+ * of the journal, or at the recorded {@link DeliveryProgress}. Discard it after a failure, unless it
+ * {@link #hasLaggingSubscribers}.
  */
 public final class TopicDelivery {
     private static final Logger LOG = LoggerFactory.getLogger(TopicDelivery.class);
@@ -102,9 +106,10 @@ public final class TopicDelivery {
                 .exceptionallyCompose(this::failed);
     }
 
-    /** A round that has met an unavailable tablet is repeated at once without the subscribers that need it. */
+    /** A round that has met an unavailable tablet or a full queue is repeated at once without those subscribers. */
     private CompletableFuture<Boolean> failed(Throwable thrown) {
         advancing.clear(); // the trim after the last round of catching up covers these
+        report(lagging.fullQueues().takeReports());
         return lagging.leaveBehind(next)
                 ? CompletableFuture.completedFuture(true)
                 : CompletableFuture.failedFuture(thrown);
@@ -113,6 +118,16 @@ public final class TopicDelivery {
     /** Whether further steps are needed even if nothing is published. */
     public boolean hasLaggingSubscribers() {
         return !lagging.isEmpty();
+    }
+
+    /** To be called now and then. Completes with true if a full queue has room again, so that a step is worthwhile. */
+    public CompletableFuture<Boolean> checkForRoom() {
+        return lagging.fullQueues().checkForRoom(parts.router());
+    }
+
+    /** One of the full queues that this topic waits for. Thread-safe. */
+    Optional<ResourceName> fullQueue() {
+        return lagging.fullQueues().any();
     }
 
     /** The number of the first message that this instance has not delivered; 0 before its first round. */
@@ -129,7 +144,6 @@ public final class TopicDelivery {
     }
 
     private CompletableFuture<Boolean> step(Reservation memory) {
-        lagging.beginRound(parts.router().unavailable());
         Reply read = parts.replica().apply(new TopicQuery.Undelivered(topic, next));
         if (!(read instanceof TopicReply.Undelivered work)
                 || (work.messages().isEmpty() && work.replays().isEmpty() && lagging.isEmpty())) {
@@ -141,6 +155,7 @@ public final class TopicDelivery {
             // Read the messages again: these routes leave out versions that only removed messages need.
             return CompletableFuture.completedFuture(true);
         }
+        lagging.beginRound(parts.router().unavailable(), work);
         Optional<Replay> replay = replayInTurn(compiled, work);
         if (replay.isPresent()) {
             return replay(compiled, replay.get(), memory);
@@ -170,7 +185,7 @@ public final class TopicDelivery {
                         : List.of();
         if (messages.isEmpty()) {
             lagging.caughtUp(from, next, next);
-            trim();
+            trim(compiled);
             return CompletableFuture.completedFuture(true);
         }
         return withMemory(
@@ -211,7 +226,7 @@ public final class TopicDelivery {
         return round.run(parts.meters()).thenCombine(room, (refused, advanced) -> {
             report(refused);
             reached.accept(round.stop().map(unwanted -> unwanted.number() + 1).orElse(round.next()));
-            trim();
+            trim(compiled);
             return true;
         });
     }
@@ -228,10 +243,12 @@ public final class TopicDelivery {
                 .anyMatch(version -> version.appliesTo(message.number()) && current.contains(version.id()));
     }
 
-    private void trim() {
+    private void trim(Fanout compiled) {
         long first = lagging.firstNeeded(next);
-        if (first > 0) {
-            advancing.add(execute(new TopicCommand.Advance(topic, first)));
+        Optional<DeliveryProgress> progress = lagging.progress(compiled.routes(), next)
+                .filter(any -> parts.router().format(parts.tablet()) >= Format.QUOTAS);
+        if (first > 0 || progress.isPresent()) {
+            advancing.add(execute(new TopicCommand.Advance(topic, first, progress)));
         }
     }
 
@@ -287,7 +304,13 @@ public final class TopicDelivery {
 
     private void compileRoutes() {
         if (parts.replica().apply(new TopicQuery.Routes(topic)) instanceof TopicReply.Routes routes) {
-            fanout = parts.fanouts().create(topic, routes);
+            Fanout compiled = parts.fanouts().create(topic, routes);
+            routes.progress().filter(any -> fanout == null).ifPresent(progress -> {
+                next = progress.next();
+                lagging.resume(progress, compiled.routes(), parts.tablet());
+            });
+            fanout = compiled;
+            lagging.fullQueues().clear();
             revision = routes.revision();
             name = routes.settings().name();
             reported.clear();

@@ -12,6 +12,7 @@ import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.model.DeliveryItem;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.model.stream.ShardPosition;
 import java.util.List;
@@ -47,7 +48,15 @@ record DeadLetterSender(GroupServices services, LocatedResource stream, LocatedR
                 item.groupId().isEmpty() ? "" : Long.toHexString(id.number(0)),
                 false);
         return services.queues()
-                .execute(services.step(), queue, id.only(), new QueueCommand.Send(queue.id(), List.of(message)))
+                .execute(
+                        services.step(),
+                        queue,
+                        id.only(),
+                        new QueueCommand.Send(
+                                queue.id(),
+                                List.of(message),
+                                false,
+                                services.queues().format(queue.tablet()) >= Format.QUOTAS))
                 .thenAccept(reply -> {
                     if (!(reply instanceof QueueReply.Sent sent)
                             || sent.messages().get(0) instanceof Reply.Rejected) {

@@ -28,6 +28,7 @@ import io.sluice.node.edge.stream.shard.ShardMaps;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.edge.stream.shard.StreamRouting;
 import io.sluice.node.model.DeliveryBatch;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
@@ -112,15 +113,35 @@ public record GroupServices(
                 .thenApply(found -> found.orElseThrow(() -> missingQueue(name)));
     }
 
-    /** Fails if the queue is gone. */
+    /** Fails if the queue is gone or full. */
     public CompletableFuture<Void> deliver(LocatedResource queue, DeliveryBatch batch) {
-        return queues.execute(step(), queue, RequestId.NONE, new TabletCommand.Deliver(batch))
+        boolean knowsLimits = queues.format(queue.tablet()) >= Format.QUOTAS;
+        return queues.execute(
+                        step(), queue, RequestId.NONE, new TabletCommand.Deliver(batch.limitedFor(any -> knowsLimits)))
+                .thenApply(TabletReply.Accepted.class::cast)
                 .thenAccept(reply -> {
-                    if (!((TabletReply.Accepted) reply).refused().isEmpty()) {
+                    if (!reply.refused().isEmpty()) {
                         throw missingQueue(queue.name().name());
+                    }
+                    if (!reply.full().isEmpty()) {
+                        throw fullQueue(queue);
                     }
                     meters.piped().increment(batch.items().size());
                 });
+    }
+
+    /** Fails if the queue is full. Unlike a refused delivery, it writes nothing to the log. */
+    CompletableFuture<LocatedResource> withRoom(LocatedResource queue) {
+        return queues.size(step(), queue.tablet(), queue.id()).thenApply(size -> {
+            if (size.isFull()) {
+                throw fullQueue(queue);
+            }
+            return queue;
+        });
+    }
+
+    private static ApiFailure fullQueue(LocatedResource queue) {
+        return new ApiFailure(ErrorShape.OVER_LIMIT, "Queue " + queue.name().name() + " is full.");
     }
 
     static ApiFailure missingQueue(String name) {

@@ -55,7 +55,9 @@ final class QueueSink implements Sink<ShardRecord> {
     public CompletableFuture<Outcome> deliver(List<ShardRecord> records, Runnable sent) {
         Pipe.Cursor cursor = new Pipe.Cursor(
                 groupId.getAsLong(), SequenceNumber.of(records.get(0)).shard());
-        CompletableFuture<LocatedResource> target = services.listedQueue(pipe.account(), pipe.queueName());
+        CompletableFuture<LocatedResource> found = services.listedQueue(pipe.account(), pipe.queueName());
+        CompletableFuture<LocatedResource> target =
+                failedNanos.isPresent() ? found.thenCompose(services::withRoom) : found;
         delivering++;
         return target.thenComposeAsync(queue -> append(queue, cursor, records), serial)
                 .whenCompleteAsync((done, thrown) -> ended(thrown == null), serial)

@@ -238,7 +238,10 @@ final class SubscriptionSender implements Sender {
                         return CompletableFuture.completedFuture(false);
                     }
                     Command send = new QueueCommand.Send(
-                            placed.resource(), List.of(new Outgoing(payload, 0, OptionalLong.empty(), "", "", false)));
+                            placed.resource(),
+                            List.of(new Outgoing(payload, 0, OptionalLong.empty(), "", "", false)),
+                            false,
+                            router.format(placed.tablet()) >= Format.QUOTAS);
                     return topic.isAllowed(subscription.subscriber(), queue, placed)
                             .thenCompose(allowed -> allowed
                                     ? router.execute(

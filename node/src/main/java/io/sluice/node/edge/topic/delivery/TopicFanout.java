@@ -106,6 +106,11 @@ final class TopicFanout implements Fanout {
     }
 
     @Override
+    public String account() {
+        return topic.settings().account();
+    }
+
+    @Override
     public boolean isFifo() {
         return topic.settings().isFifo();
     }

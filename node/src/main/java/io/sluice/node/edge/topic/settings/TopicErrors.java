@@ -61,7 +61,9 @@ public final class TopicErrors {
             case DEDUPLICATION_REQUIRED ->
                 invalid("The topic should either have ContentBasedDeduplication enabled or"
                         + " MessageDeduplicationId provided explicitly");
-            case LIMIT_REACHED -> new ApiFailure(ErrorShape.TOPIC_LIMIT_EXCEEDED, rejected.detail());
+            case BYTES_QUOTA_REACHED -> new ApiFailure(ErrorShape.OVER_LIMIT, rejected.detail());
+            case LIMIT_REACHED, RESOURCES_QUOTA_REACHED ->
+                new ApiFailure(ErrorShape.TOPIC_LIMIT_EXCEEDED, rejected.detail());
             case TOO_MANY_TAGS -> tooManyTags();
             case TOO_MANY ->
                 new ApiFailure(ErrorShape.TOPIC_LIMIT_EXCEEDED, "The cluster has no room for more topics.");
@@ -76,7 +78,8 @@ public final class TopicErrors {
             case BACKLOG_FULL ->
                 new ApiFailure(
                         ErrorShape.REQUEST_THROTTLED,
-                        "Request is throttled: too many messages of the topic wait for delivery.");
+                        "Request is throttled: too many messages of the topic wait for delivery"
+                                + (rejected.detail().isEmpty() ? "." : ", because " + rejected.detail() + "."));
             case ARCHIVE_MISSING -> invalid("ReplayPolicy: the topic has no ArchivePolicy");
             case TOO_MANY_REPLAYS ->
                 new ApiFailure(

@@ -1,0 +1,149 @@
+package io.sluice.node.leader.topic;
+
+import io.sluice.node.cluster.routing.Futures;
+import io.sluice.node.cluster.routing.Router;
+import io.sluice.node.cluster.routing.TabletSizes;
+import io.sluice.node.command.CatalogReply;
+import io.sluice.node.command.TopicReply;
+import io.sluice.node.model.Limits;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.topic.AttemptOutcome;
+import io.sluice.node.model.topic.AttemptReport;
+import io.sluice.node.model.topic.DeliveryAttempt;
+import io.sluice.node.model.topic.SubscriptionVersion;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** The subscribed queues of one topic that have refused its messages because of their limits. Thread-safe. */
+final class FullQueues {
+    private static final long CALL_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** Queues that are asked at once. The others have their turn next. */
+    private static final int CHECKS_MAX = 100;
+
+    /** Beyond this backlog a topic no longer waits for other accounts, or they could stop its publishers. */
+    private static final long FOREIGN_BACKLOG_BYTES_MAX = Limits.TOPIC_BACKLOG_BYTES_MAX / 2;
+
+    /** Those that were asked longest ago come first. */
+    private final Map<ResourceName, Full> full = new LinkedHashMap<>();
+
+    private final List<AttemptReport> unreported = new ArrayList<>();
+    private boolean checking;
+    private boolean crowded;
+    private boolean deleted;
+
+    private record Full(CatalogReply.Placed queue, boolean foreign) {}
+
+    /** Returns the queues that the next round leaves out. */
+    synchronized Set<ResourceName> beginRound(TopicReply.Undelivered topic) {
+        crowded = topic.backlogBytes() >= FOREIGN_BACKLOG_BYTES_MAX;
+        deleted = topic.deleted();
+        full.values().removeIf(one -> deleted || (one.foreign && crowded));
+        return Set.copyOf(full.keySet());
+    }
+
+    /**
+     * Whether a queue's limits hold for a transfer. Dead letters pass, as do the last messages of a subscription that
+     * is gone: ending a subscription must free its topic.
+     */
+    synchronized boolean isLimited(Transfer transfer, Fanout fanout) {
+        SubscriptionVersion version = transfer.route().subscription();
+        return !deleted
+                && !transfer.deadLetters()
+                && transfer.resource()
+                        .filter(name -> name.kind() == ResourceKind.QUEUE)
+                        .isPresent()
+                && (version.until() == Long.MAX_VALUE
+                        || fanout.routes().stream()
+                                .map(Fanout.Route::subscription)
+                                .anyMatch(other -> other.id() == version.id() && other.until() == Long.MAX_VALUE));
+    }
+
+    /** Takes note of a refusal if the topic waits for room. If not, the queue counts as having refused for good. */
+    synchronized boolean await(Transfer transfer, CatalogReply.Placed queue, boolean foreign) {
+        if (foreign && (crowded || transfer.route().deadLetterQueue().isPresent())) {
+            return false;
+        }
+        ResourceName name = transfer.resource().orElseThrow();
+        if (full.put(name, new Full(queue, foreign)) == null) {
+            Fanout.Message first = transfer.messages().get(0);
+            unreported.add(new AttemptReport(
+                    transfer.route().subscription().id(),
+                    0,
+                    0,
+                    0,
+                    new DeliveryAttempt(first.id(), 1, first.millis(), 0, AttemptOutcome.RETRYING, 0, reason(name))));
+        }
+        return true;
+    }
+
+    static String reason(ResourceName queue) {
+        return "the queue " + queue.name() + " is full";
+    }
+
+    /** A failed attempt for each queue that has become full since the last call. */
+    synchronized List<AttemptReport> takeReports() {
+        List<AttemptReport> reports = List.copyOf(unreported);
+        unreported.clear();
+        return reports;
+    }
+
+    synchronized Optional<ResourceName> any() {
+        return full.keySet().stream().findFirst();
+    }
+
+    /** Lets all be tried again. */
+    synchronized void clear() {
+        full.clear();
+    }
+
+    /** Asks the queues, which costs no log entry, and forgets those with room. Completes with whether there are any. */
+    CompletableFuture<Boolean> checkForRoom(Router router) {
+        List<Map.Entry<ResourceName, Full>> asked = beginCheck();
+        if (asked.isEmpty()) {
+            return CompletableFuture.completedFuture(false);
+        }
+        return Futures.map(
+                        asked,
+                        one -> hasRoom(one.getValue().queue, router).thenApply(room -> endCheck(one.getKey(), room)))
+                .thenApply(rooms -> {
+                    synchronized (this) {
+                        checking = false;
+                    }
+                    return rooms.contains(true);
+                });
+    }
+
+    private synchronized List<Map.Entry<ResourceName, Full>> beginCheck() {
+        if (checking || full.isEmpty()) {
+            return List.of();
+        }
+        checking = true;
+        return full.entrySet().stream()
+                .limit(CHECKS_MAX)
+                .map(one -> Map.entry(one.getKey(), one.getValue()))
+                .toList();
+    }
+
+    private synchronized boolean endCheck(ResourceName name, boolean room) {
+        Full known = full.remove(name);
+        if (known != null && !room) {
+            full.put(name, known);
+        }
+        return room;
+    }
+
+    /** A deleted queue stores nothing, and so has room: the next round finds that it is gone. */
+    private static CompletableFuture<Boolean> hasRoom(CatalogReply.Placed queue, Router router) {
+        return TabletSizes.of(
+                        queue.resource(), query -> router.query(queue.tablet(), query, System.nanoTime() + CALL_NANOS))
+                .handle((size, thrown) -> thrown == null && !size.isFull());
+    }
+}
