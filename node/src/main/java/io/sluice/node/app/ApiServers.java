@@ -16,6 +16,7 @@ import io.sluice.node.edge.EdgeConfig;
 import io.sluice.node.edge.EdgeServer;
 import io.sluice.node.edge.EdgeTls;
 import io.sluice.node.edge.access.CertificateScopes;
+import io.sluice.node.edge.admin.AccountEndpoint;
 import io.sluice.node.edge.admin.AdminBinder;
 import io.sluice.node.edge.admin.AdminEndpoint;
 import io.sluice.node.edge.admin.BackupEndpoint;
@@ -365,6 +366,7 @@ final class ApiServers {
                         new RoleOperations(
                                 running.router(), parts.ids(), access.seal(), keys, issuers, new SecureRandom()),
                         binder),
+                new AccountEndpoint(running.router(), parts.ids(), parts.clockMillis(), binder),
                 new EncryptionEndpoint(
                         running.members(),
                         running.memberAdministration(),

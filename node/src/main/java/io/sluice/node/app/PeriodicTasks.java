@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 
 /** Runs tasks periodically, several at the same time. A failed run does not cancel the following ones. */
 final class PeriodicTasks implements AutoCloseable {
-    private static final int THREADS = 14;
+    private static final int THREADS = 15;
     private static final long HURRIED_MILLIS = 20;
     private static final int HURRIED_RUNS_MAX = 250;
 

@@ -4,9 +4,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.util.Timer;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sluice.node.app.config.NodeConfig;
-import io.sluice.node.app.meters.GroupLagMeters;
-import io.sluice.node.app.meters.JournalMeters;
-import io.sluice.node.app.meters.QueueMeters;
 import io.sluice.node.app.meters.StoreMeters;
 import io.sluice.node.cluster.Administration;
 import io.sluice.node.cluster.BackupSnapshots;
@@ -56,6 +53,7 @@ import io.sluice.node.leader.FormatDuty;
 import io.sluice.node.leader.KindDuties;
 import io.sluice.node.leader.Leadership;
 import io.sluice.node.leader.MemberDuty;
+import io.sluice.node.leader.quota.UsageDuty;
 import io.sluice.node.leader.stream.ShardWatch;
 import io.sluice.node.leader.stream.tier.TierReader;
 import io.sluice.node.leader.stream.tier.TierReport;
@@ -110,12 +108,7 @@ final class ReplicationServices {
     /** How soon a new or upgraded cluster enables the newest format that all nodes support. */
     private static final long FORMAT_MILLIS = 500;
 
-    /**
-     * Maximum age of the queue metrics. Each update reads every queue that this node leads; a scrape every 15 s is
-     * usual.
-     */
-    private static final long METERS_MILLIS = 5_000;
-
+    private static final long SNAPSHOTS_MILLIS = 5_000;
     private static final long DISK_STATUS_MILLIS = 2_000;
 
     /** How soon each step of a change of members follows the one before. */
@@ -258,7 +251,8 @@ final class ReplicationServices {
         shutdown.add("storage", engine::close);
         disk.reportGarbage(() -> engine.garbageBytes(dataDir));
         SegmentTransfer segments = new SegmentTransfer(engine, Machines.TABLES);
-        Leadership leadership = leadership(timer);
+        DutySetup duties = new DutySetup(catalogLater::join, routerLater::join, meters, shutdown);
+        Leadership leadership = leadership(duties, timer);
         StoreRepair repair = new StoreRepair(copies::otherHolders, new PeerReplicas(links), meters);
         RaftHost host = startRaft(clusterId, segments, repair, links, leadership, clock);
 
@@ -271,7 +265,9 @@ final class ReplicationServices {
         shutdown.add("replica-digests", digests::close);
         ReplicaVerifier verifier = new ReplicaVerifier(new ReplicaFileCheck(host.copies(), segments, repair));
         shutdown.add("replica-verifier", verifier::close);
-        SpareTablets spares = new SpareTablets(leadership, config.cluster().dedicatedTabletsPerAccount());
+        UsageDuty usage = duties.usage(host);
+        var spares = new SpareTablets(
+                duties.guarded(leadership, host, usage), config.cluster().dedicatedTabletsPerAccount());
         disk.measure(host); // the planner would take a replica without a size for empty
         peers.join(host, spares, host.copies(), segments, repair, digests, verifier);
         Duration electionTimeoutMax = config.raft().electionTimeoutMax();
@@ -283,9 +279,7 @@ final class ReplicationServices {
         PeriodicTasks tasks = new PeriodicTasks(LOG);
         shutdown.add("rounds", tasks::close);
         tasks.every(DISCOVERY_MILLIS, "tablet-outages", router::checkLeaders);
-        tasks.every(METERS_MILLIS, "queue-meters", new QueueMeters(leadership, host, meters)::measure);
-        tasks.every(METERS_MILLIS, "journal-meters", new JournalMeters(host, meters)::measure);
-        tasks.every(METERS_MILLIS, "group-lag-meters", new GroupLagMeters(host, router, meters)::measure);
+        duties.startMeasuring(tasks, leadership, host, usage);
         var started =
                 new Started(formation, links, reachability, timer, host, catalog, router, spares, tasks, verifier);
         followMembers(started, clocks);
@@ -379,7 +373,7 @@ final class ReplicationServices {
                 () -> pollsQuickly(on));
 
         on.tasks.every(DISK_STATUS_MILLIS, "disk-status", () -> disk.measure(on.host));
-        on.tasks.every(METERS_MILLIS, "backup-snapshots", snapshots::expire);
+        on.tasks.every(SNAPSHOTS_MILLIS, "backup-snapshots", snapshots::expire);
         ReplicaComparison comparison = new ReplicaComparison(members, on.links, digests, on.timer);
         PlacementAdministration placement = startPlacement(on, status, changes);
         return new Running(
@@ -420,10 +414,10 @@ final class ReplicationServices {
         return placement;
     }
 
-    private Leadership leadership(Timer timer) {
+    private Leadership leadership(DutySetup duties, Timer timer) {
         ExecutorService leading = Executors.newSingleThreadExecutor(new DefaultThreadFactory("leader", true));
         shutdown.add("leader-work", leading::shutdownNow);
-        List<KindDuties> kinds = DutySetup.ofEachKind(fanoutsLater, shardWatch, memory, outbound, meters, shutdown);
+        List<KindDuties> kinds = duties.ofEachKind(fanoutsLater, shardWatch, memory, outbound);
         return new Leadership(tabletsLater::join, catalogLater::join, routerLater::join, timer, leading, kinds);
     }
 

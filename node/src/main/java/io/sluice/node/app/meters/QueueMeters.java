@@ -1,9 +1,11 @@
 package io.sluice.node.app.meters;
 
+import com.google.common.collect.Maps;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
+import io.sluice.node.cluster.routing.TabletSizes;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.QueueQuery;
 import io.sluice.node.command.QueueReply;
@@ -13,25 +15,29 @@ import io.sluice.node.leader.queue.PollDuty;
 import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.quota.QueueLimits;
+import io.sluice.node.model.quota.ResourceSize;
 import io.sluice.node.raft.api.Tablets;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
- * Meters of the queues that this node leads: depth, messages in flight, and age. Sum over all nodes for cluster totals.
+ * Meters of the queues that this node leads: depth, bytes, limits, and age. Sum over all nodes for cluster totals.
  */
 public final class QueueMeters {
-    /** Queues reported per node, each with five or six time series; bounds the cost of monitoring. */
+    /** Queues reported per node, each with seven time series or more; bounds the cost of monitoring. */
     static final int QUEUES_MAX = 2_000;
 
-    /** Queues read per measurement to find those that hold messages. */
-    private static final int READS_MAX = 10_000;
+    /** Pages of a thousand sizes that one measurement reads on average, at most. */
+    private static final int PAGES_PER_MEASUREMENT = 100;
 
     private final Source source;
     private final GaugeFamily messages;
@@ -39,7 +45,14 @@ public final class QueueMeters {
     private final GaugeFamily kept;
     private final GaugeFamily ages;
     private final GaugeFamily keys;
+    private final List<SizeSeries> sizes;
     private final AtomicInteger omitted = new AtomicInteger();
+    private Set<ResourceId> chosenFullest = Set.of();
+    private Set<TabletId> chosenAmong = Set.of();
+    private int measurementsUntilChoice;
+
+    /** A gauge of each queue that has a value for it. */
+    private record SizeSeries(GaugeFamily gauge, Predicate<ResourceSize> shown, Function<ResourceSize, Number> value) {}
 
     /** What the meters read from this node. */
     interface Source {
@@ -47,10 +60,7 @@ public final class QueueMeters {
         List<TabletId> tablets();
 
         /** The queues of a tablet; empty if this node does not lead it. */
-        Collection<ResourceId> queues(TabletId tablet);
-
-        /** The subset of {@link #queues} that may hold messages; all others are certainly empty. */
-        Set<ResourceId> inUse(TabletId tablet);
+        Set<ResourceId> queues(TabletId tablet);
 
         /** Log time of a tablet, to compute message ages. */
         long logMillis(TabletId tablet);
@@ -68,18 +78,10 @@ public final class QueueMeters {
                     }
 
                     @Override
-                    public Collection<ResourceId> queues(TabletId tablet) {
+                    public Set<ResourceId> queues(TabletId tablet) {
                         return leadership
                                 .duty(tablet, PollDuty.class)
                                 .map(PollDuty::resources)
-                                .orElse(Set.of());
-                    }
-
-                    @Override
-                    public Set<ResourceId> inUse(TabletId tablet) {
-                        return leadership
-                                .duty(tablet, PollDuty.class)
-                                .map(PollDuty::inUse)
                                 .orElse(Set.of());
                     }
 
@@ -114,10 +116,46 @@ public final class QueueMeters {
                 registry,
                 "sluice.queue.idempotency.keys",
                 "idempotency keys that a queue remembers; absent if there are none");
+        this.sizes = sizeSeries(registry);
         Gauge.builder("sluice.queues.omitted", omitted, AtomicInteger::get)
                 .description("queues that this node leads and does not show, because it shows only " + QUEUES_MAX
-                        + ", those with messages first")
+                        + ", the fullest first")
                 .register(registry);
+    }
+
+    private static List<SizeSeries> sizeSeries(MeterRegistry registry) {
+        return List.of(
+                new SizeSeries(
+                        new GaugeFamily(
+                                registry, "sluice.queue.bytes", "bytes of the messages and schedules of a queue"),
+                        size -> true,
+                        ResourceSize::bytes),
+                new SizeSeries(
+                        new GaugeFamily(
+                                registry,
+                                "sluice.queue.messages.without.size",
+                                "messages from before format 12, which the bytes leave out; absent if none"),
+                        size -> size.withoutSize() > 0,
+                        ResourceSize::withoutSize),
+                new SizeSeries(
+                        new GaugeFamily(
+                                registry, "sluice.queue.bytes.limit", "MaximumBytes of a queue; absent if it has none"),
+                        size -> size.limits().bytes() > 0,
+                        size -> size.limits().bytes()),
+                new SizeSeries(
+                        new GaugeFamily(
+                                registry,
+                                "sluice.queue.messages.limit",
+                                "MaximumMessages of a queue; absent if it has none"),
+                        size -> size.limits().messages() > 0,
+                        size -> size.limits().messages()),
+                new SizeSeries(
+                        new GaugeFamily(
+                                registry,
+                                "sluice.queue.limit.used.ratio",
+                                "share of its nearer limit that a queue uses; from 1 on it refuses sends"),
+                        size -> !size.limits().equals(QueueLimits.NONE),
+                        ResourceSize::usedRatio));
     }
 
     /** Updates all meters; blocks during the reads. */
@@ -127,6 +165,7 @@ public final class QueueMeters {
         Map<Tags, Number> withheld = new HashMap<>();
         Map<Tags, Number> oldest = new HashMap<>();
         Map<Tags, Number> remembered = new HashMap<>();
+        Map<Tags, ResourceSize> stored = new HashMap<>();
         for (Measured each : choose()) {
             QueueReply.QueueDescribed queue = each.queue();
             Tags tags = AccountTag.of(each.id(), source::ask).and("queue", queue.name());
@@ -136,6 +175,7 @@ public final class QueueMeters {
             most.put(tags, QueueAttribute.IN_FLIGHT_LIMIT.numberIn(queue.attributes()));
             withheld.put(tags, queue.withheld());
             oldest.put(tags, each.ageSeconds());
+            stored.put(tags, queue.size());
             if (queue.keys() > 0) {
                 remembered.put(tags, queue.keys());
             }
@@ -145,6 +185,9 @@ public final class QueueMeters {
         kept.show(withheld);
         ages.show(oldest);
         keys.show(remembered);
+        for (SizeSeries series : sizes) {
+            series.gauge.show(Maps.transformValues(Maps.filterValues(stored, series.shown::test), series.value::apply));
+        }
     }
 
     /** A queue on a tablet that this node leads. */
@@ -152,37 +195,50 @@ public final class QueueMeters {
 
     /** A queue's description at a log time. */
     private record Measured(ResourceId id, QueueReply.QueueDescribed queue, long logMillis) {
-        boolean holdsMessages() {
-            return queue.visible() + queue.inFlight() + queue.delayed() > 0;
-        }
-
         double ageSeconds() {
             return queue.oldestMillis() == 0 ? 0 : Math.max(0, logMillis - queue.oldestMillis()) / 1000.0;
         }
     }
 
-    /** The queues to report: those with messages first, then empty ones up to the limit. */
+    /** The queues to report: the fullest, then empty ones up to the limit. */
     private List<Measured> choose() {
-        List<Led> led = new ArrayList<>();
-        List<Led> unused = new ArrayList<>();
-        for (TabletId tablet : source.tablets()) {
-            Set<ResourceId> inUse = source.inUse(tablet);
-            source.queues(tablet).forEach(queue -> (inUse.contains(queue) ? led : unused).add(new Led(tablet, queue)));
-        }
-        int used = led.size();
-        led.addAll(unused);
-        List<Measured> chosen = new ArrayList<>();
-        List<Measured> empty = new ArrayList<>();
-        for (int i = 0; i < Math.min(led.size(), READS_MAX) && chosen.size() < QUEUES_MAX; i++) {
-            if (i >= used && chosen.size() + empty.size() >= QUEUES_MAX) {
-                break;
+        Map<TabletId, Set<ResourceId>> led = new LinkedHashMap<>();
+        source.tablets().forEach(tablet -> led.put(tablet, source.queues(tablet)));
+        led.values().removeIf(Set::isEmpty);
+        int count = led.values().stream().mapToInt(Set::size).sum();
+        Set<ResourceId> fullest = count > QUEUES_MAX ? fullest(led) : Set.of();
+        List<Led> chosen = new ArrayList<>();
+        List<Led> others = new ArrayList<>();
+        led.forEach((tablet, queues) -> queues.forEach(queue -> {
+            if (fullest.contains(queue)) {
+                chosen.add(new Led(tablet, queue));
+            } else if (fullest.size() + others.size() < QUEUES_MAX) {
+                others.add(new Led(tablet, queue));
             }
-            describe(led.get(i)).ifPresent(found -> (found.holdsMessages() ? chosen : empty).add(found));
+        }));
+        chosen.addAll(others);
+        omitted.set(Math.max(0, count - chosen.size()));
+        return chosen.stream().flatMap(one -> describe(one).stream()).toList();
+    }
+
+    /** Reads a counter of every queue, so with very many of them the choice is renewed less often. */
+    private Set<ResourceId> fullest(Map<TabletId, Set<ResourceId>> led) {
+        if (measurementsUntilChoice-- > 0 && led.keySet().equals(chosenAmong)) {
+            return chosenFullest;
         }
-        int room = Math.min(empty.size(), QUEUES_MAX - chosen.size());
-        omitted.set(Math.max(0, led.size() - chosen.size() - room));
-        chosen.addAll(empty.subList(0, room));
-        return chosen;
+        FullestQueues fullest = new FullestQueues(QUEUES_MAX);
+        int pages = 0;
+        for (Map.Entry<TabletId, Set<ResourceId>> one : led.entrySet()) {
+            pages += TabletSizes.forEach(query -> source.ask(one.getKey(), query), size -> {
+                if (one.getValue().contains(size.resource())) {
+                    fullest.add(size);
+                }
+            });
+        }
+        measurementsUntilChoice = pages / PAGES_PER_MEASUREMENT;
+        chosenAmong = Set.copyOf(led.keySet());
+        chosenFullest = fullest.chosen();
+        return chosenFullest;
     }
 
     private Optional<Measured> describe(Led led) {

@@ -28,6 +28,7 @@ public final class CatalogCache {
     private static final int NAMES_MAX = 100_000;
 
     private final Tablets tablets;
+    private final AccountCache accounts;
     private final Map<ResourceName, CatalogReply.Placed> names = new ConcurrentHashMap<>();
     private final Map<ResourceId, CatalogReply.IdMasks> idMasks = new ConcurrentHashMap<>();
     private final AtomicLong changes = new AtomicLong();
@@ -39,6 +40,11 @@ public final class CatalogCache {
 
     public CatalogCache(Tablets tablets) {
         this.tablets = tablets;
+        this.accounts = new AccountCache(tablets);
+    }
+
+    public AccountCache accounts() {
+        return accounts;
     }
 
     /** Where an active resource is located; empty if this node does not know it. */
@@ -107,12 +113,14 @@ public final class CatalogCache {
     /** Forgets the names that an entry of the catalog has changed. */
     public void invalidate(List<ResourceName> changed) {
         changes.incrementAndGet();
+        accounts.invalidate();
         changed.forEach(names::remove);
     }
 
     /** Forgets everything, after a checkpoint has replaced the catalog's rows. */
     public void invalidate() {
         changes.incrementAndGet();
+        accounts.invalidate();
         names.clear();
     }
 

@@ -77,7 +77,8 @@ public enum ApiOperation {
     UPDATE_PIPE_RESOURCE(72),
     DELETE_PIPE_RESOURCE(73),
     PUT_SCHEMA(74),
-    RESTORE_QUEUE_RECORDS(75);
+    RESTORE_QUEUE_RECORDS(75),
+    SET_QUOTA(76);
 
     /** The operation takes seven bits of a request id. */
     static final int NUMBER_MAX = 127;

@@ -166,6 +166,9 @@ public final class OverviewEndpoint implements ServiceEndpoint, AutoCloseable {
             case "backlog" ->
                 byName.sorted(
                         Comparator.comparingLong(ResourceSummary::getBacklog).reversed());
+            case "bytes" ->
+                byName.sorted(
+                        Comparator.comparingLong(ResourceSummary::getBytes).reversed());
             case "age" -> byName.sorted(age.reversed());
             case "rate" ->
                 byName.sorted(Comparator.comparingDouble(ResourceSummary::getInPerSecond)
@@ -178,12 +181,14 @@ public final class OverviewEndpoint implements ServiceEndpoint, AutoCloseable {
                                 .thenComparing(age)
                                 .reversed());
             default ->
-                throw new ApiFailure(ErrorShape.VALIDATION, "order is name, backlog, age, rate, attention or links.");
+                throw new ApiFailure(
+                        ErrorShape.VALIDATION, "order is name, backlog, bytes, age, rate, attention or links.");
         };
     }
 
     private static boolean needsAttention(ResourceSummary one) {
-        return one.getFailingSubscriptions() > 0
+        return one.getFull()
+                || one.getFailingSubscriptions() > 0
                 || !one.getReadFailure().isEmpty()
                 || (one.getBacklog() > 0 && (one.getDeadLetterQueue() || one.getAgeMillis() >= OLD_MILLIS));
     }

@@ -2,6 +2,7 @@ package io.sluice.node.edge.overview;
 
 import io.sluice.node.cluster.routing.NearestReplicas;
 import io.sluice.node.cluster.routing.Router;
+import io.sluice.node.cluster.routing.TabletSizes;
 import io.sluice.node.command.CatalogQuery;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Query;
@@ -15,6 +16,7 @@ import io.sluice.node.command.TopicReply;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.JournalSummary;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
@@ -22,6 +24,7 @@ import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.catalog.KnownTablet;
 import io.sluice.node.model.queue.QueueCount;
+import io.sluice.node.model.quota.ResourceSize;
 import io.sluice.node.raft.api.Tablets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -47,6 +51,19 @@ record Replicas(Tablets tablets, Router router, NearestReplicas nearest) {
     <R extends Reply> Supplier<Optional<R>> ask(TabletId tablet, Query query, Class<R> type) {
         CompletableFuture<Optional<Reply>> answer = nearest.query(tablet, query);
         return () -> expect(type, tablet, answer.join());
+    }
+
+    /** Begins to read what a resource stores on some tablets; 0 until all nodes can tell. */
+    LongSupplier askBytes(List<TabletId> holders, ResourceId resource) {
+        List<CompletableFuture<ResourceSize>> sizes = holders.stream()
+                .filter(tablet -> router.format(tablet) >= Format.QUOTAS)
+                .map(tablet -> TabletSizes.of(
+                        resource,
+                        query -> nearest.query(tablet, query)
+                                .thenApply(answer ->
+                                        expect(Reply.class, tablet, answer).orElseThrow())))
+                .toList();
+        return () -> sizes.stream().mapToLong(size -> size.join().bytes()).sum();
     }
 
     /** The log times of tablets differ only after most clocks were wrong. */

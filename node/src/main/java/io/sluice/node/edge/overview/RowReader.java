@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -90,7 +91,8 @@ final class RowReader {
             case TOPIC -> {
                 var answer = replicas.ask(
                         resource.tablet(), new TopicQuery.Describe(resource.id()), TopicReply.Described.class);
-                yield () -> answer.get().map(found -> topic(resource, found, summary));
+                LongSupplier bytes = replicas.askBytes(List.of(resource.tablet()), resource.id());
+                yield () -> answer.get().map(found -> topic(resource, found, summary.setBytes(bytes.getAsLong())));
             }
             default ->
                 () -> replicas.read(
@@ -105,7 +107,12 @@ final class RowReader {
         summary.setBacklog(found.visible())
                 .setInFlight(found.inFlight())
                 .setDelayed(found.delayed())
-                .setWithheld(found.withheld());
+                .setWithheld(found.withheld())
+                .setBytes(found.size().bytes())
+                .setMessagesWithoutSize(found.size().withoutSize())
+                .setMaximumBytes(found.size().limits().bytes())
+                .setMaximumMessages(found.size().limits().messages())
+                .setFull(found.size().isFull());
         if (found.oldestMillis() > 0) {
             summary.setAgeMillis(Math.max(0, replicas.logMillis(queue.tablet()) - found.oldestMillis()));
         }
@@ -174,6 +181,8 @@ final class RowReader {
         summary.setShards((int) found.shards().stream()
                 .filter(shard -> shard.isOpenIn(found.definition().revision().layout()))
                 .count());
+        summary.setBytes(replicas.askBytes(found.definition().revision().tablets(), stream.id())
+                .getAsLong());
         if (countsRecords) {
             summary.setRecords(found.shards().stream()
                     .flatMap(shard -> replicas

@@ -39,7 +39,7 @@ final class LongPolls {
     private final LongSupplier logMillis;
     private final LongSupplier steadyMillis;
     private final Timer timer;
-    private final LongPollLimit limit;
+    private final LongPollLimit.Share share;
     private final Function<ForwardedCommand, CompletableFuture<Reply>> propose;
     private final Deque<Poll> parked = new ArrayDeque<>();
     /** The latest poll of each request id, for a caller that lost its reply and retries. */
@@ -78,7 +78,7 @@ final class LongPolls {
         this.logMillis = logMillis;
         this.steadyMillis = steadyMillis;
         this.timer = timer;
-        this.limit = limit;
+        this.share = limit.shareOf(level.resource());
         this.propose = propose;
     }
 
@@ -91,8 +91,8 @@ final class LongPolls {
             long now = logMillis.getAsLong();
             long waitMillis = call.waitMillis().orElse(level.waitMillis());
             long leftMillis = TimeUnit.NANOSECONDS.toMillis(call.deadlineNanos() - System.nanoTime());
-            Optional<ProposeFailure> full = waitMillis == 0 ? Optional.empty() : full();
-            boolean waits = waitMillis > 0 && full.isEmpty();
+            boolean full = waitMillis > 0 && (parked.size() >= PARKED_MAX || share.isTaken());
+            boolean waits = waitMillis > 0 && !full;
             poll = new Poll(call, wanted, steadyMillis.getAsLong() + (waits ? Math.min(waitMillis, leftMillis) : 0));
             if (closed) {
                 poll.result.completeExceptionally(gone());
@@ -101,8 +101,8 @@ final class LongPolls {
             if (call.callerGone().isDone()) {
                 return CompletableFuture.completedFuture(nothing());
             }
-            if (full.isPresent() && !hasSomething(now)) {
-                return CompletableFuture.failedFuture(full.get());
+            if (full && !hasSomething(now)) {
+                return CompletableFuture.failedFuture(refuse());
             }
             if (!waits) {
                 if (level.visible() <= 0 && !level.limited() && level.dueMillis() > now) {
@@ -139,14 +139,10 @@ final class LongPolls {
         return poll.result;
     }
 
-    /** Why no further poll may wait; empty if one may. */
-    private Optional<ProposeFailure> full() {
-        if (parked.size() >= PARKED_MAX) {
-            return Optional.of(ProposeFailure.overloaded(PARKED_MAX + " polls wait at one resource"));
-        }
-        return limit.areTaken()
-                ? Optional.of(ProposeFailure.overloaded(limit.max() + " polls wait at one node"))
-                : Optional.empty();
+    private ProposeFailure refuse() {
+        return parked.size() >= PARKED_MAX
+                ? ProposeFailure.overloaded(PARKED_MAX + " polls wait at one resource")
+                : share.refuse();
     }
 
     /** Whether there is something for another poll, beyond what the polls already proposed want. */
@@ -167,11 +163,6 @@ final class LongPolls {
     /** The latest level reported by the state machine. */
     synchronized Effect.Level level() {
         return level;
-    }
-
-    /** False if the resource certainly has no messages: nothing is visible, and nothing will fall due. */
-    synchronized boolean mayHoldMessages() {
-        return level.visible() > 0 || level.limited() || level.dueMillis() != Long.MAX_VALUE;
     }
 
     /** Whether a new poll would have to wait or get an empty reply. */
@@ -323,9 +314,8 @@ final class LongPolls {
 
     /** Updates the counters. Call under the lock whenever a poll was added or removed. */
     private void count() {
-        int now = parked.size();
-        limit.changed(now - waiting);
-        waiting = now;
+        share.setWaiting(parked.size());
+        waiting = parked.size();
     }
 
     /** Records the latest poll of a request id, and returns the previous one if it is still here. */

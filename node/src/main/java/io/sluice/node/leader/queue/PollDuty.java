@@ -24,7 +24,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the long polls of a tablet's queues until messages are visible. */
@@ -114,14 +113,6 @@ public final class PollDuty implements Duty {
 
     public Set<ResourceId> resources() {
         return queues.keySet();
-    }
-
-    /** The resources that may hold messages; the others are certainly empty. */
-    public Set<ResourceId> inUse() {
-        return queues.entrySet().stream()
-                .filter(each -> each.getValue().mayHoldMessages())
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
     }
 
     private void level(Effect.Level level) {

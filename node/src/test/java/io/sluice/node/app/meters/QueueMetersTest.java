@@ -17,9 +17,8 @@ import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.queue.GroupChange;
 import io.sluice.node.model.queue.Outgoing;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashSet;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,8 +36,7 @@ final class QueueMetersTest {
     private final MemoryStore store = new MemoryStore();
     private final Machine machine = Machines.create();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    private final List<ResourceId> led = new ArrayList<>(List.of(ORDERS, LINES));
-    private final Set<ResourceId> inUse = new HashSet<>(led);
+    private final Set<ResourceId> led = new LinkedHashSet<>(List.of(ORDERS, LINES));
     private final QueueMeters measured = new QueueMeters(new OneTablet(), meters);
     private long index;
 
@@ -49,13 +47,8 @@ final class QueueMetersTest {
         }
 
         @Override
-        public Collection<ResourceId> queues(TabletId tablet) {
+        public Set<ResourceId> queues(TabletId tablet) {
             return led;
-        }
-
-        @Override
-        public Set<ResourceId> inUse(TabletId tablet) {
-            return inUse;
         }
 
         @Override
@@ -134,28 +127,50 @@ final class QueueMetersTest {
     }
 
     @Test
-    void showsQueuesWithMessagesFirst() {
-        send(ORDERS, "", 1);
-        apply(new QueueCommand.Receive(ORDERS, 1, OptionalLong.empty(), true));
-        send(LINES, "group", 1);
-        for (int i = 0; i < QueueMeters.QUEUES_MAX; i++) {
-            ResourceId other = new ResourceId(10 + i);
-            apply(new QueueCommand.Create(other, "other" + i, new TreeMap<>(), new TreeMap<>()));
-            led.add(i, other);
-            // Some of them were in use: that they are empty is not known without a look.
-            if (i % 2 == 0) {
-                inUse.add(other);
-            }
-        }
+    void tellsBytesAndLimits() {
+        apply(new QueueCommand.Configure(
+                ORDERS, new TreeMap<>(Map.of("MaximumMessages", "5", "MaximumBytes", "5120"))));
+        send(ORDERS, "", 4);
 
         measured.measure();
 
-        assertThat(gauge("sluice.queue.messages", "queue", "orders", "state", "in_flight"))
-                .isEqualTo(1);
-        assertThat(gauge("sluice.queue.messages", "queue", "lines.fifo", "state", "visible"))
-                .isEqualTo(1);
-        assertThat(meters.find("sluice.queue.oldest.age").gauges()).hasSize(QueueMeters.QUEUES_MAX);
-        assertThat(gauge("sluice.queues.omitted")).isEqualTo(2);
+        assertThat(gauge("sluice.queue.bytes", "queue", "orders")).isEqualTo(512);
+        assertThat(gauge("sluice.queue.bytes.limit", "queue", "orders")).isEqualTo(5120);
+        assertThat(gauge("sluice.queue.messages.limit", "queue", "orders")).isEqualTo(5);
+        assertThat(gauge("sluice.queue.limit.used.ratio", "queue", "orders")).isEqualTo(0.8);
+        assertThat(meters.find("sluice.queue.limit.used.ratio")
+                        .tag("queue", "lines.fifo")
+                        .gauge())
+                .isNull();
+    }
+
+    @Test
+    void amongTooManyQueuesShowsTheLargestTheLongestAndTheNearestToItsLimit() {
+        led.clear();
+        int others = 5 * QueueMeters.QUEUES_MAX;
+        for (int i = 0; i < others; i++) {
+            create(10 + i, "other" + i, Map.of(), 2, 1_000);
+        }
+        create(20_000, "large", Map.of(), 1, 100_000);
+        create(20_001, "long", Map.of(), 3, 0);
+        create(20_002, "nearly-full", Map.of("MaximumMessages", "2"), 1, 0);
+
+        measured.measure();
+
+        assertThat(meters.find("sluice.queue.bytes").gauges())
+                .hasSize(QueueMeters.QUEUES_MAX)
+                .extracting(gauge -> gauge.getId().getTag("queue"))
+                .contains("large", "long", "nearly-full");
+        assertThat(gauge("sluice.queues.omitted")).isEqualTo(others + 3 - QueueMeters.QUEUES_MAX);
+    }
+
+    private void create(int number, String name, Map<String, String> attributes, int messages, int bytes) {
+        ResourceId queue = new ResourceId(number);
+        apply(new QueueCommand.Create(queue, name, new TreeMap<>(attributes), new TreeMap<>()));
+        apply(new QueueCommand.Send(
+                queue,
+                Collections.nCopies(messages, new Outgoing(new Bytes(new byte[bytes]), bytes, OptionalLong.empty()))));
+        led.add(queue);
     }
 
     @Test

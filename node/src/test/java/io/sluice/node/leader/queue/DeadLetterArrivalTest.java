@@ -51,8 +51,13 @@ final class DeadLetterArrivalTest {
     private final Road road = new Road();
     private final ManualTimer timer = new ManualTimer();
     private final CatalogCache catalog = new CatalogCache(home);
-    private final Leadership leadership =
-            new Leadership(() -> home, () -> catalog, () -> road, timer, Runnable::run, List.of(new QueueDuties()));
+    private final Leadership leadership = new Leadership(
+            () -> home,
+            () -> catalog,
+            () -> road,
+            timer,
+            Runnable::run,
+            List.of(new QueueDuties(queue -> Optional.empty(), () -> {})));
 
     /** Brings commands to the other tablet when the test lets it. */
     private final class Road implements Router {

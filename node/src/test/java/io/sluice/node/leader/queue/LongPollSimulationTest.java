@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
@@ -41,7 +42,12 @@ final class LongPollSimulationTest {
     private final PriorityQueue<Long> leases = new PriorityQueue<>();
     private final List<Waiting> open = new ArrayList<>();
     private final LongPolls longPolls = new LongPolls(
-            level(), timer::nowMillis, timer::nowMillis, timer, new LongPollLimit(LongPollLimit.MAX), this::propose);
+            level(),
+            timer::nowMillis,
+            timer::nowMillis,
+            timer,
+            new LongPollLimit(LongPollLimit.MAX, queue -> Optional.empty(), () -> {}),
+            this::propose);
     private long visible;
     private long received;
 

@@ -13,15 +13,20 @@ import io.sluice.node.model.Bytes;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.queue.ThrottleReason;
+import io.sluice.node.model.quota.AccountState;
+import io.sluice.node.model.quota.Quota;
 import io.sluice.node.raft.api.PiggybackedReceive;
 import io.sluice.node.raft.api.ProposeFailure;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class LongPollsTest {
@@ -29,7 +34,10 @@ class LongPollsTest {
 
     private final ManualTimer timer = new ManualTimer();
     private final List<CompletableFuture<Reply>> proposed = new ArrayList<>();
-    private final LongPollLimit limit = new LongPollLimit(3);
+    private final Map<ResourceId, AccountState> owners = new HashMap<>();
+    private final AtomicInteger refusedByQuota = new AtomicInteger();
+    private final LongPollLimit limit =
+            new LongPollLimit(3, queue -> Optional.ofNullable(owners.get(queue)), refusedByQuota::incrementAndGet);
     private final LongPolls longPolls =
             new LongPolls(level(0), timer::nowMillis, timer::nowMillis, timer, limit, call -> {
                 CompletableFuture<Reply> reply = new CompletableFuture<>();
@@ -67,11 +75,42 @@ class LongPollsTest {
         timer.advance(5_000);
         assertThat(first).isCompletedWithValue(received(0));
         assertThat(other.enter(poll(10, 5_000), 10)).isNotDone();
-        assertThat(limit.areTaken()).isTrue();
+        assertThat(limit.waiting()).isEqualTo(3);
         longPolls.update(level(10));
-        assertThat(limit.areTaken()).isFalse();
+        assertThat(limit.waiting()).isEqualTo(2);
         other.close(ProposeFailure.unknown("the end"));
         assertThat(longPolls.enter(poll(10, 5_000), 10)).isNotDone();
+    }
+
+    @Test
+    void anAccountAtItsQuotaOfPollsLeavesTheRestToOthers() throws Exception {
+        OptionalLong unset = OptionalLong.empty();
+        AccountState limited =
+                new AccountState("111111111111", new Quota(unset, unset, OptionalLong.of(1), unset, unset), 0, 0);
+        CompletableFuture<Reply> beforeTheQuota = longPolls.enter(poll(10, 5_000), 10);
+        owners.put(QUEUE, limited);
+        LongPolls sameAccount = pollsOf(new ResourceId(8), limited);
+        LongPolls otherAccount = pollsOf(new ResourceId(9), AccountState.unused("222222222222"));
+
+        assertThat(longPolls.enter(poll(10, 9_000), 10)).isCompletedExceptionally();
+        assertThat(sameAccount.enter(poll(10, 9_000), 10)).isCompletedExceptionally();
+        assertThat(otherAccount.enter(poll(10, 9_000), 10)).isNotDone();
+        assertThat(refusedByQuota).hasValue(2);
+
+        timer.advance(5_000);
+        assertThat(beforeTheQuota).isCompletedWithValue(received(0));
+        assertThat(sameAccount.enter(poll(10, 9_000), 10)).isNotDone();
+    }
+
+    private LongPolls pollsOf(ResourceId queue, AccountState owner) {
+        owners.put(queue, owner);
+        return new LongPolls(
+                new Effect.Level(queue, 0, false, Long.MAX_VALUE, 0),
+                timer::nowMillis,
+                timer::nowMillis,
+                timer,
+                limit,
+                call -> new CompletableFuture<>());
     }
 
     @Test

@@ -49,8 +49,13 @@ final class UnheardPollTest {
     private final ManualTimer timer = new ManualTimer();
     private final CatalogCache catalog = new CatalogCache(tablet);
     private final Members members = new Members(SELF, List.of(new NodeAddress(SELF, "127.0.0.1", 0, 0, 0, 0)));
-    private final Leadership leadership =
-            new Leadership(() -> tablet, () -> catalog, this::router, timer, Runnable::run, List.of(new QueueDuties()));
+    private final Leadership leadership = new Leadership(
+            () -> tablet,
+            () -> catalog,
+            this::router,
+            timer,
+            Runnable::run,
+            List.of(new QueueDuties(queue -> Optional.empty(), () -> {})));
     private final Router router = new TabletRouter(
             members,
             tablet,
