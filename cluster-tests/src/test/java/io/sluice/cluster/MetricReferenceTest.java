@@ -46,8 +46,12 @@ final class MetricReferenceTest {
 
             - Scrape every node. A queue, topic or shard is reported by the leader of its tablet, and the lag of a
               consumer group by the leader of the catalog.
-            - A node reports the fullest queues, topics and shards first, and counts the rest in `sluice_queues_omitted`
-              and `sluice_journals_omitted`. The limit is 2,000 of each.
+            - A node reports 2,000 queues: in turns the one with the most bytes, with the most messages, and nearest its
+              limit. It reports its 2,000 fullest topics and shards, and counts the rest in `sluice_queues_omitted` and
+              `sluice_journals_omitted`.
+            - The leader of the catalog reports the largest resources of the cluster, and the 1,000 accounts that are
+              nearest a quota or store the most.
+            - After an upgrade, `sluice_queue_messages_without_size` counts the messages that a queue's bytes leave out.
             - Lag is reported for the 2,000 consumer groups that are furthest behind. Groups without members are
               measured in turns, 20,000 shards every five seconds.
             - The label `tablet` is `t1`, `t2` and so on. Only `sluice_tablet_store_bytes` and
@@ -75,11 +79,13 @@ final class MetricReferenceTest {
                         cluster.endpoints().get(0).address())
                 .tls(ClientTls.trusting(certificates.authorities()))
                 .build()) {
-            client.queues().createQueue("measured");
+            client.queues().createQueue("measured", MetricsTest.LIMITS, Map.of());
             client.queues().send("measured", OutgoingMessage.of("body").withKey("key"));
             MetricsTest.useATopicAndAStream(client, "measured");
         }
+        MetricsTest.setQuota(cluster, MetricsTest.QUOTA);
         List<String> names = namesInSource();
+        names.remove("sluice_queue_messages_without_size"); // only after an upgrade; the introduction names it
         await().atMost(Cluster.HEALTHY_WITHIN)
                 .untilAsserted(() -> assertThat(rows()).contains(names));
 

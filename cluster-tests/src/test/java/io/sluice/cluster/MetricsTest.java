@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.api.v1.AccountQuota;
+import io.sluice.api.v1.AccountServiceGrpc;
 import io.sluice.api.v1.SendMessageRequest;
+import io.sluice.api.v1.SetQuotaRequest;
 import io.sluice.client.ConsumerGroupClient;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.StartPosition;
@@ -37,6 +40,12 @@ final class MetricsTest {
     private static final Path DEPLOY = Path.of("..", "deploy");
     /** Dashboards of users ask for these; the list may grow and never shrinks. */
     private static final Path RELEASED = Path.of("src/test/resources/released/metrics.txt");
+
+    /** Some metrics exist only where there are limits. */
+    static final Map<String, String> LIMITS = Map.of("MaximumMessages", "1000", "MaximumBytes", "1000000");
+
+    static final AccountQuota QUOTA =
+            AccountQuota.newBuilder().setBytes(1).setResources(1).build();
 
     private static final int VISIBLE = 30;
     private static final int DELAYED = 3;
@@ -106,7 +115,7 @@ final class MetricsTest {
                 .get(0)
                 .queues()
                 .sendMessage(SendMessageRequest.newBuilder()
-                        .setQueueUrl(cluster.createQueue("metrics-asked", Map.of()))
+                        .setQueueUrl(cluster.createQueue("metrics-asked", LIMITS))
                         .setMessageBody("body")
                         .build());
         useATopicAndAStream(cluster, "metrics-asked");
@@ -114,8 +123,10 @@ final class MetricsTest {
         asked.addAll(asked(DEPLOY.resolve("grafana/sluice.json")));
 
         assertThat(asked).hasSizeGreaterThan(20).contains("sluice_queue_messages", "disk_total_bytes");
+        setQuota(cluster, QUOTA);
         await().atMost(Cluster.HEALTHY_WITHIN)
                 .untilAsserted(() -> assertThat(Metrics.of(cluster).names()).containsAll(asked));
+        setQuota(cluster, AccountQuota.getDefaultInstance());
         assertThat(Files.readString(MetricReferenceTest.PAGE))
                 .contains(Metrics.of(cluster).names().stream()
                         .filter(name -> name.startsWith("sluice_"))
@@ -196,5 +207,14 @@ final class MetricsTest {
             }
         }
         return names;
+    }
+
+    static void setQuota(Cluster cluster, AccountQuota quota) {
+        var unused = AccountServiceGrpc.newBlockingStub(
+                        cluster.endpoints().get(0).channel())
+                .setQuota(SetQuotaRequest.newBuilder()
+                        .setAccount("999999999999")
+                        .setQuota(quota)
+                        .build());
     }
 }
