@@ -197,7 +197,7 @@ public final class RocksStore implements AutoCloseable {
         });
     }
 
-    /** Frees the space of deleted rows. Entries can be applied meanwhile; closing cancels it. */
+    /** Frees the space of deleted rows. Entries can be applied meanwhile; closing waits for one step at most. */
     public void reclaim() {
         alive(disk::reclaim);
     }

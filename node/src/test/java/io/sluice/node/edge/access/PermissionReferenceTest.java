@@ -28,6 +28,7 @@ final class PermissionReferenceTest {
     private static final Set<ResourceKind> WITH_POLICIES =
             Set.of(ResourceKind.QUEUE, ResourceKind.TOPIC, ResourceKind.STREAM, ResourceKind.STREAM_QUEUE);
     private static final Set<String> ADMINISTRATIVE = Set.of(
+            "AccountService",
             "AdminService",
             "BackupService",
             "ClusterService",
