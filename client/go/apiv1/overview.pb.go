@@ -29,8 +29,8 @@ type ListResourcesRequest struct {
 	Name string `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
 	// Only those whose name contains this, in any case.
 	Search string `protobuf:"bytes,3,opt,name=search,proto3" json:"search,omitempty"`
-	// `name` (the default); `backlog`, `age` or `rate`, the highest first; `attention`, for those that have a problem;
-	// or `links`, for those that feed another.
+	// `name` (the default); `backlog`, `bytes`, `age` or `rate`, the highest first; `attention`, for those that have a
+	// problem; or `links`, for those that feed another.
 	Order string `protobuf:"bytes,4,opt,name=order,proto3" json:"order,omitempty"`
 	// How many to skip.
 	Offset int32 `protobuf:"varint,5,opt,name=offset,proto3" json:"offset,omitempty"`
@@ -213,7 +213,17 @@ type ResourceSummary struct {
 	// Stored in a stream. Set only in a request for one name.
 	Records int64 `protobuf:"varint,16,opt,name=records,proto3" json:"records,omitempty"`
 	// A message or record that a reader has failed to read in the last five minutes, and why; empty for none.
-	ReadFailure   string `protobuf:"bytes,17,opt,name=read_failure,json=readFailure,proto3" json:"read_failure,omitempty"`
+	ReadFailure string `protobuf:"bytes,17,opt,name=read_failure,json=readFailure,proto3" json:"read_failure,omitempty"`
+	// What it stores; see ResourceUsage.bytes.
+	Bytes int64 `protobuf:"varint,18,opt,name=bytes,proto3" json:"bytes,omitempty"`
+	// Messages of a queue that `bytes` leaves out, because they were sent before the cluster counted sizes.
+	MessagesWithoutSize int64 `protobuf:"varint,19,opt,name=messages_without_size,json=messagesWithoutSize,proto3" json:"messages_without_size,omitempty"`
+	// The `MaximumBytes` of a queue; 0 for none.
+	MaximumBytes int64 `protobuf:"varint,20,opt,name=maximum_bytes,json=maximumBytes,proto3" json:"maximum_bytes,omitempty"`
+	// The `MaximumMessages` of a queue; 0 for none.
+	MaximumMessages int64 `protobuf:"varint,21,opt,name=maximum_messages,json=maximumMessages,proto3" json:"maximum_messages,omitempty"`
+	// Whether a queue is at one of these limits, and refuses sends.
+	Full          bool `protobuf:"varint,22,opt,name=full,proto3" json:"full,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -365,6 +375,41 @@ func (x *ResourceSummary) GetReadFailure() string {
 		return x.ReadFailure
 	}
 	return ""
+}
+
+func (x *ResourceSummary) GetBytes() int64 {
+	if x != nil {
+		return x.Bytes
+	}
+	return 0
+}
+
+func (x *ResourceSummary) GetMessagesWithoutSize() int64 {
+	if x != nil {
+		return x.MessagesWithoutSize
+	}
+	return 0
+}
+
+func (x *ResourceSummary) GetMaximumBytes() int64 {
+	if x != nil {
+		return x.MaximumBytes
+	}
+	return 0
+}
+
+func (x *ResourceSummary) GetMaximumMessages() int64 {
+	if x != nil {
+		return x.MaximumMessages
+	}
+	return 0
+}
+
+func (x *ResourceSummary) GetFull() bool {
+	if x != nil {
+		return x.Full
+	}
+	return false
 }
 
 // A way that messages take.
@@ -595,7 +640,7 @@ const file_sluice_api_v1_overview_proto_rawDesc = "" +
 	"\x05total\x18\x02 \x01(\x05R\x05total\x12\x1e\n" +
 	"\n" +
 	"incomplete\x18\x03 \x01(\bR\n" +
-	"incomplete\"\xc1\x04\n" +
+	"incomplete\"\xef\x05\n" +
 	"\x0fResourceSummary\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x10\n" +
 	"\x03arn\x18\x02 \x01(\tR\x03arn\x12\x18\n" +
@@ -615,7 +660,12 @@ const file_sluice_api_v1_overview_proto_rawDesc = "" +
 	"\rslowest_group\x18\x0e \x01(\tR\fslowestGroup\x121\n" +
 	"\x05links\x18\x0f \x03(\v2\x1b.sluice.api.v1.ResourceLinkR\x05links\x12\x18\n" +
 	"\arecords\x18\x10 \x01(\x03R\arecords\x12!\n" +
-	"\fread_failure\x18\x11 \x01(\tR\vreadFailure\"d\n" +
+	"\fread_failure\x18\x11 \x01(\tR\vreadFailure\x12\x14\n" +
+	"\x05bytes\x18\x12 \x01(\x03R\x05bytes\x122\n" +
+	"\x15messages_without_size\x18\x13 \x01(\x03R\x13messagesWithoutSize\x12#\n" +
+	"\rmaximum_bytes\x18\x14 \x01(\x03R\fmaximumBytes\x12)\n" +
+	"\x10maximum_messages\x18\x15 \x01(\x03R\x0fmaximumMessages\x12\x12\n" +
+	"\x04full\x18\x16 \x01(\bR\x04full\"d\n" +
 	"\fResourceLink\x12\x12\n" +
 	"\x04type\x18\x01 \x01(\tR\x04type\x12\x12\n" +
 	"\x04kind\x18\x02 \x01(\tR\x04kind\x12\x12\n" +

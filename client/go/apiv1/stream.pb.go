@@ -421,9 +421,11 @@ type DescribeStreamSummaryRequest struct {
 	// ARN of the stream; a request needs the name or the ARN.
 	StreamArn string `protobuf:"bytes,2,opt,name=stream_arn,json=streamArn,proto3" json:"stream_arn,omitempty"`
 	// Reserved by AWS; ignored.
-	StreamId      string `protobuf:"bytes,3,opt,name=stream_id,json=streamId,proto3" json:"stream_id,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	StreamId string `protobuf:"bytes,3,opt,name=stream_id,json=streamId,proto3" json:"stream_id,omitempty"`
+	// Asks the tablets of all shards for `stored_bytes`.
+	WithStoredBytes bool `protobuf:"varint,4,opt,name=with_stored_bytes,json=withStoredBytes,proto3" json:"with_stored_bytes,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *DescribeStreamSummaryRequest) Reset() {
@@ -477,13 +479,22 @@ func (x *DescribeStreamSummaryRequest) GetStreamId() string {
 	return ""
 }
 
+func (x *DescribeStreamSummaryRequest) GetWithStoredBytes() bool {
+	if x != nil {
+		return x.WithStoredBytes
+	}
+	return false
+}
+
 // Response of DescribeStreamSummary.
 type DescribeStreamSummaryResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The stream without its shards.
 	StreamDescriptionSummary *StreamDescriptionSummary `protobuf:"bytes,1,opt,name=stream_description_summary,json=streamDescriptionSummary,proto3" json:"stream_description_summary,omitempty"`
-	unknownFields            protoimpl.UnknownFields
-	sizeCache                protoimpl.SizeCache
+	// Of its records on one replica, without the tier; present if it was asked for.
+	StoredBytes   *int64 `protobuf:"varint,2,opt,name=stored_bytes,json=storedBytes,proto3,oneof" json:"stored_bytes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *DescribeStreamSummaryResponse) Reset() {
@@ -521,6 +532,13 @@ func (x *DescribeStreamSummaryResponse) GetStreamDescriptionSummary() *StreamDes
 		return x.StreamDescriptionSummary
 	}
 	return nil
+}
+
+func (x *DescribeStreamSummaryResponse) GetStoredBytes() int64 {
+	if x != nil && x.StoredBytes != nil {
+		return *x.StoredBytes
+	}
+	return 0
 }
 
 // Request of ListStreams.
@@ -2531,15 +2549,18 @@ const file_sluice_api_v1_stream_proto_rawDesc = "" +
 	"\tstream_id\x18\x05 \x01(\tR\bstreamIdB\b\n" +
 	"\x06_limit\"i\n" +
 	"\x16DescribeStreamResponse\x12O\n" +
-	"\x12stream_description\x18\x01 \x01(\v2 .sluice.api.v1.StreamDescriptionR\x11streamDescription\"{\n" +
+	"\x12stream_description\x18\x01 \x01(\v2 .sluice.api.v1.StreamDescriptionR\x11streamDescription\"\xa7\x01\n" +
 	"\x1cDescribeStreamSummaryRequest\x12\x1f\n" +
 	"\vstream_name\x18\x01 \x01(\tR\n" +
 	"streamName\x12\x1d\n" +
 	"\n" +
 	"stream_arn\x18\x02 \x01(\tR\tstreamArn\x12\x1b\n" +
-	"\tstream_id\x18\x03 \x01(\tR\bstreamId\"\x86\x01\n" +
+	"\tstream_id\x18\x03 \x01(\tR\bstreamId\x12*\n" +
+	"\x11with_stored_bytes\x18\x04 \x01(\bR\x0fwithStoredBytes\"\xbf\x01\n" +
 	"\x1dDescribeStreamSummaryResponse\x12e\n" +
-	"\x1astream_description_summary\x18\x01 \x01(\v2'.sluice.api.v1.StreamDescriptionSummaryR\x18streamDescriptionSummary\"\x97\x01\n" +
+	"\x1astream_description_summary\x18\x01 \x01(\v2'.sluice.api.v1.StreamDescriptionSummaryR\x18streamDescriptionSummary\x12&\n" +
+	"\fstored_bytes\x18\x02 \x01(\x03H\x00R\vstoredBytes\x88\x01\x01B\x0f\n" +
+	"\r_stored_bytes\"\x97\x01\n" +
 	"\x12ListStreamsRequest\x12\x19\n" +
 	"\x05limit\x18\x01 \x01(\x05H\x00R\x05limit\x88\x01\x01\x12=\n" +
 	"\x1bexclusive_start_stream_name\x18\x02 \x01(\tR\x18exclusiveStartStreamName\x12\x1d\n" +
@@ -3008,6 +3029,7 @@ func file_sluice_api_v1_stream_proto_init() {
 	file_sluice_api_v1_stream_types_proto_init()
 	file_sluice_api_v1_stream_proto_msgTypes[0].OneofWrappers = []any{}
 	file_sluice_api_v1_stream_proto_msgTypes[4].OneofWrappers = []any{}
+	file_sluice_api_v1_stream_proto_msgTypes[7].OneofWrappers = []any{}
 	file_sluice_api_v1_stream_proto_msgTypes[8].OneofWrappers = []any{}
 	file_sluice_api_v1_stream_proto_msgTypes[10].OneofWrappers = []any{}
 	file_sluice_api_v1_stream_proto_msgTypes[16].OneofWrappers = []any{}

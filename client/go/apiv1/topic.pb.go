@@ -394,8 +394,10 @@ type GetTopicAttributesResponse struct {
 	Attributes map[string]string `protobuf:"bytes,1,rep,name=attributes,proto3" json:"attributes,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	// Published messages that have not reached all their queues yet.
 	UndeliveredMessages int64 `protobuf:"varint,2,opt,name=undelivered_messages,json=undeliveredMessages,proto3" json:"undelivered_messages,omitempty"`
-	unknownFields       protoimpl.UnknownFields
-	sizeCache           protoimpl.SizeCache
+	// Of its undelivered and archived messages, and its waiting and failed deliveries. Only over gRPC.
+	StoredBytes   int64 `protobuf:"varint,3,opt,name=stored_bytes,json=storedBytes,proto3" json:"stored_bytes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *GetTopicAttributesResponse) Reset() {
@@ -438,6 +440,13 @@ func (x *GetTopicAttributesResponse) GetAttributes() map[string]string {
 func (x *GetTopicAttributesResponse) GetUndeliveredMessages() int64 {
 	if x != nil {
 		return x.UndeliveredMessages
+	}
+	return 0
+}
+
+func (x *GetTopicAttributesResponse) GetStoredBytes() int64 {
+	if x != nil {
+		return x.StoredBytes
 	}
 	return 0
 }
@@ -2214,12 +2223,13 @@ const file_sluice_api_v1_topic_proto_rawDesc = "" +
 	"\n" +
 	"next_token\x18\x02 \x01(\tR\tnextToken\"8\n" +
 	"\x19GetTopicAttributesRequest\x12\x1b\n" +
-	"\ttopic_arn\x18\x01 \x01(\tR\btopicArn\"\xe9\x01\n" +
+	"\ttopic_arn\x18\x01 \x01(\tR\btopicArn\"\x8c\x02\n" +
 	"\x1aGetTopicAttributesResponse\x12Y\n" +
 	"\n" +
 	"attributes\x18\x01 \x03(\v29.sluice.api.v1.GetTopicAttributesResponse.AttributesEntryR\n" +
 	"attributes\x121\n" +
-	"\x14undelivered_messages\x18\x02 \x01(\x03R\x13undeliveredMessages\x1a=\n" +
+	"\x14undelivered_messages\x18\x02 \x01(\x03R\x13undeliveredMessages\x12!\n" +
+	"\fstored_bytes\x18\x03 \x01(\x03R\vstoredBytes\x1a=\n" +
 	"\x0fAttributesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xc0\x01\n" +
