@@ -59,6 +59,17 @@ func TestAFailureStopsItsMessageGroupUntilItIsResumed(t *testing.T) {
 	equal(t, node.bodies(), "a", "other", "c")
 }
 
+func TestAFullQueueFailsTheMessageWithoutARetry(t *testing.T) {
+	node, client := startFake(t, Settings{})
+	node.refuses = func(string) string { return "OverLimit" }
+
+	equal(t, send(t, client.Sender("q"), "", "m"), "OverLimit")
+
+	node.mutex.Lock()
+	defer node.mutex.Unlock()
+	equal(t, node.batches, 1)
+}
+
 func TestAnOutageCostsOneTimeoutAndEachCallerOfFlushLearnsOfIt(t *testing.T) {
 	node, client := startFake(t, Settings{Timeout: time.Second})
 	node.refuses = func(string) string { return "ServiceUnavailable" }

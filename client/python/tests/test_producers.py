@@ -62,6 +62,16 @@ class ProducersTest(unittest.TestCase):
         sender.send("m")
         sender.flush()
 
+    def test_a_full_queue_fails_the_message_without_a_retry(self):
+        self.node.refusal = "OverLimit"
+        sender = sluice.Sender(self.node.client(), "q")
+        refusal = sender.send("m").exception()
+
+        self.assertEqual((refusal.code, refusal.temporary, len(self.node.calls)), ("OverLimit", False, 1))
+        self.assertRaises(sluice.SluiceError, sender.flush)
+        self.node.refusal = None
+        sender.send("m").result()
+
     def test_an_object_is_no_body(self):
         with self.assertRaisesRegex(TypeError, "not dict"):
             sluice.Sender(self.node.client(), "q").send({"order": 7})

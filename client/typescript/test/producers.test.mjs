@@ -44,6 +44,13 @@ test('a failure stops its message group until it is resumed', async (t) => {
   assert.deepEqual(bodies(node), ['a', 'other', 'c']);
 });
 
+test('a full queue fails the message without a retry', async (t) => {
+  const { node, client } = await startFake(t);
+  node.refuses = () => 'OverLimit';
+  assert.deepEqual(await send(new Sender(client, 'q'), 'g', 'm'), ['OverLimit']);
+  assert.equal(node.calls.length, 1);
+});
+
 test('an outage costs one timeout, and each caller of flush learns of it', async (t) => {
   const { node, client } = await startFake(t, { timeoutMs: 1_000 });
   node.refuses = () => 'ServiceUnavailable';
