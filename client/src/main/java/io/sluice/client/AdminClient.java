@@ -166,7 +166,8 @@ public final class AdminClient {
                 Duration.ofMillis(node.getClockDifferenceMillis()),
                 node.getWarmingUp(),
                 node.getSlowDisk(),
-                node.getGarbageBytes());
+                node.getGarbageBytes(),
+                new ClusterInfo.Disk(node.getDiskFreeBytes(), node.getDiskBytes(), node.getDiskLow()));
     }
 
     private static TabletInfo tablet(TabletStatus tablet) {

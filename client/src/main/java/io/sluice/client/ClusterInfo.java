@@ -23,6 +23,19 @@ public record ClusterInfo(String clusterId, List<Node> nodes, String awsAccess) 
     }
 
     /**
+     * The space of a node's disk.
+     *
+     * @param totalBytes 0 if unknown
+     * @param full whether the node refuses new data for lack of space
+     */
+    public record Disk(long freeBytes, long totalBytes, boolean full) {
+        /** Whether it is full, or has less than 1 GiB or 5 % free, as in the alert {@code SluiceDiskLow}. */
+        public boolean isLow() {
+            return full || (totalBytes > 0 && freeBytes < Math.max(1L << 30, totalBytes / 20));
+        }
+    }
+
+    /**
      * A node.
      *
      * @param nodeId unique id
@@ -42,6 +55,7 @@ public record ClusterInfo(String clusterId, List<Node> nodes, String awsAccess) 
      * @param slowDisk why the node gives up its leaderships: its disk is far slower than the others', or lately was;
      *     empty otherwise
      * @param garbageBytes deleted data that the node's files still hold
+     * @param disk the space on the file system with its data directory
      */
     public record Node(
             String nodeId,
@@ -58,7 +72,44 @@ public record ClusterInfo(String clusterId, List<Node> nodes, String awsAccess) 
             Duration clockDifference,
             boolean warmingUp,
             String slowDisk,
-            long garbageBytes) {
+            long garbageBytes,
+            Disk disk) {
+        /** Creates a node whose disk space is unknown. */
+        public Node(
+                String nodeId,
+                String grpcAddress,
+                String httpAddress,
+                String peerAddress,
+                boolean reachable,
+                boolean draining,
+                int tabletsLed,
+                int tabletsHeld,
+                Duration uptime,
+                String version,
+                int format,
+                Duration clockDifference,
+                boolean warmingUp,
+                String slowDisk,
+                long garbageBytes) {
+            this(
+                    nodeId,
+                    grpcAddress,
+                    httpAddress,
+                    peerAddress,
+                    reachable,
+                    draining,
+                    tabletsLed,
+                    tabletsHeld,
+                    uptime,
+                    version,
+                    format,
+                    clockDifference,
+                    warmingUp,
+                    slowDisk,
+                    garbageBytes,
+                    new Disk(0, 0, false));
+        }
+
         /** Creates a node whose disk is not slow and holds no garbage. */
         public Node(
                 String nodeId,

@@ -41,6 +41,7 @@ public final class SluiceClient implements AutoCloseable {
     private final PlacementClient placement;
     private final AccessKeyClient keys;
     private final RoleClient roles;
+    private final AccountClient accounts;
 
     private SluiceClient(ClientConfig config) {
         this(config, Transports.open(config, config.addresses()));
@@ -67,6 +68,7 @@ public final class SluiceClient implements AutoCloseable {
         this.admin = new AdminClient(transport, config);
         this.keys = new AccessKeyClient(transport, config);
         this.roles = new RoleClient(calls, transport);
+        this.accounts = new AccountClient(calls);
     }
 
     /** Returns a builder with the defaults of {@link ClientConfig}. */
@@ -139,6 +141,11 @@ public final class SluiceClient implements AutoCloseable {
     /** Returns the client for the roles that OIDC tokens assume. */
     public RoleClient roles() {
         return roles;
+    }
+
+    /** What accounts store, and their quotas. */
+    public AccountClient accounts() {
+        return accounts;
     }
 
     /** Returns the client for nodes, tablets and leadership. */

@@ -36,6 +36,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -107,6 +108,14 @@ public final class StreamClient {
                 found.getRateLimits(),
                 found.getPermanentIterators(),
                 Duration.ofSeconds(found.getLocalRetentionSeconds()));
+    }
+
+    /** The bytes of its records on one replica, without the tier; empty if the node is too old to tell. */
+    public OptionalLong storedBytes(String stream) {
+        var request =
+                DescribeStreamSummaryRequest.newBuilder().setStreamName(stream).setWithStoredBytes(true);
+        var found = call(StreamServiceGrpc.getDescribeStreamSummaryMethod(), request.build());
+        return found.hasStoredBytes() ? OptionalLong.of(found.getStoredBytes()) : OptionalLong.empty();
     }
 
     /** The open shards, and the closed ones whose records have not expired. */

@@ -97,7 +97,7 @@ public final class TopicClient {
     public TopicInfo describe(String topic) {
         var request = GetTopicAttributesRequest.newBuilder().setTopicArn(topic);
         var response = call(TopicServiceGrpc.getGetTopicAttributesMethod(), request.build(), topic);
-        return new TopicInfo(response.getAttributesMap(), response.getUndeliveredMessages());
+        return new TopicInfo(response.getAttributesMap(), response.getUndeliveredMessages(), response.getStoredBytes());
     }
 
     /** An empty value restores the default. */

@@ -2,9 +2,21 @@ package io.sluice.client;
 
 import java.util.Map;
 
-/** The attributes of a topic by their AWS names, and how many of its messages wait for delivery. */
-public record TopicInfo(Map<String, String> attributes, long undelivered) {
+/**
+ * A topic.
+ *
+ * @param attributes by their AWS names
+ * @param undelivered its messages that wait for delivery
+ * @param storedBytes of its undelivered and archived messages, and its waiting and failed deliveries; 0 if the cluster
+ *     does not count sizes yet
+ */
+public record TopicInfo(Map<String, String> attributes, long undelivered, long storedBytes) {
     public TopicInfo {
         attributes = Map.copyOf(attributes);
+    }
+
+    /** A topic of unknown size. */
+    public TopicInfo(Map<String, String> attributes, long undelivered) {
+        this(attributes, undelivered, 0);
     }
 }
