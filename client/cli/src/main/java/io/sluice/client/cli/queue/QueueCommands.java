@@ -7,6 +7,7 @@ import io.sluice.client.cli.support.BodyText;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.Output;
+import io.sluice.client.cli.support.QueueLimits;
 import io.sluice.client.cli.support.TagCommands;
 import io.sluice.client.cli.support.UsageErrors;
 import java.io.IOException;
@@ -115,7 +116,8 @@ public final class QueueCommands implements TagCommands.Tagged, Runnable {
                 if (dedicated) {
                     tags.put(PlacementClient.DEDICATED_TAG, "true");
                 }
-                String url = client.queues().createQueue(name, BodyText.attributes(attributes), tags);
+                String url =
+                        client.queues().createQueue(name, QueueLimits.plain(BodyText.attributes(attributes)), tags);
                 out.print(() -> named(name, url), () -> url);
             });
         }
@@ -180,13 +182,13 @@ public final class QueueCommands implements TagCommands.Tagged, Runnable {
                 index = "1..*",
                 arity = "1..*",
                 paramLabel = "NAME=VALUE",
-                description = "Attributes with their AWS names, such as VisibilityTimeout=60 or Policy=@FILE.")
+                description = "Attributes such as VisibilityTimeout=60, MaximumBytes=10G or Policy=@FILE.")
         private Map<String, String> attributes = new TreeMap<>();
 
         @Override
         public Integer call() throws IOException {
             return cluster.run((client, out) -> {
-                Map<String, String> read = BodyText.attributes(attributes);
+                Map<String, String> read = QueueLimits.plain(BodyText.attributes(attributes));
                 client.queues().setAttributes(queue.nameOrUrl(), read);
                 out.print(() -> Fields.of("name", queue.name(), "set", read), () -> "set");
             });

@@ -2,6 +2,7 @@ package io.sluice.client.cli.stream;
 
 import io.sluice.client.PlacementClient;
 import io.sluice.client.SluiceClient;
+import io.sluice.client.SluiceException;
 import io.sluice.client.StreamInfo;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.Fields;
@@ -10,6 +11,7 @@ import io.sluice.client.cli.support.TagCommands;
 import io.sluice.client.cli.support.UsageErrors;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -92,7 +94,10 @@ public final class StreamCommands implements TagCommands.Tagged, Runnable {
         }
     }
 
-    @Command(name = "describe", mixinStandardHelpOptions = true, description = "Shows the settings of a stream.")
+    @Command(
+            name = "describe",
+            mixinStandardHelpOptions = true,
+            description = "Shows the settings and the size of a stream.")
     static final class Describe implements Callable<Integer> {
         @Mixin
         private Cluster cluster;
@@ -117,9 +122,20 @@ public final class StreamCommands implements TagCommands.Tagged, Runnable {
                 fields.put("rate_limits", info.rateLimits());
                 fields.put("permanent_iterators", info.permanentIterators());
                 fields.put("created", info.created().toString());
+                storedBytes(client).ifPresent(bytes -> fields.put("stored_bytes", bytes));
                 cluster.warnIfUnreadable(client, "stream", stream);
                 out.print(() -> fields, () -> Output.pairs("SETTING", fields));
             });
+        }
+
+        /** The size needs the tablets of all shards; the settings do not. */
+        private OptionalLong storedBytes(SluiceClient client) {
+            try {
+                return client.streams().storedBytes(stream);
+            } catch (SluiceException e) {
+                cluster.err().println("warning: the size is unknown: " + e.getMessage());
+                return OptionalLong.empty();
+            }
         }
     }
 

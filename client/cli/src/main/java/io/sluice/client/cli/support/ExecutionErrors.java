@@ -80,6 +80,8 @@ public final class ExecutionErrors implements IExecutionExceptionHandler {
                     "the access key is unknown or its secret is wrong: check SLUICE_CREDENTIALS";
                 case "InvalidIdentityTokenException", "ExpiredTokenException" -> "check the file in SLUICE_TOKEN_FILE";
                 case "AccessDeniedException" -> "to show what each key allows: sluice key list";
+                case "OverLimit", "LimitExceededException" ->
+                    "rejected with " + rejected.code() + ": make room, raise the limit, or try again later";
                 case "UNIMPLEMENTED" ->
                     "use the gRPC port of the node, the first of its four; if you already do, upgrade the node";
                 default -> "rejected with " + rejected.code() + ": change the request";

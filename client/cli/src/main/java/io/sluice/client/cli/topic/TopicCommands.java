@@ -100,7 +100,7 @@ public final class TopicCommands implements TagCommands.Tagged, Runnable {
     @Command(
             name = "describe",
             mixinStandardHelpOptions = true,
-            description = "Shows the attributes of a topic and how many messages wait for delivery.")
+            description = "Shows the attributes of a topic, its size, and how many messages wait for delivery.")
     static final class Describe implements Callable<Integer> {
         @Mixin
         private Cluster cluster;
@@ -114,9 +114,19 @@ public final class TopicCommands implements TagCommands.Tagged, Runnable {
                 TopicInfo info = client.topics().describe(topic);
                 Map<String, String> attributes = new TreeMap<>(info.attributes());
                 cluster.warnIfUnreadable(client, "topic", topic);
+                Map<String, Object> rows = new TreeMap<>(attributes);
+                if (info.storedBytes() > 0) { // an older cluster answers 0, whatever the topic stores
+                    rows.put("StoredBytes", info.storedBytes());
+                }
                 out.print(
-                        () -> Fields.of("attributes", attributes, "undelivered", info.undelivered()),
-                        () -> Output.pairs("ATTRIBUTE", attributes) + "\n" + info.undelivered() + " undelivered");
+                        () -> Fields.of(
+                                "attributes",
+                                attributes,
+                                "undelivered",
+                                info.undelivered(),
+                                "stored_bytes",
+                                info.storedBytes()),
+                        () -> Output.pairs("ATTRIBUTE", rows) + "\n" + info.undelivered() + " undelivered");
             });
         }
     }
