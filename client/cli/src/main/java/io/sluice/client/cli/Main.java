@@ -2,6 +2,8 @@ package io.sluice.client.cli;
 
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
+import io.sluice.client.cli.account.AccountCommands;
+import io.sluice.client.cli.account.LargestCommand;
 import io.sluice.client.cli.admin.AwaitReadyCommand;
 import io.sluice.client.cli.admin.BackupCommands;
 import io.sluice.client.cli.admin.CertsCommand;
@@ -107,7 +109,9 @@ public final class Main implements Runnable {
             GroupCommands.class,
             KeyCommands.class,
             RoleCommands.class,
+            AccountCommands.class,
             StatusCommand.class,
+            LargestCommand.class,
             NodeCommands.class,
             ClusterCommands.class,
             EncryptionCommands.class,
