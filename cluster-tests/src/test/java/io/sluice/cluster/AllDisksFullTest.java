@@ -13,6 +13,7 @@ import io.sluice.cluster.harness.ClusterPlan;
 import io.sluice.cluster.harness.Endpoint;
 import io.sluice.cluster.harness.Metrics;
 import io.sluice.cluster.harness.NodeProcess;
+import io.sluice.cluster.harness.Operator;
 import io.sluice.cluster.harness.Refusal;
 import io.sluice.cluster.harness.Requests;
 import io.sluice.cluster.harness.SmallDisk;
@@ -102,6 +103,8 @@ final class AllDisksFullTest {
         assertThat(ready.statusCode()).isEqualTo(200);
         assertThat(ready.body()).contains("sends are refused");
         assertThat(Metrics.of(cluster).sum("sluice_disk_full")).isPositive();
+        assertThat(new Operator(cluster).run("status")).contains("takes no new data", "'sluice largest'");
+        assertThat(new Operator(cluster).run("largest --limit 1")).containsPattern("queue +\\d+ +purged +[\\d.]+ MiB");
     }
 
     private static void receiveAndDelete(Endpoint endpoint, String url) {

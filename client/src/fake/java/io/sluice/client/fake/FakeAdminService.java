@@ -40,6 +40,8 @@ final class FakeAdminService extends FakeKeys {
                     .setUptimeMillis(node.uptimeMillis())
                     .setTabletsHeld(2)
                     .setVersion("1")
+                    .setDiskBytes(FakeCluster.DISK_BYTES)
+                    .setDiskFreeBytes(cluster.diskFreeBytes())
                     .setSlowDisk(cluster.hasSlowDisk(node) ? "a sync took 400 ms" : "")
                     .setClockDifferenceMillis(node.id().equals("n2") ? 3_600_000 : 2));
         }

@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * by request id. One lock guards everything.
  */
 public final class FakeCluster implements AutoCloseable {
+    static final long DISK_BYTES = 100L << 30;
+
     private final Object lock = new Object();
     private final Map<String, FakeQueue> queues = new TreeMap<>();
     private final Map<String, CompletableFuture<Object>> replies = new ConcurrentHashMap<>();
@@ -56,6 +58,7 @@ public final class FakeCluster implements AutoCloseable {
     private volatile @Nullable FakeNode leader;
     private volatile @Nullable FakeNode withoutReplicas;
     private volatile @Nullable FakeNode withSlowDisk;
+    private volatile long diskFreeBytes = DISK_BYTES;
     private volatile int maxCreditOpen;
     private volatile int batchEntriesMax;
     private volatile ReplicaVerdict verdict = ReplicaVerdict.REPLICA_VERDICT_EQUAL;
@@ -157,6 +160,15 @@ public final class FakeCluster implements AutoCloseable {
 
     public void slowDownDisk(FakeNode node) {
         withSlowDisk = node;
+    }
+
+    /** Sets the free space of every node, out of 100 GiB. */
+    public void diskFreeBytes(long bytes) {
+        diskFreeBytes = bytes;
+    }
+
+    long diskFreeBytes() {
+        return diskFreeBytes;
     }
 
     boolean hasSlowDisk(FakeNode node) {

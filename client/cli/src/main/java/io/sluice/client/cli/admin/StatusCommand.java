@@ -7,6 +7,7 @@ import io.sluice.client.TierClient;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.cli.support.Output;
+import io.sluice.client.cli.support.Sizes;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,7 +59,7 @@ public final class StatusCommand implements Callable<Integer> {
                     () -> "cluster " + nodes.clusterId() + aws(nodes) + "\n\n" + nodes(nodes, readiness)
                             + "\n\n"
                             + tablets(tablets) + "\n\n" + placement.text() + advice(readiness) + slowDisks(nodes)
-                            + garbage(nodes) + upgradeAdvice(nodes, tablets) + "\n\n"
+                            + lowDisks(nodes) + garbage(nodes) + upgradeAdvice(nodes, tablets) + "\n\n"
                             + (TierCommands.summary(tier) + "\n").stripLeading() + EncryptionCommands.summary(keys)
                             + WITHOUT_EFFECT);
             boolean healthy = readiness.ready() && slowDisks(nodes).isEmpty();
@@ -89,6 +90,17 @@ public final class StatusCommand implements Callable<Integer> {
                 .map(node -> "\n\n" + node.nodeId() + " gives up its leaderships, because its disk is slow: "
                         + node.slowDisk())
                 .collect(Collectors.joining());
+    }
+
+    private static String lowDisks(ClusterInfo cluster) {
+        String amounts = cluster.nodes().stream()
+                .filter(node -> node.disk().isLow())
+                .map(node -> node.nodeId() + " has " + Sizes.rounded(node.disk().freeBytes()) + " free"
+                        + (node.disk().full() ? " and takes no new data" : ""))
+                .collect(Collectors.joining(", "));
+        return amounts.isEmpty()
+                ? ""
+                : "\n\ndisk space is low: " + amounts + "; 'sluice largest' shows what fills the disks";
     }
 
     private static String garbage(ClusterInfo cluster) {
@@ -217,6 +229,9 @@ public final class StatusCommand implements Callable<Integer> {
         object.put("clock_difference_ms", node.clockDifference().toMillis());
         object.put("slow_disk", node.slowDisk());
         object.put("garbage_bytes", node.garbageBytes());
+        object.put("disk_free_bytes", node.disk().freeBytes());
+        object.put("disk_bytes", node.disk().totalBytes());
+        object.put("disk_full", node.disk().full());
         return object;
     }
 

@@ -50,6 +50,21 @@ final class ClusterVerbsTest {
     }
 
     @Test
+    void aLowDiskLeadsToWhatFillsIt() throws IOException {
+        terminal.cluster().diskFreeBytes(5L << 30);
+        assertThat(terminal.run("status").out()).doesNotContain("sluice largest");
+
+        terminal.cluster().diskFreeBytes(4L << 30);
+
+        assertThat(terminal.run("status").out()).contains("disk space is low: n1 has 4 GiB free", "'sluice largest'");
+        assertThat(terminal.run("status", "-o", "json")
+                        .json()
+                        .at("/nodes/0/disk_free_bytes")
+                        .asLong())
+                .isEqualTo(4L << 30);
+    }
+
+    @Test
     void aSlowDiskFailsTheCheckButKeepsNobodyWaiting() throws IOException {
         terminal.cluster().slowDownDisk(terminal.cluster().node(2));
 
