@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
         name = "apply",
         mixinStandardHelpOptions = true,
         description = {
-            "Creates and changes the queues, topics, streams and keys of a YAML file.",
+            "Creates and changes the queues, topics, streams, keys and quotas of a YAML file.",
             "What the file does not name stays as it is. sluice export writes such a file."
         })
 public final class ApplyCommand implements Callable<Integer> {

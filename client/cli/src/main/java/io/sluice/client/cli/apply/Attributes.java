@@ -2,6 +2,7 @@ package io.sluice.client.cli.apply;
 
 import io.sluice.client.DefinitionClient;
 import io.sluice.client.SluiceException;
+import io.sluice.client.cli.support.QueueLimits;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -73,6 +74,8 @@ final class Attributes {
         return switch (attribute.name()) {
             case JsonText.REDRIVE_POLICY ->
                 JsonText.withTarget(text, target -> plan.deadLetterArn(attribute, plan.localized(target)));
+            case QueueLimits.BYTES, QueueLimits.MESSAGES ->
+                attribute.blame(() -> QueueLimits.plain(attribute.name(), text));
             case "Policy", "RedriveAllowPolicy" -> policy(plan, attribute);
             case "FilterPolicy" ->
                 resource.member("attributes")

@@ -8,6 +8,7 @@ import io.sluice.client.StreamInfo;
 import io.sluice.client.SubscriptionInfo;
 import io.sluice.client.cli.stream.HandlerFields;
 import io.sluice.client.cli.support.Fields;
+import io.sluice.client.cli.support.QueueLimits;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,8 +40,12 @@ record Export(SluiceClient client, Omissions omissions) {
             "FilterPolicyScope=MessageAttributes");
 
     Map<String, Object> all() {
+        Home home = Home.of(client);
+        Quotas quotas = Quotas.read(client, code -> omissions.add("the cluster", "the accounts' quotas (" + code + ")"))
+                .orElse(Quotas.NONE);
+        Map<String, String> limitsOfNew = quotas.ofNewQueues(home.account());
         Set<String> queueNames = Set.copyOf(Plan.list(client, "queue", omissions.warnings()));
-        Map<String, Object> queues = byName(queueNames, name -> queue(name, queueNames));
+        Map<String, Object> queues = byName(queueNames, name -> queue(name, queueNames, limitsOfNew));
         Map<String, Object> streams =
                 byName(Plan.list(client, "stream", omissions.warnings()), name -> stream(name, queueNames));
         Map<String, Object> topics = byName(
@@ -48,9 +53,11 @@ record Export(SluiceClient client, Omissions omissions) {
                 name -> topic(name, Map.of("sqs", queueNames, "kinesis", streams.keySet())));
         Map<String, Object> file = withoutEmpty(Fields.of("queues", queues, "topics", topics, "streams", streams));
         file.putAll(withoutEmpty(new FirehoseExport(client.firehose(), omissions).sections()));
-        Home home = Home.of(client);
         if (file.toString().contains(home.account()) || file.toString().contains(home.region())) {
             file.put(Home.KEY, Fields.of("account", home.account(), "region", home.region()));
+        }
+        if (!quotas.section().isEmpty()) {
+            file.put("accounts", quotas.section());
         }
         omissions.ofAccount();
         return file;
@@ -68,8 +75,13 @@ record Export(SluiceClient client, Omissions omissions) {
         return shown;
     }
 
-    private Map<String, Object> queue(String name, Set<String> queues) {
+    private Map<String, Object> queue(String name, Set<String> queues, Map<String, String> limitsOfNew) {
         Map<String, String> shown = ofQueue(client.queues().attributes(name, List.of("All")));
+        limitsOfNew.forEach((attribute, limit) -> {
+            if (!limit.equals("0")) {
+                shown.putIfAbsent(attribute, "0"); // or the file's quota would give the queue a limit
+            }
+        });
         omissions.ofQueue(name);
         nameDeadLetterQueue("queue " + name, shown, queues);
         return Fields.of(
@@ -193,10 +205,17 @@ record Export(SluiceClient client, Omissions omissions) {
         Map<String, Object> settings = new TreeMap<>();
         shown.forEach((name, value) -> {
             if (!NO_SETTING.matcher(name).matches() && !DEFAULTS.contains(name + "=" + value)) {
-                settings.put(name, name.endsWith("Policy") ? JsonText.meaning(value) : unquoted(value));
+                settings.put(name, setting(name, value));
             }
         });
         return settings;
+    }
+
+    private static Object setting(String name, String value) {
+        if (QueueLimits.ALL.contains(name)) {
+            return Long.valueOf(value);
+        }
+        return name.endsWith("Policy") ? JsonText.meaning(value) : unquoted(value);
     }
 
     private static Object unquoted(String text) {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "export",
         mixinStandardHelpOptions = true,
-        description = "Prints the account's queues, topics and streams as a file for sluice apply.")
+        description = "Prints the account's queues, topics and streams, and all quotas, as a file for sluice apply.")
 public final class ExportCommand implements Callable<Integer> {
     @Mixin
     private Cluster cluster;

@@ -24,6 +24,7 @@ final class Plan {
     private final Consumer<String> warnings;
     private final Supplier<Home> home;
     private final Optional<Home> origin;
+    private final Supplier<Optional<Quotas>> quotas;
 
     /** One line of the output, and the call that makes it true. */
     record Change(YamlValue place, String description, Runnable action) {}
@@ -53,6 +54,7 @@ final class Plan {
         this.home = Suppliers.memoize(() -> Home.of(client));
         this.origin = file.member(Home.KEY).ifGiven(Home::read);
         this.client = client;
+        this.quotas = Suppliers.memoize(() -> Quotas.read(client, denied -> {}));
         this.queues = new Names("queue", file.member("queues"), client);
         this.streams = new Names("stream", file.member("streams"), client);
         this.deliveryStreams = new Names("firehose", file.member("firehose"), client);
@@ -89,6 +91,13 @@ final class Plan {
         if (!unnamed.isEmpty()) {
             warn(resource, "keeps its " + String.join(", ", unnamed) + ", which the file does not name");
         }
+    }
+
+    /** Whether a new queue would get this limit from its account, or the key may not find that out. */
+    boolean mayComeFromQuota(String attribute, String value) {
+        return quotas.get()
+                .map(known -> value.equals(known.ofNewQueues(home().account()).get(attribute)))
+                .orElse(true);
     }
 
     /** A policy or an ARN of the file, as it reads in this cluster. */

@@ -1,6 +1,7 @@
 package io.sluice.client.cli.apply;
 
 import io.sluice.client.QueueClient;
+import io.sluice.client.cli.support.QueueLimits;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -32,7 +33,7 @@ record QueuePlanner(Plan plan, QueueClient queues) {
         if (plan.queues().exists(name)) {
             plan.addTags(queue, "queue " + name, () -> queues.tags(name), missing -> queues.tag(name, missing));
             Map<String, String> current = current(name);
-            plan.warnOfUnnamed(queue, Export.ofQueue(current), attributes);
+            plan.warnOfUnnamed(queue, withoutImpliedLimits(Export.ofQueue(current), attributes), attributes);
             return () -> change(queue, attributes.missingFrom(current));
         }
         Map<String, String> initial = attributes.wanted();
@@ -44,7 +45,18 @@ record QueuePlanner(Plan plan, QueueClient queues) {
     private Map<String, String> current(String name) {
         Map<String, String> current = new TreeMap<>(queues.attributes(name, List.of("All")));
         current.put("FifoQueue", Boolean.toString(name.endsWith(".fifo")));
+        QueueLimits.ALL.forEach(limit -> current.putIfAbsent(limit, "0"));
         return current;
+    }
+
+    /** A file need not name a limit that the queue does not have, or that it has from its account's quota. */
+    private Map<String, String> withoutImpliedLimits(Map<String, String> current, Attributes named) {
+        Map<String, String> rest = new TreeMap<>(current);
+        rest.entrySet()
+                .removeIf(one -> QueueLimits.ALL.contains(one.getKey())
+                        && !named.wanted().containsKey(one.getKey())
+                        && (one.getValue().equals("0") || plan.mayComeFromQuota(one.getKey(), one.getValue())));
+        return rest;
     }
 
     private void change(YamlValue queue, Map<String, String> missing) {

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** A YAML file of queues, topics, streams, delivery streams and access keys. */
+/** A YAML file of queues, topics, streams, delivery streams, access keys and quotas. */
 public final class ResourceFile {
     private final YamlValue root;
 
@@ -20,7 +20,7 @@ public final class ResourceFile {
 
     public static ResourceFile read(Path file) throws IOException {
         YamlValue root = YamlValue.read(file);
-        root.allowOnly("queues", "topics", "streams", "firehose", "schemas", "keys", Home.KEY);
+        root.allowOnly("queues", "topics", "streams", "firehose", "schemas", "keys", "accounts", Home.KEY);
         return new ResourceFile(root);
     }
 
@@ -29,6 +29,8 @@ public final class ResourceFile {
         Output out = options.output();
         Set<String> warnings = new LinkedHashSet<>();
         Plan plan = new Plan(client, root, warnings::add);
+        // First, because a quota gives new queues their limits, and may make room for them.
+        root.member("accounts").members().forEach(new QuotaPlanner(plan, client.accounts())::add);
         new QueuePlanner(plan, client.queues()).addAll(root.member("queues"));
         root.member("streams").members().forEach(new StreamPlanner(plan, client.streams())::add);
         new FirehosePlanner(plan, client.firehose(), root.member("schemas")).addAll(root.member("firehose"));
