@@ -149,6 +149,45 @@ async function createChangeAndDeleteEachKind() {
   await act('Delete', { effect: '2 records will be deleted' });
 }
 
+async function findWhatFillsTheDisksAndLimitIt() {
+  await call('Queue/CreateQueue', { queueName: 'forgotten' });
+  await call('Queue/SendMessage', { queueUrl: 'forgotten', messageBody: 'x'.repeat(1 << 20) });
+  const { account } = await call('Identity/GetCallerIdentity', {});
+  await call('Account/SetQuota', { account, quota: { bytes: String(200 * 2 ** 30), longPolls: '5000' } });
+
+  // The nodes' own disks cannot be filled here.
+  await page.route('**/ListNodes', async (route) => {
+    const json = await (await route.fetch()).json();
+    Object.assign(json.nodes[1], { diskFreeBytes: String(700 << 20) });
+    await route.fulfill({ json });
+  });
+  await open('cluster');
+  await sees('The disk of n2 has only 700 MiB free');
+  await follow('See what fills the disks');
+  await page.unrouteAll({ behavior: 'wait' });
+  await row(new RegExp(`${account}.*0 % of 200 GiB.*5,000 long polls`)).waitFor();
+  await follow(account);
+  await sees(`Largest resources of ${account}`);
+  await row(/forgotten.*queue.*1 MiB/).waitFor();
+  await follow('forgotten');
+  await follow('Settings');
+  await act('Change', { within: row('MaximumBytes'), values: { value: String(4 << 20) } });
+  await sees('Of 4 MiB25 %');
+  await act('Change', { within: row(/MaximumMessages/), values: { value: '1' } });
+  await sees('The queue is full');
+  await check('full-queue');
+  await follow('Home');
+  await row(/Full.*forgotten.*limit of 1 message/).waitFor();
+  await open('queues?order=bytes');
+  await row(/forgotten full.*1 MiB.*100 % of 1 message/).waitFor();
+  await check('largest-queues');
+  await follow('Storage');
+  await row(/forgotten.*100 % of 1 message/).waitFor();
+  await check('storage');
+  await call('Queue/DeleteQueue', { queueUrl: 'forgotten' });
+  await call('Account/SetQuota', { account, quota: {} });
+}
+
 async function lookAtTheOtherPages() {
   const expected = {
     '': 'Deliveries fail',
@@ -225,6 +264,7 @@ await findAndRedriveAPoisonMessage();
 await findWhySubscriptionsAreSilent();
 await splitAHotShardAndResetAGroup();
 await createChangeAndDeleteEachKind();
+await findWhatFillsTheDisksAndLimitIt();
 await page.getByText(': done').waitFor({ state: 'hidden' });
 await lookAtTheOtherPages();
 trading = false;

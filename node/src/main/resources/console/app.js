@@ -12,6 +12,7 @@ import { Keys } from './pages/keys.js';
 import { List } from './pages/list.js';
 import { ResourceMap } from './pages/map.js';
 import { Queue } from './pages/queue.js';
+import { Storage } from './pages/storage.js';
 import { Stream } from './pages/stream.js';
 import { Topic } from './pages/topic.js';
 import { buttons, heading, hint, html, notice } from './parts.js';
@@ -26,6 +27,7 @@ const SECTIONS = [
   { id: 'map', title: 'Map', Page: ResourceMap },
   { id: 'inbox', title: 'Mail, SMS, push', Page: Inbox },
   { id: 'cluster', title: 'Cluster', Page: Cluster },
+  { id: 'storage', title: 'Storage', Page: Storage },
   { id: 'keys', title: 'Access keys', Page: Keys },
 ];
 

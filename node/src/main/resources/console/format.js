@@ -29,8 +29,11 @@ function scaled(value, units) {
 export const duration = (millis) =>
   Number(millis) > 0 ? scaled(millis, { ms: 1, s: 1e3, min: 6e4, h: 36e5, d: 864e5 }) : '–';
 
-/** @param {Numeric} value */
-export const bytes = (value) => scaled(value, { B: 1, kB: 1e3, MB: 1e6, GB: 1e9, TB: 1e12 });
+/**
+ * In the units of the command line, so that a quota of 200G reads as 200.
+ * @param {Numeric} value
+ */
+export const bytes = (value) => scaled(value, { B: 1, KiB: 2 ** 10, MiB: 2 ** 20, GiB: 2 ** 30, TiB: 2 ** 40 });
 
 /**
  * The end of an ARN or a URL.

@@ -3,6 +3,7 @@ import { call } from '../api.js';
 import { bytes, count, duration, some } from '../format.js';
 import { action } from '../forms.js';
 import { badge, buttons, card, empty, heading, link, loadBar, loaded, notice, table, time } from '../parts.js';
+import { href } from '../route.js';
 
 /** @typedef {import('../load.js').Loading<Awaited<ReturnType<readCluster>>>} ClusterState */
 
@@ -32,6 +33,15 @@ export const otherConsoles = () =>
       .map((address) => [link(`${location.protocol}//${address}/${location.hash}`, address), ' ']),
   ];
 
+const storageLink = () => [' ', link(href(['storage']), 'See what fills the disks')];
+
+/**
+ * As in the alert SluiceDiskLow, which fires before a node refuses data.
+ * @param {Api.NodeStatus} node
+ */
+const isLowOnSpace = ({ diskLow, diskBytes, diskFreeBytes }) =>
+  !diskLow && Number(diskBytes) > 0 && Number(diskFreeBytes) < Math.max(2 ** 30, Number(diskBytes) / 20);
+
 /**
  * The health of the cluster in one line.
  * @param {ClusterState} cluster
@@ -50,7 +60,7 @@ export function health({ data, error }, evenIfGood) {
   ];
   const up = `${nodes.length - down.length} of ${some(nodes.length, 'node')} up`;
   return problems.length
-    ? notice('bad', `${up}: ${problems.join(', ')}.`)
+    ? notice('bad', `${up}: ${problems.join(', ')}.`, nodes.some((node) => node.diskLow) && storageLink())
     : evenIfGood && notice('good', `Healthy: ${up}, and every tablet has a leader.`);
 }
 
@@ -64,6 +74,11 @@ export function Cluster({ cluster }) {
         .filter((node) => node.slowDisk)
         .map(({ nodeId, slowDisk }) =>
           notice('warn', `${nodeId} gives up its leaderships, because its disk is slow: ${slowDisk}.`),
+        ),
+      nodes
+        .filter(isLowOnSpace)
+        .map(({ nodeId, diskFreeBytes }) =>
+          notice('warn', `The disk of ${nodeId} has only ${bytes(diskFreeBytes)} free.`, storageLink()),
         ),
       card('Nodes', nodeTable(nodes, placement.zones)),
       placement.moves.length > 0 && card('Moves', moveTable(placement.moves)),

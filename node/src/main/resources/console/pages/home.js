@@ -4,6 +4,7 @@ import { chart, useHistory } from '../chart.js';
 import { count, duration, some } from '../format.js';
 import { useLoad } from '../load.js';
 import { badge, card, columns, empty, heading, hint, loaded, resourceLink, table } from '../parts.js';
+import { queueLimit } from '../sizes.js';
 
 const KINDS = ['queue', 'topic', 'stream'];
 
@@ -22,7 +23,7 @@ export function Home() {
             Where: (one) => resourceLink(one.kind, one.name, one.tab),
             Details: (one) => one.text,
           },
-          hint('Nothing: no dead letters, no failing subscriptions, and no work older than a minute.'),
+          hint('Nothing: no full queues, no dead letters, no failing subscriptions, and no work older than a minute.'),
         ),
       ),
     ),
@@ -65,6 +66,13 @@ async function listAll(order, limit) {
  */
 function problem(one) {
   if (one.readFailure) return { tone: 'bad', label: 'Unreadable data', tab: '', text: one.readFailure };
+  if (one.full)
+    return {
+      tone: 'bad',
+      label: 'Full',
+      tab: 'settings',
+      text: `At its limit of ${queueLimit(one)?.text}, so sends are refused`,
+    };
   if (one.failingSubscriptions)
     return {
       tone: 'bad',

@@ -5,6 +5,7 @@ import { action, filters } from '../forms.js';
 import { useLoad } from '../load.js';
 import { badge, card, empty, heading, hint, loaded, notice, pager, resourceLink, table } from '../parts.js';
 import { go } from '../route.js';
+import { limitBar, queueLimit, size, sizeNote } from '../sizes.js';
 
 const PAGE = 100;
 
@@ -33,6 +34,8 @@ const KINDS = {
       '#Oldest': (one) => duration(one.ageMillis),
       '#In/s': (one) => count(one.inPerSecond),
       '#Out/s': (one) => count(one.outPerSecond),
+      '#Size': size,
+      Limit: (one) => limitBar(queueLimit(one)),
     },
   },
   topic: {
@@ -43,6 +46,7 @@ const KINDS = {
       '#Subscriptions': (one) => count(one.subscriptions),
       '#Undelivered': (one) => count(one.backlog),
       '#Published/s': (one) => count(one.inPerSecond),
+      '#Size': size,
     },
   },
   stream: {
@@ -58,6 +62,7 @@ const KINDS = {
       '#Behind': (one) => duration(one.ageMillis),
       '#Shards': (one) => count(one.shards),
       '#Put/s': (one) => count(one.inPerSecond),
+      '#Size': size,
     },
   },
 };
@@ -89,6 +94,7 @@ export function List({ section, query: { search, order, page } }) {
           options: {
             '': 'By name',
             backlog: 'Most waiting',
+            bytes: 'Largest',
             age: 'Oldest work',
             rate: 'Busiest',
             attention: 'Only problems',
@@ -104,6 +110,7 @@ export function List({ section, query: { search, order, page } }) {
             `${kind} create NAME`,
           ),
         ),
+        sizeNote(resources),
         resources.length > 0 && hint(`${count(offset + 1)} to ${count(offset + resources.length)} of ${count(total)}`),
         incomplete &&
           notice('warn', 'This account is too large to be read in one call, so some rows or figures are missing.'),
@@ -115,6 +122,7 @@ export function List({ section, query: { search, order, page } }) {
 
 /** @param {Api.ResourceSummary} one */
 const marks = (one) => [
+  one.full && badge('bad', 'full'),
   one.deadLetterQueue && badge(Number(one.backlog) ? 'bad' : 'muted', 'dead letters'),
   Number(one.withheld) > 0 && badge('warn', 'held back'),
   one.failingSubscriptions > 0 && badge('bad', `${one.failingSubscriptions} failing`),

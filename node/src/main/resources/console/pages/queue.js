@@ -4,8 +4,9 @@ import { chart, useHistory } from '../chart.js';
 import { count, duration, some, sum } from '../format.js';
 import { action, messageFields, messageOptions } from '../forms.js';
 import { useLoad } from '../load.js';
-import { badge, card, columns, facts, figures, heading, html, loaded, resourceLink, tabs } from '../parts.js';
+import { badge, card, columns, facts, figures, heading, html, loaded, notice, resourceLink, tabs } from '../parts.js';
 import { go } from '../route.js';
+import { percent, queueLimit, size, sizeNote } from '../sizes.js';
 import { DeadLetters } from './dead-letters.js';
 import { MessageGroups } from './message-groups.js';
 import { Messages } from './messages.js';
@@ -19,6 +20,8 @@ const SETTINGS = {
   DelaySeconds: 'Seconds before a new message is visible',
   ReceiveMessageWaitTimeSeconds: 'Seconds that a receive waits by default',
   MaximumMessageSize: 'Bytes',
+  MaximumMessages: 'Messages at which the queue refuses sends; 0 for no limit',
+  MaximumBytes: 'Bytes at which the queue refuses sends; 0 for no limit',
   TraceRetentionPeriod: 'Seconds for which the trace of each message is kept',
   RedrivePolicy: 'Where messages go that fail too often',
   Policy: 'Who else may use the queue',
@@ -57,7 +60,11 @@ export function Queue(route) {
         Oldest: duration(resource.ageMillis),
         'In/s': count(resource.inPerSecond),
         'Out/s': count(resource.outPerSecond),
+        ...sizeFigures(resource),
       }),
+      sizeNote([resource]),
+      resource.full &&
+        notice('bad', 'The queue is full. Sends are refused, and topics and pipes wait, until it has room.'),
       tabs(
         {
           Overview,
@@ -72,6 +79,12 @@ export function Queue(route) {
       ),
     ]),
   ];
+}
+
+/** @param {Api.ResourceSummary} queue */
+function sizeFigures(queue) {
+  const limit = queueLimit(queue);
+  return { Size: size(queue), ...(limit && { [`Of ${limit.text}`]: percent(limit) }) };
 }
 
 /** @param {import('../parts.js').TabProps} props */

@@ -1,6 +1,6 @@
 // One stream.
 import { call, summary } from '../api.js';
-import { count, duration, some, toBase64 } from '../format.js';
+import { bytes, count, duration, some, toBase64 } from '../format.js';
 import { action } from '../forms.js';
 import { useLoad } from '../load.js';
 import { card, figures, heading, loaded, tabs } from '../parts.js';
@@ -45,6 +45,7 @@ export function Stream(route) {
       figures({
         'Put/s': count(resource.inPerSecond),
         Records: count(resource.records),
+        Size: bytes(resource.bytes),
         'Open shards': count(resource.shards),
         'Most unread': count(resource.backlog),
         'Furthest behind': duration(resource.ageMillis),

@@ -1,7 +1,7 @@
 // One topic and its subscriptions.
 import { call, summary } from '../api.js';
 import { chart, useHistory } from '../chart.js';
-import { count, some } from '../format.js';
+import { bytes, count, some } from '../format.js';
 import { action, messageFields, messageOptions } from '../forms.js';
 import { useLoad } from '../load.js';
 import { badge, card, empty, figures, heading, link, loaded, pager, table, tabs } from '../parts.js';
@@ -57,6 +57,7 @@ export function Topic(route) {
         Undelivered: count(resource.backlog),
         Subscriptions: count(resource.subscriptions),
         Failing: count(resource.failingSubscriptions),
+        Size: bytes(resource.bytes),
       }),
       tabs({ Subscriptions: route.query.open ? Subscription : Subscriptions, Settings }, { ...route, resource }),
     ]),

@@ -1,0 +1,104 @@
+// What fills the disks: the largest resources of all accounts, and the accounts beside their quotas.
+import { call } from '../api.js';
+import { bytes, count, duration, some } from '../format.js';
+import { useLoad } from '../load.js';
+import { badge, card, heading, hint, link, loaded, notice, pager, resourceLink, table } from '../parts.js';
+import { here } from '../route.js';
+import { limitBar, limitOf, nearestLimit, size, sizeNote } from '../sizes.js';
+
+const LARGEST = 20;
+const KINDS_WITH_PAGES = ['queue', 'topic', 'stream'];
+
+/** @param {import('../route.js').Route} route */
+export function Storage({ query: { account, page } }) {
+  const caller = useLoad(() => call('Identity/GetCallerIdentity', {}), [], false);
+  const largest = useLoad(() => call('Account/ListLargestResources', { account, limit: LARGEST }), [account]);
+  const accounts = useLoad(() => call('Account/ListAccounts', { nextToken: page }), [page]);
+  return [
+    heading('Storage'),
+    card(
+      account ? `Largest resources of ${account}` : 'Largest resources',
+      loaded(largest, ({ resources, incomplete }) => [
+        resourceTable(resources, caller.data?.account),
+        sizeNote(resources),
+        incomplete &&
+          notice('warn', "A tablet did not answer, or resources beyond the cluster's 10,000 largest are left out."),
+      ]),
+      account && link(here({ account: '' }), 'All accounts'),
+    ),
+    card(
+      'Accounts',
+      loaded(accounts, (found) => [
+        accountTable(found.accounts),
+        sizeNote(found.accounts),
+        found.incomplete && notice('warn', 'A tablet did not answer, so sizes may be too low or old.'),
+        pager(found.nextToken),
+        hint(
+          `Default quota: ${quotaText(found.defaultQuota)}. Sizes are those on one replica, without the tier. `,
+          'To change a quota, run sluice account set.',
+        ),
+      ]),
+    ),
+  ];
+}
+
+/**
+ * @param {Api.ResourceUsage[]} resources
+ * @param {string | undefined} ownAccount the other pages show only its resources
+ */
+const resourceTable = (resources, ownAccount) =>
+  table(
+    resources,
+    {
+      Name: ({ kind, account, name }) =>
+        account === ownAccount && KINDS_WITH_PAGES.includes(kind) ? resourceLink(kind, name) : name || '–',
+      Kind: (one) => one.kind,
+      Account: (one) => one.account,
+      '#Size': size,
+      '#Messages': (one) => count(one.messages),
+      '#Oldest': (one) => duration(one.ageMillis),
+      '#Growth': (one) => growth(Math.round(one.growthBytesPerSecond)),
+      Limit: (one) => limitBar(nearestLimit(one)),
+    },
+    hint('Nothing is stored.'),
+  );
+
+/** @param {number} perSecond */
+const growth = (perSecond) => (perSecond ? `${perSecond > 0 ? '+' : '−'}${bytes(Math.abs(perSecond))}/s` : '–');
+
+/** @param {Api.AccountUsage[]} accounts */
+const accountTable = (accounts) =>
+  table(
+    accounts,
+    {
+      Account: ({ account, overQuota }) => [
+        link(here({ account }), account),
+        ' ',
+        overQuota && badge('bad', 'writes refused'),
+      ],
+      '#Size': size,
+      'Quota on bytes': (one) => limitBar(limitOf(one.bytes, one.effectiveQuota?.bytes, bytes)),
+      '#Resources': (one) => count(one.resources),
+      'Quota on resources': (one) => limitBar(limitOf(one.resources, one.effectiveQuota?.resources)),
+      'Other limits': (one) => quotaText({ ...one.effectiveQuota, bytes: '0', resources: '0' }),
+    },
+    hint('No account has resources or a quota.'),
+  );
+
+/** @param {Partial<Api.AccountQuota>} [quota] */
+const quotaText = ({
+  bytes: stored = '0',
+  resources = '0',
+  longPolls = '0',
+  queueBytes = '0',
+  queueMessages = '0',
+} = {}) =>
+  [
+    Number(stored) && bytes(stored),
+    Number(resources) && some(resources, 'resource'),
+    Number(longPolls) && `${some(longPolls, 'long poll')} on each node`,
+    Number(queueBytes) && `${bytes(queueBytes)} in a new queue`,
+    Number(queueMessages) && `${some(queueMessages, 'message')} in a new queue`,
+  ]
+    .filter(Boolean)
+    .join(', ') || 'none';
