@@ -133,6 +133,27 @@ groups:
           summary: "the oldest message in queue {{ $labels.queue }} is {{ $value }} s old"
           runbook: deploy/runbooks/SluiceQueueOld.md
 
+      - alert: SluiceQueueNearLimit
+        expr: max by (account, queue) (sluice_queue_limit_used_ratio{job="sluice"}) >= 0.8
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "queue {{ $labels.queue }} is at {{ $value | humanizePercentage }} of its limit"
+          runbook: deploy/runbooks/SluiceQueueNearLimit.md
+
+      - alert: SluiceAccountNearQuota
+        expr: >-
+          label_replace(max by (account) (sluice_account_bytes{job="sluice"}
+          / sluice_account_bytes_limit{job="sluice"}), "quota", "bytes", "", "") >= 0.8
+          or label_replace(max by (account) (sluice_account_resources{job="sluice"}
+          / sluice_account_resources_limit{job="sluice"}), "quota", "resources", "", "") >= 0.8
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            account {{ $labels.account }} is at {{ $value | humanizePercentage }} of its quota on {{ $labels.quota }}
+          runbook: deploy/runbooks/SluiceAccountNearQuota.md
+
       - alert: SluiceHeapFull
         expr: >-
           sum by (node) (jvm_gc_live_data_size_bytes{job="sluice"})
