@@ -36,6 +36,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
@@ -215,10 +216,9 @@ final class NoisyNeighbourTest {
 
     /** Receives and deletes what is there. Returns how many have been taken in all. */
     private static int take(SluiceClient client, String queue, List<String> bodies) {
-        List<ReceivedMessage> messages;
-        while (!(messages =
-                        client.queues().receive(queue, ReceiveOptions.upTo(10).withWait(Duration.ZERO)))
-                .isEmpty()) {
+        Supplier<List<ReceivedMessage>> receive =
+                () -> client.queues().receive(queue, ReceiveOptions.upTo(10).withWait(Duration.ZERO));
+        for (List<ReceivedMessage> messages = receive.get(); !messages.isEmpty(); messages = receive.get()) {
             messages.forEach(message -> bodies.add(message.body()));
             client.queues()
                     .deleteBatch(

@@ -88,15 +88,7 @@ final class OldCatalog {
                                 new CatalogQuery.ListNames(ResourceKind.QUEUE, "account", "", "", 100),
                                 new CatalogQuery.ListSources(FIRST, "", 100),
                                 new CatalogQuery.DescribeCluster())),
-                new OldState(
-                        "accounts",
-                        OldCatalog::fillAccounts,
-                        List.of(
-                                Event.of(
-                                        "a default quota",
-                                        new CatalogCommand.SetQuota(AccountState.DEFAULT, Quota.UNSET)),
-                                new Event("their resources are counted after an upgrade", OldCatalog::countAnew)),
-                        List.of(new CatalogQuery.ListAccounts("", 100), new CatalogQuery.GetUsage("", 100, "", 100))),
+                accounts(),
                 new OldState(
                         "shards and consumer groups",
                         OldCatalog::fillStream,
@@ -130,6 +122,16 @@ final class OldCatalog {
                                 new ItemQuery.Scan(ITEMS, Item.NONE, List.of(), 0, 1, Integer.MAX_VALUE))));
     }
 
+    private static OldState accounts() {
+        return new OldState(
+                "accounts",
+                OldCatalog::fillAccounts,
+                List.of(
+                        Event.of("a default quota", new CatalogCommand.SetQuota(AccountState.DEFAULT, Quota.UNSET)),
+                        new Event("their resources are counted after an upgrade", OldCatalog::countAnew)),
+                List.of(new CatalogQuery.ListAccounts("", 100), new CatalogQuery.GetUsage("", 100, "", 100)));
+    }
+
     /** The second half of the calls pushes the replies of the first half out of the window, one by one. */
     private static void fillReplies(AgeingTablet tablet, int size) {
         for (int call = 0; call < 2 * size; call++) {
@@ -160,7 +162,7 @@ final class OldCatalog {
     }
 
     private static void countAnew(AgeingTablet tablet) {
-        long accounts = tablet.rowCounts().get(TableId.ACCOUNTS);
+        long accounts = tablet.rowCounts().getOrDefault(TableId.ACCOUNTS, 0L);
         tablet.store().write(tx -> {
             tx.deleteRange(CatalogTables.ACCOUNTS, new Keys.Text(""), new Keys.Text(":"));
             tx.delete(CatalogTables.COUNTED_RESOURCES, new Keys.Only());

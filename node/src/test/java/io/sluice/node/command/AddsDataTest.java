@@ -38,6 +38,9 @@ class AddsDataTest {
             "StartMove");
 
     private static final Set<String> PASS = Set.of(
+            "CountResources",
+            "SetQuota",
+            "SetQuotaReached",
             "AbandonTablet",
             "Accept",
             "Activate",

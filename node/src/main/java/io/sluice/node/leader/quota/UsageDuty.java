@@ -164,11 +164,13 @@ public final class UsageDuty {
         long nowMillis = clockMillis.getAsLong();
         latest = latest.filter(last ->
                 nowMillis - latestMillis < Math.max(REUSE_MILLIS_MIN, REUSE_MILLIS_PER_PAGE * last.furtherPages()));
-        if (latest.isEmpty()) {
-            latest = Optional.of(survey.take(nowMillis));
-            latestMillis = nowMillis;
+        if (latest.isPresent()) {
+            return latest.get();
         }
-        return latest.get();
+        Usage taken = survey.take(nowMillis);
+        latest = Optional.of(taken);
+        latestMillis = nowMillis;
+        return taken;
     }
 
     private synchronized void forget() {

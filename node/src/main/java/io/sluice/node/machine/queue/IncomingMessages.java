@@ -7,6 +7,7 @@ import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.fifo.FifoArrivals;
 import io.sluice.node.machine.queue.fifo.FifoRules;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
+import io.sluice.node.machine.queue.ledger.QueueLevel;
 import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.machine.queue.standard.HeldMessages;
 import io.sluice.node.machine.queue.standard.StandardSends;
@@ -47,7 +48,7 @@ final class IncomingMessages {
             FifoArrivals.dead(snapshot, to, context);
         } else {
             new StandardSends(to, context).arrive(snapshot);
-            to.close(context);
+            QueueLevel.storeAndReport(to, context);
         }
         Traces.arrived(last(to), snapshot.origin(), from, to, context);
     }
@@ -83,13 +84,13 @@ final class IncomingMessages {
                             snapshot.group(),
                             snapshot.priority());
             Traces.came(sequence, from, to, context);
-            to.close(context);
+            QueueLevel.storeAndReport(to, context);
             return;
         }
         long sequence = new StandardSends(to, context)
                 .append(snapshot.payload(), 0, OptionalLong.empty(), snapshot.group(), snapshot.priority());
         Traces.came(sequence, from, to, context);
-        to.close(context);
+        QueueLevel.storeAndReport(to, context);
     }
 
     /**

@@ -7,6 +7,7 @@ import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.departure.MessageLifetimes;
 import io.sluice.node.machine.queue.fifo.FifoQueue;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
+import io.sluice.node.machine.queue.ledger.QueueLevel;
 import io.sluice.node.machine.queue.ledger.Retention;
 import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.machine.queue.standard.HeldMessages;
@@ -62,7 +63,7 @@ final class QueueRuleRunner {
             return reply;
         }
         Reply reply = inStandard.apply(ledger, new HeldMessages(ledger, context.tx(), context.nowMillis()));
-        ledger.close(context);
+        QueueLevel.storeAndReport(ledger, context);
         noted.accept(reply, ledger);
         return reply;
     }

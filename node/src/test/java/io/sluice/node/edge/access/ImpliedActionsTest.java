@@ -45,6 +45,7 @@ final class ImpliedActionsTest {
 
     /** They act on the cluster, on delivery streams or on item tables, which have no policies. */
     private static final Set<String> WITHOUT_POLICIES = Set.of(
+            "Account",
             "Admin",
             "Backup",
             "Cluster",

@@ -245,6 +245,7 @@ final class LifecycleTest {
                         Map.entry("QueueArn", "arn:aws:sqs:us-east-1:000000000000:jobs"),
                         Map.entry("CreatedTimestamp", "1700000000"),
                         Map.entry("LastModifiedTimestamp", "1700000005"),
+                        Map.entry("ApproximateNumberOfBytes", "0"),
                         Map.entry("ApproximateNumberOfMessages", "0"),
                         Map.entry("ApproximateNumberOfMessagesNotVisible", "0"),
                         Map.entry("ApproximateNumberOfMessagesDelayed", "0")));

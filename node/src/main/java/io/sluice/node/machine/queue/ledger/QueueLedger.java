@@ -179,12 +179,6 @@ public final class QueueLedger {
         return visible() - throttled;
     }
 
-    /** Stores the ledger and reports what the queue can deliver. */
-    public void close(ApplyContext context) {
-        store(context.tx());
-        context.level(QueueLevel.of(this, context.nowMillis()));
-    }
-
     /** What the limits set by the queue's owner allow at a log time. */
     public DeliveryQuota allowance(long nowMillis) {
         return DeliveryQuota.of(delivery, leased, nowMillis);

@@ -2,12 +2,19 @@ package io.sluice.node.machine.queue.ledger;
 
 import io.sluice.node.command.QueueReply;
 import io.sluice.node.command.Reply;
+import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.Effect;
 import io.sluice.node.model.queue.ThrottleReason;
 
 /** Tells a queue's leader and its long polls what the queue can deliver, and when more will follow. */
 public final class QueueLevel {
     private QueueLevel() {}
+
+    /** Ends a command on a standard queue. */
+    public static void storeAndReport(QueueLedger ledger, ApplyContext context) {
+        ledger.store(context.tx());
+        context.level(of(ledger, context.nowMillis()));
+    }
 
     /** What a standard queue can deliver. */
     public static Effect.Level of(QueueLedger ledger, long nowMillis) {

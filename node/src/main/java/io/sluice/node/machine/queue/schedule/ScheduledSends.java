@@ -3,6 +3,7 @@ package io.sluice.node.machine.queue.schedule;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.fifo.FifoQueue;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
+import io.sluice.node.machine.queue.ledger.QueueLevel;
 import io.sluice.node.machine.queue.ledger.Retention;
 import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.machine.queue.standard.HeldMessages;
@@ -74,7 +75,7 @@ final class ScheduledSends {
         if (fifo.isPresent()) {
             fifo.get().close();
         } else {
-            ledger.close(context);
+            QueueLevel.storeAndReport(ledger, context);
         }
     }
 }
