@@ -22,9 +22,12 @@ import io.sluice.node.storage.rocks.StoreConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -169,6 +172,34 @@ final class CrowdedEntryTest {
 
         assertThat(tablet.largestEntry().bytes()).isEqualTo(before);
         assertThat(tablet.rowCounts()).doesNotContainKeys(TableId.QUEUE_MESSAGES, TableId.QUEUE_ARRIVALS);
+    }
+
+    @Test
+    void largeDeadLettersWithADeadLetterQueueOfTheirOwnAreReceivedOverSeveralEntries() {
+        fillWithLargeDeadLetters(HEALTHY, 150);
+        var redrive = new QueueCommand.Redrive(REMOTE, AgeingTablet.ELSEWHERE, 1, "last");
+        tablet.apply(new QueueCommand.Configure(
+                HEALTHY, new TreeMap<>(Map.of("RedrivePolicy", "{}")), Optional.of(redrive)));
+
+        for (int entries = 0; entries < 5; entries++) {
+            tablet.applyTogether(Collections.nCopies(15, OldQueues.receive(HEALTHY, 10)));
+        }
+
+        assertThat(tablet.rowCounts()).containsEntry(TableId.QUEUE_DUE, 150L);
+    }
+
+    @Test
+    void messagesWithLongTracesAreDeletedInOneEntry() {
+        OldQueues.create(tablet, HEALTHY, "TraceRetentionPeriod", "86400");
+        tablet.apply(new QueueCommand.Send(HEALTHY, Collections.nCopies(100, OldQueues.message(0, ""))));
+        for (int receives = 0; receives < 1_000; receives++) {
+            OldQueues.receiveAll(tablet, HEALTHY, 100, 0);
+        }
+        var received = (QueueReply.Received) tablet.apply(OldQueues.receive(HEALTHY, 100));
+
+        tablet.apply(new QueueCommand.Delete(HEALTHY, received.receipts()));
+
+        assertThat(tablet.rowCounts()).doesNotContainKeys(TableId.QUEUE_MESSAGES);
     }
 
     @Test

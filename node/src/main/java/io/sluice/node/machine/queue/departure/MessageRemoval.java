@@ -10,7 +10,7 @@ public interface MessageRemoval {
     /** Sequence of the next visible message. */
     Optional<Long> next();
 
-    /** Identity of a message and where it comes from. */
+    /** Identity of a message and where it comes from. Reads its payload, at the cost of the entry's budget. */
     MessageOrigin origin(long sequence);
 
     /** Removes the message that {@link #next} names. */

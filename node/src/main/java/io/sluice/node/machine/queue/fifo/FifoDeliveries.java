@@ -191,6 +191,9 @@ final class FifoDeliveries {
     private boolean give(FifoGroup group, long sequence, ReceiveBatch batch, long dueMillis) {
         FifoEntryRow row = messages.get(sequence)
                 .orElseThrow(() -> new IllegalStateException("a group has a message that is gone: " + sequence));
+        if (mayBeAtLimit(row) && ledger.base().cleanup().isExhausted()) {
+            return false;
+        }
         Fate fate = fate(group, sequence, row);
         if (fate == Fate.LEASE) {
             FifoEntryRow leased = messages.lease(sequence, row, dueMillis, consumer);
@@ -211,9 +214,14 @@ final class FifoDeliveries {
         return true;
     }
 
+    /** Receives in other queues do not count, and only the payload's row tells those. */
+    private boolean mayBeAtLimit(FifoEntryRow row) {
+        return ledger.policy.isMet(row.receives()) || deadLetters.reachesLimit(row.receives());
+    }
+
     private Fate fate(FifoGroup group, long sequence, FifoEntryRow row) {
         GroupPolicy policy = ledger.policy;
-        if (!policy.isMet(row.receives()) && !deadLetters.reachesLimit(row.receives())) {
+        if (!mayBeAtLimit(row)) {
             return Fate.LEASE;
         }
         long here = row.receives() - departures.origin(sequence).receivesBefore();

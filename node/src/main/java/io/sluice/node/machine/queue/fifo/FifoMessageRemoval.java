@@ -42,7 +42,9 @@ public final class FifoMessageRemoval implements MessageRemoval, MessageLifetime
 
     @Override
     public MessageOrigin origin(long sequence) {
-        return message(sequence).origin().orElseGet(() -> MessageOrigin.at(id(), sequence));
+        MessageRow message = message(sequence);
+        queue.ledger().base().cleanup().spendPayload(message.payload().size());
+        return message.origin().orElseGet(() -> MessageOrigin.at(id(), sequence));
     }
 
     @Override

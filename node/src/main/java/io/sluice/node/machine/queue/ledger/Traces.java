@@ -23,6 +23,7 @@ import io.sluice.node.state.queue.TraceLogRow;
 import io.sluice.node.state.queue.TraceStateRow;
 import io.sluice.node.state.queue.TraceTables;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -36,6 +37,9 @@ import java.util.TreeMap;
  */
 public final class Traces {
     private static final int FORGOTTEN_PER_EVENT = 2;
+
+    /** So many events that are only read cost one item of the entry's budget. */
+    private static final int EVENTS_READ_PER_ITEM = 8;
 
     private Traces() {}
 
@@ -133,7 +137,12 @@ public final class Traces {
         if (ledger.traceMillis() == 0) {
             return;
         }
-        String who = events(context.tx(), ledger.queue(), receipt.sequence()).values().stream()
+        // An entry that has read too many events leaves the consumer's name out; the event of the lease has it.
+        Collection<TraceEvent> history = ledger.cleanup().isExhausted()
+                ? List.of()
+                : events(context.tx(), ledger.queue(), receipt.sequence()).values();
+        ledger.cleanup().spend(history.size() / EVENTS_READ_PER_ITEM);
+        String who = history.stream()
                 .filter(event -> event.kind() == Kind.LEASED && event.lease() == receipt.lease())
                 .map(TraceEvent::who)
                 .findFirst()
@@ -196,15 +205,17 @@ public final class Traces {
         }
         String identity = TraceTables.identity(origin.queue().value(), origin.sequence());
         sequence(context.tx(), ledger.queue(), origin.queue(), origin.sequence(), identity)
-                .ifPresent(before -> goOn(before, sequence, ledger.queue(), context.tx()));
+                .ifPresent(before -> goOn(before, sequence, ledger, context.tx()));
         context.tx()
                 .put(TraceTables.ARRIVALS, new Keys.TextIn(ledger.queue(), identity), new TraceArrivalRow(sequence));
         note(sequence, event(Kind.ARRIVED, 0, 0, from, context), identity, ledger, context.tx());
     }
 
     /** Moves the events of a message from its old sequence to its new one. */
-    private static void goOn(long before, long sequence, ResourceId queue, Tx tx) {
+    private static void goOn(long before, long sequence, QueueLedger ledger, Tx tx) {
+        ResourceId queue = ledger.queue();
         events(tx, queue, before).forEach((number, event) -> {
+            ledger.cleanup().spend(1);
             tx.delete(TraceTables.EVENTS, new Keys.InLine(queue, before, number));
             tx.insert(TraceTables.EVENTS, new Keys.InLine(queue, sequence, number), event);
             // Without the origin: only the log row of the newest arrival may remove the arrival row, by which the

@@ -116,6 +116,9 @@ public final class Deliveries implements FairDeliveries.Leases {
     public boolean leaseBacklogged(long sequence, long dueMillis, ReceiveBatch batch) {
         MessageStateRow row = held.get(sequence)
                 .orElseThrow(() -> new IllegalStateException("a visible message is not held: " + sequence));
+        if (mustWait(row)) {
+            return false;
+        }
         if (!isDead(sequence, row)) {
             add(sequence, held.leaseReturned(sequence, row, dueMillis, consumer), batch);
             return true;
@@ -142,6 +145,9 @@ public final class Deliveries implements FairDeliveries.Leases {
             for (long sequence : returned(batch.missing() - enough)) {
                 MessageStateRow row = held.get(sequence)
                         .orElseThrow(() -> new IllegalStateException("a returned message is not held: " + sequence));
+                if (mustWait(row)) {
+                    return;
+                }
                 if (!isDead(sequence, row)) {
                     add(sequence, held.leaseReturned(sequence, row, dueMillis, consumer), batch);
                 } else if (deadLetters.isFull()) {
@@ -167,6 +173,11 @@ public final class Deliveries implements FairDeliveries.Leases {
                 deadLetters.move(departures.take(sequence, row), DeadLetterInfo.Cause.RECEIVES);
             }
         }
+    }
+
+    /** Only its payload's row may tell whether a message is dead, and this entry has read enough of those. */
+    private boolean mustWait(MessageStateRow row) {
+        return deadLetters.reachesLimit(row.receives()) && ledger.cleanup().isExhausted();
     }
 
     private boolean isDead(long sequence, MessageStateRow row) {

@@ -31,7 +31,9 @@ public final class StandardMessageRemoval implements MessageRemoval, MessageLife
 
     @Override
     public MessageOrigin origin(long sequence) {
-        return message(sequence).origin().orElseGet(() -> MessageOrigin.at(ledger.queue(), sequence));
+        MessageRow message = message(sequence);
+        ledger.cleanup().spendPayload(message.payload().size());
+        return message.origin().orElseGet(() -> MessageOrigin.at(ledger.queue(), sequence));
     }
 
     /** Removes a message that has a held row. */
