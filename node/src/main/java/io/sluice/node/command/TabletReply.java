@@ -18,15 +18,17 @@ public sealed interface TabletReply extends Reply {
      * accepted, now or earlier.
      *
      * @param full ids of the limited targets of a delivery that have taken nothing, because they are full
+     * @param firstRefused for each of those, the number of the first item that it does not have from earlier deliveries
      */
-    record Accepted(List<Long> refused, List<Long> full) implements TabletReply {
+    record Accepted(List<Long> refused, List<Long> full, List<Long> firstRefused) implements TabletReply {
         public Accepted {
             refused = List.copyOf(refused);
             full = List.copyOf(full);
+            firstRefused = List.copyOf(firstRefused);
         }
 
         public Accepted(List<Long> refused) {
-            this(refused, List.of());
+            this(refused, List.of(), List.of());
         }
     }
 

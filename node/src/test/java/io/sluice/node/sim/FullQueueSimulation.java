@@ -9,6 +9,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.command.TabletReply;
 import io.sluice.node.command.TopicCommand;
+import io.sluice.node.command.TopicReply;
 import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.JsonObjects;
@@ -18,6 +19,7 @@ import io.sluice.node.leader.topic.DeliveryMeters;
 import io.sluice.node.leader.topic.TopicDelivery;
 import io.sluice.node.machine.Machine;
 import io.sluice.node.model.Bytes;
+import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
@@ -28,10 +30,12 @@ import io.sluice.node.state.Keys;
 import io.sluice.node.state.queue.QueueTables;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -58,6 +62,8 @@ final class FullQueueSimulation {
     private int numbers;
     private int refusals;
     private int copiesToUnlimited;
+    private int lastRefusedCopies;
+    private long addedBacklogBytes;
 
     FullQueueSimulation(long seed, Supplier<Machine> machines) {
         router = new SimulatedRouter(seed, machines, MemoryReplicaStore::new, this::applied);
@@ -84,7 +90,7 @@ final class FullQueueSimulation {
     int run() {
         router.underFaults(
                 6_000, List.of(this::publish, this::publish, this::raiseSomeLimit, deliverer(), deliverer()));
-        router.await(setLimit(queues.get("limited"), 1));
+        router.await(setLimit(queue("limited"), 1));
         router.await(publish());
         deliverAll(leadersDelivery());
         Rule.T1_COMPLETENESS.holds(stored("unlimited").equals(published), "a full queue holds up another subscriber");
@@ -93,7 +99,7 @@ final class FullQueueSimulation {
         TopicDelivery last = leadersDelivery();
         deliverAll(last);
         Rule.T5_ISOLATION.holds(copiesToUnlimited == 0, "a new leader delivers the backlog to everybody again");
-        router.await(setLimit(queues.get("limited"), 0));
+        router.await(setLimit(queue("limited"), 0));
         router.await(last.checkForRoom());
         deliverAll(last);
 
@@ -102,20 +108,88 @@ final class FullQueueSimulation {
         foreign.addAll(stored("dead"));
         Rule.T1_COMPLETENESS.holds(
                 foreign.equals(Set.copyOf(published)), "the foreign queue and its dead letters lack some");
+        repeatARoundThatTheForeignQueueHasTaken(last);
+        loseTheRaceForRoom(last);
+        dropOnlyForTheQueueThatIsFurthestBehind(last);
         router.finish();
         return refusals;
+    }
+
+    /** Another queue's refusal repeats the round, with further messages, for which the foreign queue is full. */
+    private void repeatARoundThatTheForeignQueueHasTaken(TopicDelivery delivery) {
+        int earlier = stored("dead").size();
+        router.await(setLimit(queue("limited"), 1));
+        router.await(setLimit(queue("foreign"), stored("foreign").size() + 1));
+        router.await(publish());
+        router.await(delivery.step());
+        router.await(publish());
+        deliverAll(delivery);
+        List<Integer> dead = stored("dead");
+        Rule.T1_COMPLETENESS.holds(
+                Collections.disjoint(stored("foreign"), dead.subList(earlier, dead.size())),
+                "a delivered message is a dead letter too");
+    }
+
+    /** A queue whose room is always gone before the round arrives, as if other topics took it. */
+    private void loseTheRaceForRoom(TopicDelivery delivery) {
+        for (int i = 0; i < 12; i++) {
+            router.await(publish(3_000));
+        }
+        deliverAll(delivery);
+        for (int race = 0; race < 8; race++) {
+            router.await(setLimit(queue("limited"), 0));
+            router.await(delivery.checkForRoom());
+            router.await(setLimit(queue("limited"), 1));
+            deliverAll(delivery);
+        }
+        Rule.T5_ISOLATION.holds(lastRefusedCopies < 12, "refused rounds stay large");
+    }
+
+    /** The topic's backlog is large, first because of its own account's queue, and then because of a foreign one. */
+    private void dropOnlyForTheQueueThatIsFurthestBehind(TopicDelivery delivery) {
+        published.clear();
+        subscribe(FOREIGN, createQueue(FOREIGN, "slow", 1), Map.of("RawMessageDelivery", "true"));
+        addedBacklogBytes = Limits.TOPIC_BACKLOG_BYTES_MAX / 2;
+        for (int round = 0; round < 3; round++) {
+            router.await(publish());
+            deliverAll(delivery);
+        }
+        router.await(setLimit(queue("slow"), 0));
+        router.await(delivery.checkForRoom());
+        deliverAll(delivery);
+        Rule.T1_COMPLETENESS.holds(stored("slow").equals(published), "a queue loses messages for another's backlog");
+
+        router.await(setLimit(queue("slow"), 1));
+        router.await(setLimit(queue("limited"), 0));
+        router.await(publish());
+        router.await(delivery.checkForRoom());
+        deliverAll(delivery);
+        Rule.T5_ISOLATION.holds(!delivery.hasLaggingSubscribers(), "another account's queue can stop the topic");
+    }
+
+    private Reply withAddedBacklog(Reply reply) {
+        return reply instanceof TopicReply.Undelivered work
+                ? new TopicReply.Undelivered(
+                        work.revision(),
+                        work.messages(),
+                        work.replays(),
+                        work.backlogBytes() + addedBacklogBytes,
+                        work.deleted())
+                : reply;
     }
 
     private void applied(Command command, Reply reply, ReplicaStore rows) {
         if (command instanceof TopicCommand.Publish publish) {
             publish.messages().forEach(message -> published.add(number(message.payload())));
         } else if (command instanceof TabletCommand.Deliver deliver) {
-            ResourceId unlimited = queues.get("unlimited").resource();
+            ResourceId unlimited = queue("unlimited").resource();
             copiesToUnlimited +=
                     deliver.batch().without(queue -> !queue.equals(unlimited)).copies();
             List<Long> full = ((TabletReply.Accepted) reply).full();
             refusals += full.size();
-            CatalogReply.Placed foreign = queues.get("foreign");
+            lastRefusedCopies =
+                    full.isEmpty() ? lastRefusedCopies : deliver.batch().copies();
+            CatalogReply.Placed foreign = queue("foreign");
             if (full.contains(foreign.resource().value()) && random.percent(50)) {
                 var unused = raiseLimit(foreign);
             }
@@ -123,8 +197,11 @@ final class FullQueueSimulation {
     }
 
     private CompletableFuture<?> publish() {
+        return publish(random.percent(30) ? LARGE_BYTES : 0);
+    }
+
+    private CompletableFuture<?> publish(int padding) {
         List<Publication> messages = new ArrayList<>();
-        int padding = random.percent(30) ? LARGE_BYTES : 0;
         for (int i = padding > 0 ? 0 : random.below(4); i >= 0; i--) {
             byte[] body = (++numbers + " " + "x".repeat(padding)).getBytes(StandardCharsets.UTF_8);
             messages.add(new Publication(
@@ -134,9 +211,7 @@ final class FullQueueSimulation {
     }
 
     private CompletableFuture<?> raiseSomeLimit() {
-        return random.percent(30)
-                ? raiseLimit(queues.get(random.one(List.of("limited", "foreign"))))
-                : router.pause(300);
+        return random.percent(30) ? raiseLimit(queue(random.one(List.of("limited", "foreign")))) : router.pause(300);
     }
 
     private CompletableFuture<?> raiseLimit(CatalogReply.Placed queue) {
@@ -174,7 +249,7 @@ final class FullQueueSimulation {
         return new TopicDelivery(
                 new TopicDelivery.Parts(
                         topic.tablet(),
-                        query -> replica.query(query, 0),
+                        query -> withAddedBacklog(replica.query(query, 0)),
                         router,
                         new SimulatedEndpoints(router).fanouts(),
                         DeliveryMeters.of(new SimpleMeterRegistry()),
@@ -185,7 +260,7 @@ final class FullQueueSimulation {
 
     /** The numbers of a queue's messages, in its order. */
     private List<Integer> stored(String name) {
-        CatalogReply.Placed queue = queues.get(name);
+        CatalogReply.Placed queue = queue(name);
         return router.tablet(queue.tablet()).leader().orElseThrow().store().read(view -> {
             List<Integer> found = new ArrayList<>();
             view.scan(
@@ -205,6 +280,10 @@ final class FullQueueSimulation {
         return Integer.parseInt(message.substring(0, message.indexOf(' ')));
     }
 
+    private CatalogReply.Placed queue(String name) {
+        return Objects.requireNonNull(queues.get(name));
+    }
+
     /** Returns its ARN. */
     private String createQueue(String account, String queue, int messagesMax) {
         ResourceName name = new ResourceName(ResourceKind.QUEUE, account, queue);
@@ -212,7 +291,7 @@ final class FullQueueSimulation {
                 queue,
                 router.await(router.create(
                         name, id -> new QueueCommand.Create(id, queue, limit(messagesMax), new TreeMap<>()))));
-        limits.put(queues.get(queue).resource(), messagesMax);
+        limits.put(queue(queue).resource(), messagesMax);
         return Arn.of(REGION, name);
     }
 

@@ -102,16 +102,19 @@ final class DeliveryRound {
     /** Completes with a failed attempt for each subscription that has refused messages. */
     CompletableFuture<List<AttemptReport>> run(DeliveryMeters meters) {
         return destinations.deliver(direct).thenCompose(refused -> {
-            Map<Integer, String> reasons = new HashMap<>();
-            refused.forEach(refusal -> reasons.put(refusal.transfer().route().index(), refusal.reason()));
+            Map<Integer, Transfer.Refusal> refusals = new HashMap<>();
+            refused.forEach(refusal -> refusals.put(refusal.transfer().route().index(), refusal));
             List<Transfer> failed = new ArrayList<>();
             List<AttemptReport> reports = new ArrayList<>();
             for (Transfer all : matched) {
                 Fanout.Route route = all.route();
-                Optional<String> reason = Optional.ofNullable(reasons.get(route.index()));
+                Optional<Transfer.Refusal> refusal = Optional.ofNullable(refusals.get(route.index()));
+                long firstRefused = refusal.map(
+                                one -> one.transfer().messages().get(0).number())
+                        .orElse(Long.MAX_VALUE);
                 List<Fanout.Message> lost = all.messages().stream()
-                        .filter(message ->
-                                reason.isPresent() || message.obstacle(route).isPresent())
+                        .filter(message -> message.number() >= firstRefused
+                                || message.obstacle(route).isPresent())
                         .toList();
                 if (!lost.isEmpty()) {
                     Fanout.Message first = lost.get(0);
@@ -128,7 +131,9 @@ final class DeliveryRound {
                                     0,
                                     AttemptOutcome.FAILED,
                                     0,
-                                    reason.or(() -> first.obstacle(route)).orElseThrow())));
+                                    refusal.map(Transfer.Refusal::reason)
+                                            .or(() -> first.obstacle(route))
+                                            .orElseThrow())));
                 }
             }
             List<Transfer> dead = failed.stream()
@@ -139,14 +144,17 @@ final class DeliveryRound {
                         count(dead.stream()) - count(refusedAgain.stream().map(Transfer.Refusal::transfer));
                 meters.filtered().increment(filtered);
                 meters.delivered()
-                        .increment(count(direct.stream()
-                                .filter(transfer -> transfer.resource().isPresent()
-                                        && !reasons.containsKey(transfer.route().index()))));
+                        .increment(countToResources(direct.stream())
+                                - countToResources(refused.stream().map(Transfer.Refusal::transfer)));
                 meters.deadLettered().increment(deadLettered);
                 meters.dropped().increment(count(failed.stream()) - deadLettered);
                 return reports;
             });
         });
+    }
+
+    private static int countToResources(Stream<Transfer> transfers) {
+        return count(transfers.filter(transfer -> transfer.resource().isPresent()));
     }
 
     private static int count(Stream<Transfer> transfers) {

@@ -51,23 +51,23 @@ record Destinations(
     /** Queues share the bytes of a message, but each stream gets a copy. So many are made at once. */
     static final long COPIED_BYTES_MAX = 4 << 20;
 
-    private enum Refused {
-        MISSING,
-        FULL
+    /** Why a resource has refused the messages from a number on. It has the earlier ones. */
+    private record Refused(boolean full, long first) {
+        static final Refused MISSING = new Refused(false, 0);
     }
 
     /** A transfer and its resource, which is absent if it is refused. Only a stream has a plan. */
     private record Resolved(
             Transfer transfer, Optional<CatalogReply.Placed> placed, Optional<StreamDelivery> plan, boolean allowed) {
-        Transfer.Refusal refusal(boolean full) {
+        Transfer.Refusal refusal(Refused why) {
             if (plan.isPresent()) {
                 // The repeated round finds the new shards, or that the stream is gone.
                 throw ProposeFailure.unknown("a stream is being resharded");
             }
             ResourceName name = transfer.resource().orElseThrow();
             return new Transfer.Refusal(
-                    transfer,
-                    full
+                    transfer.from(why.first()),
+                    why.full()
                             ? FullQueues.reason(name)
                             : "the " + name.kind().name().toLowerCase(Locale.ROOT) + " " + name.name()
                                     + (allowed ? " does not exist" : " does not allow this topic to send to it"));
@@ -204,7 +204,7 @@ record Destinations(
                         .flatMap(one -> one.placed()
                                 .map(placed -> Stream.ofNullable(refused.get(placed.resource())))
                                 .orElseGet(() -> Stream.of(Refused.MISSING))
-                                .map(why -> one.refusal(why == Refused.FULL)))
+                                .map(one::refusal))
                         .toList());
     }
 
@@ -223,9 +223,10 @@ record Destinations(
         return execute(tablet, new TabletCommand.Deliver(rest)).thenAccept(reply -> {
             reply.refused().forEach(id -> refused.put(new ResourceId(id), Refused.MISSING));
             boolean waits = false;
-            for (long id : reply.full()) {
-                refused.put(new ResourceId(id), Refused.FULL);
-                waits |= awaitRoom(Objects.requireNonNull(limited.get(new ResourceId(id))));
+            for (int i = 0; i < reply.full().size(); i++) {
+                ResourceId queue = new ResourceId(reply.full().get(i));
+                refused.put(queue, new Refused(true, reply.firstRefused().get(i)));
+                waits |= awaitRoom(Objects.requireNonNull(limited.get(queue)));
             }
             if (waits) {
                 throw ProposeFailure.unknown("a subscribed queue is full");

@@ -5,6 +5,7 @@ import io.sluice.node.cluster.routing.Router;
 import io.sluice.node.cluster.routing.TabletSizes;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.TopicReply;
+import io.sluice.node.model.JournalBatch;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** The subscribed queues of one topic that have refused its messages because of their limits. Thread-safe. */
 final class FullQueues {
@@ -27,6 +29,8 @@ final class FullQueues {
 
     /** Queues that are asked at once. The others have their turn next. */
     private static final int CHECKS_MAX = 100;
+
+    private static final int ROUND_BYTES_MIN = 8 << 10;
 
     /** Beyond this backlog a topic no longer waits for other accounts, or they could stop its publishers. */
     private static final long FOREIGN_BACKLOG_BYTES_MAX = Limits.TOPIC_BACKLOG_BYTES_MAX / 2;
@@ -36,16 +40,30 @@ final class FullQueues {
 
     private final List<AttemptReport> unreported = new ArrayList<>();
     private boolean checking;
-    private boolean crowded;
+
+    /** Those that are furthest behind, while the backlog is too large to wait for other accounts. */
+    private Set<ResourceName> overdue = Set.of();
+
     private boolean deleted;
+
+    /**
+     * The most that a round of catching up sends. It halves with each refusal and doubles with each accepted round: a
+     * refused round is in the queue's log too, and many topics may compete for the same room.
+     */
+    private int roundBytesMax = Limits.JOURNAL_READ_BYTES_MAX;
 
     private record Full(CatalogReply.Placed queue, boolean foreign) {}
 
-    /** Returns the queues that the next round leaves out. */
-    synchronized Set<ResourceName> beginRound(TopicReply.Undelivered topic) {
-        crowded = topic.backlogBytes() >= FOREIGN_BACKLOG_BYTES_MAX;
+    /**
+     * Returns the queues that the next round leaves out.
+     *
+     * @param furthestBehind those that the backlog is kept for; waiting for others adds nothing to it
+     */
+    synchronized Set<ResourceName> beginRound(
+            TopicReply.Undelivered topic, Supplier<Set<ResourceName>> furthestBehind) {
+        overdue = topic.backlogBytes() >= FOREIGN_BACKLOG_BYTES_MAX ? furthestBehind.get() : Set.of();
         deleted = topic.deleted();
-        full.values().removeIf(one -> deleted || (one.foreign && crowded));
+        full.entrySet().removeIf(one -> deleted || (one.getValue().foreign && overdue.contains(one.getKey())));
         return Set.copyOf(full.keySet());
     }
 
@@ -68,10 +86,12 @@ final class FullQueues {
 
     /** Takes note of a refusal if the topic waits for room. If not, the queue counts as having refused for good. */
     synchronized boolean await(Transfer transfer, CatalogReply.Placed queue, boolean foreign) {
-        if (foreign && (crowded || transfer.route().deadLetterQueue().isPresent())) {
+        ResourceName name = transfer.resource().orElseThrow();
+        if (foreign
+                && (overdue.contains(name) || transfer.route().deadLetterQueue().isPresent())) {
             return false;
         }
-        ResourceName name = transfer.resource().orElseThrow();
+        roundBytesMax = Math.max(ROUND_BYTES_MIN, roundBytesMax / 2);
         if (full.put(name, new Full(queue, foreign)) == null) {
             Fanout.Message first = transfer.messages().get(0);
             unreported.add(new AttemptReport(
@@ -82,6 +102,20 @@ final class FullQueues {
                     new DeliveryAttempt(first.id(), 1, first.millis(), 0, AttemptOutcome.RETRYING, 0, reason(name))));
         }
         return true;
+    }
+
+    /** The first of these messages, as many as a round of catching up may send; at least one. */
+    synchronized List<JournalBatch> roundOf(List<JournalBatch> messages) {
+        int count = 1;
+        long bytes = messages.get(0).size();
+        while (count < messages.size() && bytes + messages.get(count).size() <= roundBytesMax) {
+            bytes += messages.get(count++).size();
+        }
+        return messages.subList(0, count);
+    }
+
+    synchronized void roundAccepted() {
+        roundBytesMax = Math.min(Limits.JOURNAL_READ_BYTES_MAX, 2 * roundBytesMax);
     }
 
     static String reason(ResourceName queue) {

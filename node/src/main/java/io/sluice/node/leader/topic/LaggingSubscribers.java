@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /**
  * The subscribers of one topic that live rounds leave out, because a tablet that they need was unavailable, or their
@@ -42,8 +43,16 @@ final class LaggingSubscribers {
     /** Fixes which tablets count as unavailable during the next round, and which queues as full. */
     void beginRound(List<TabletId> tablets, TopicReply.Undelivered topic) {
         unavailable = tablets;
-        full = fullQueues.beginRound(topic);
+        full = fullQueues.beginRound(topic, this::furthestBehind);
         found.clear();
+    }
+
+    private Set<ResourceName> furthestBehind() {
+        long first = firstNeeded(Long.MAX_VALUE);
+        return lags.entrySet().stream()
+                .filter(one -> one.getValue().next == first)
+                .flatMap(one -> one.getKey().resource.stream())
+                .collect(Collectors.toSet());
     }
 
     FullQueues fullQueues() {
@@ -137,6 +146,7 @@ final class LaggingSubscribers {
 
     /** Records a round of catching up. Subscribers that have reached the live position are live again. */
     void caughtUp(long from, long next, long liveNext) {
+        fullQueues.roundAccepted();
         lags.entrySet().removeIf(one -> next >= liveNext && catchesUp(one.getKey(), one.getValue(), from));
         lags.replaceAll((key, lag) -> catchesUp(key, lag, from) ? new Lag(next, lag.awaited) : lag);
     }

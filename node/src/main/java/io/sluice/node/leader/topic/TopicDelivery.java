@@ -188,13 +188,14 @@ public final class TopicDelivery {
             trim(compiled);
             return CompletableFuture.completedFuture(true);
         }
+        List<JournalBatch> round = lagging.fullQueues().roundOf(messages);
         return withMemory(
                 memory,
-                DeliveryRound.heapBytes(compiled.routes(), messages),
+                DeliveryRound.heapBytes(compiled.routes(), round),
                 () -> deliver(
                         compiled,
                         route -> lagging.catchesUp(route, from),
-                        messages,
+                        round,
                         reached -> lagging.caughtUp(from, reached, next)));
     }
 

@@ -15,6 +15,15 @@ record Transfer(
     /** A transfer that was refused for good. */
     record Refusal(Transfer transfer, String reason) {}
 
+    /** Without the messages before a number. */
+    Transfer from(long number) {
+        return new Transfer(
+                route,
+                resource,
+                deadLetters,
+                messages.stream().filter(message -> message.number() >= number).toList());
+    }
+
     List<DeliveryItem> items() {
         return messages.stream().map(message -> message.item(route)).toList();
     }

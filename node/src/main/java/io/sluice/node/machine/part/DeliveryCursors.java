@@ -29,6 +29,7 @@ public final class DeliveryCursors {
             BiPredicate<ResourceId, List<DeliveryItem>> receiver) {
         List<Long> missing = new ArrayList<>();
         List<Long> full = new ArrayList<>();
+        List<Long> firstRefused = new ArrayList<>();
         for (DeliveryTarget target : batch.targets()) {
             Keys.InLine key = new Keys.InLine(target.resource(), batch.source().value(), target.cursor());
             long next = tx.get(JournalTables.CURSORS, key).map(CursorRow::next).orElse(0L);
@@ -48,13 +49,14 @@ public final class DeliveryCursors {
             }
             if (target.limited() && isFull.test(target.resource())) {
                 full.add(target.resource().value());
+                firstRefused.add(items.get(0).number());
             } else if (receiver.test(target.resource(), items)) {
                 tx.put(JournalTables.CURSORS, key, new CursorRow(next));
             } else {
                 missing.add(target.resource().value());
             }
         }
-        return new TabletReply.Accepted(missing, full);
+        return new TabletReply.Accepted(missing, full, firstRefused);
     }
 
     public static void drop(Tx tx, ResourceId receiver) {

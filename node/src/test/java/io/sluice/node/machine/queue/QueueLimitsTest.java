@@ -154,7 +154,8 @@ final class QueueLimitsTest {
         apply(deliver(1));
 
         assertThat(apply(deliver(1))).as("a repeat needs no room").isEqualTo(new TabletReply.Accepted(List.of()));
-        assertThat(apply(deliver(2))).isEqualTo(new TabletReply.Accepted(List.of(), List.of(QUEUE.value())));
+        assertThat(apply(deliver(2)))
+                .isEqualTo(new TabletReply.Accepted(List.of(), List.of(QUEUE.value()), List.of(2L)));
         assertThat(size(OTHER).messages()).isEqualTo(2);
         apply(new QueueCommand.Purge(QUEUE, false));
         apply(deliver(2));
