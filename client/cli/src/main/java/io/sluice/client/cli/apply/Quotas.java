@@ -17,8 +17,6 @@ import java.util.function.Consumer;
 record Quotas(ListAccountsResponse listed) {
     static final Quotas NONE = new Quotas(ListAccountsResponse.getDefaultInstance());
 
-    private static final int FORMAT_MIN = 12;
-
     /**
      * An older cluster has none.
      *
@@ -26,28 +24,17 @@ record Quotas(ListAccountsResponse listed) {
      */
     static Optional<Quotas> read(SluiceClient client, Consumer<String> denied) {
         try {
-            return Optional.of(
-                    hasOlderFormat(client) ? NONE : new Quotas(client.accounts().list()));
+            return Optional.of(new Quotas(client.accounts().list()));
         } catch (SluiceException e) {
             String code = e instanceof SluiceException.Rejected rejected ? rejected.code() : "";
             if (code.startsWith("AccessDenied")) {
                 denied.accept(code);
                 return Optional.empty();
             }
-            if (code.equals("UNIMPLEMENTED") || String.valueOf(e.getMessage()).contains("not yet understood")) {
+            if (code.equals("UNIMPLEMENTED") || String.valueOf(e.getMessage()).contains("sluice cluster finalize")) {
                 return Optional.of(NONE);
             }
             throw e;
-        }
-    }
-
-    /** Only saves time: until an upgrade is finalized, the listing is retried for the whole timeout. */
-    private static boolean hasOlderFormat(SluiceClient client) {
-        try {
-            return client.admin().tablets().stream()
-                    .anyMatch(tablet -> tablet.tabletId() == 0 && tablet.format() > 0 && tablet.format() < FORMAT_MIN);
-        } catch (SluiceException.Rejected denied) {
-            return false;
         }
     }
 
