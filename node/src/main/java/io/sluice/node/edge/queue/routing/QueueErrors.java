@@ -369,7 +369,7 @@ public final class QueueErrors {
             return new ApiError(
                     ErrorShape.OVER_LIMIT,
                     "Queue " + queue.name() + " is full: it has reached its " + rejected.detail()
-                            + ". Sends resume when messages are deleted.");
+                            + ". Sends resume when messages are deleted, or schedules cancelled.");
         }
         if (rejected.code() == RejectionCode.KEY_REUSED) {
             return new ApiError(
