@@ -223,11 +223,18 @@ public final class StoredThings {
         return String.join("; ", Facts.of(Map.of("sent", nodes.ask(queues -> queues.sendMessage(request)))));
     }
 
+    /** Releases before format 12 count no sizes. */
+    private static Map<String, String> withoutSizes(Map<String, String> attributes) {
+        Map<String, String> rest = new TreeMap<>(attributes);
+        rest.keySet().removeAll(List.of("ApproximateNumberOfBytes", "ApproximateNumberOfMessagesWithoutSize"));
+        return rest;
+    }
+
     /** All that calls tell of them, by call; equal for as long as nothing is lost or altered. */
     public SortedMap<String, Object> described() {
         SortedMap<String, Object> all = new TreeMap<>();
         for (String queue : QUEUES) {
-            all.put(queue + " attributes", nodes.attributes(queue));
+            all.put(queue + " attributes", withoutSizes(nodes.attributes(queue)));
             all.put(
                     queue + " messages",
                     nodes.ask(queues -> queues.browseMessages(BrowseMessagesRequest.newBuilder()
