@@ -36,8 +36,6 @@ import io.sluice.node.edge.item.ItemEndpoint;
 import io.sluice.node.edge.keys.AccessKeyOperations;
 import io.sluice.node.edge.keys.IdentityEndpoint;
 import io.sluice.node.edge.keys.RoleOperations;
-import io.sluice.node.edge.out.ProviderClients;
-import io.sluice.node.edge.out.Providers;
 import io.sluice.node.edge.overview.OverviewEndpoint;
 import io.sluice.node.edge.queue.Pauses;
 import io.sluice.node.edge.queue.QueueEndpoint;
@@ -51,9 +49,6 @@ import io.sluice.node.edge.stream.StreamEndpoint;
 import io.sluice.node.edge.stream.shard.BacklogPacer;
 import io.sluice.node.edge.stream.shard.LocalShards;
 import io.sluice.node.edge.topic.TopicEndpoint;
-import io.sluice.node.edge.topic.delivery.DeliveryParts;
-import io.sluice.node.edge.topic.delivery.EnvelopeSigner;
-import io.sluice.node.edge.topic.delivery.TopicFanouts;
 import io.sluice.node.edge.wire.AllowedOrigins;
 import io.sluice.node.edge.wire.JsonApi;
 import io.sluice.node.edge.wire.Proxies;
@@ -66,6 +61,11 @@ import io.sluice.node.model.catalog.AccessKey;
 import io.sluice.node.raft.Processors;
 import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.node.raft.api.Tablets;
+import io.sluice.node.worker.outbound.ProviderClients;
+import io.sluice.node.worker.outbound.Providers;
+import io.sluice.node.worker.topic.DeliveryParts;
+import io.sluice.node.worker.topic.EnvelopeSigner;
+import io.sluice.node.worker.topic.TopicFanouts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -120,7 +120,7 @@ final class ApiServers {
         DeliveryParts deliveries = deliveries(parts, edge, config.topics(), running, access, providers, http);
         prepareSigner(deliveries.signer(), config, running, tasks);
         TopicEndpoint topics =
-                new TopicEndpoint(parts, deliveries, config.edge().showAddedAttributes());
+                new TopicEndpoint(parts, providers, access.seal(), config.edge().showAddedAttributes());
         TierSetup tier = TierSetup.start(config.tier(), dataDir, running, meters, shutdown);
         StreamEndpoint streams = streams(parts, running, tier.reader(), meters, tasks, shutdown);
         PipeSetup pipes = PipeSetup.of(
@@ -136,6 +136,8 @@ final class ApiServers {
         EdgeServer server = new EdgeServer(edge, tls, services, administration, metrics, running.memory());
         listen(server, edge, shutdown);
         pipes.groups().start();
+        pipes.workers().start();
+        shutdown.add("pipes", pipes.workers()::stop);
         List<WireEndpoint.Served> aws = List.of(
                 served(models.named("sqs"), queues),
                 served(models.named("sns"), topics),

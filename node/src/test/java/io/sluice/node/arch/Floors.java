@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 /** The rules about who may see whom; each returns what breaks it, in words. */
 final class Floors {
     /** Bottom first. A class may use its own floor and those before it. */
-    static final List<String> ALL =
-            List.of("model", "command", "state", "machine", "storage", "raft", "cluster", "leader", "edge", "app");
+    static final List<String> ALL = List.of(
+            "model", "command", "state", "machine", "storage", "raft", "cluster", "leader", "edge", "worker", "app");
 
     static final List<String> KINDS = List.of("queue", "topic", "stream", "item", "catalog");
     static final List<String> KIND_BLIND = List.of("storage", "raft", "cluster", "leader");

@@ -1,8 +1,8 @@
 package io.sluice.node.app.config;
 
-import io.sluice.node.edge.delivery.bucket.Buckets;
-import io.sluice.node.edge.delivery.bucket.DirectoryBucket;
-import io.sluice.node.edge.delivery.bucket.S3Bucket;
+import io.sluice.node.worker.firehose.bucket.Buckets;
+import io.sluice.node.worker.firehose.bucket.DirectoryBucket;
+import io.sluice.node.worker.firehose.bucket.S3Bucket;
 import io.sluice.objects.S3Store;
 import java.net.URI;
 import java.nio.file.Path;

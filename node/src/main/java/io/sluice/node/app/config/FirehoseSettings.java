@@ -1,6 +1,6 @@
 package io.sluice.node.app.config;
 
-import io.sluice.node.edge.delivery.bucket.Buckets;
+import io.sluice.node.worker.firehose.bucket.Buckets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

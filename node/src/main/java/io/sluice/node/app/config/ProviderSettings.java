@@ -1,9 +1,9 @@
 package io.sluice.node.app.config;
 
 import io.sluice.node.edge.access.AddressRange;
-import io.sluice.node.edge.out.Mailer;
-import io.sluice.node.edge.out.Sms;
-import io.sluice.node.edge.out.Urls;
+import io.sluice.node.edge.resource.Urls;
+import io.sluice.node.edge.topic.settings.MailAddresses;
+import io.sluice.node.edge.topic.settings.Sms;
 import java.time.Duration;
 import java.util.List;
 
@@ -34,7 +34,7 @@ public record ProviderSettings(
         allowedNetworks.forEach(range ->
                 RangeCheck.holds(AddressRange.isRange(range), "allowedNetworks", range + " is no address or range"));
         RangeCheck.range("timeout", timeout, "1s", "1m");
-        RangeCheck.holds(Mailer.isAddress(mailFrom), "mailFrom", "must be an email address");
+        RangeCheck.holds(MailAddresses.isValid(mailFrom), "mailFrom", "must be an email address");
         RangeCheck.text("smsSender", smsSender, Sms.SENDER, "a number, or up to 11 letters and digits");
         smsOriginationNumbers.forEach(number ->
                 RangeCheck.text("smsOriginationNumbers", number, "\\+[0-9]{1,15}", "numbers such as \"+15555550100\""));

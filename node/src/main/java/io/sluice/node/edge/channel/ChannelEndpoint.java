@@ -15,10 +15,10 @@ import io.sluice.api.v1.UpdateChannelRequest;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
-import io.sluice.node.edge.delivery.bucket.Buckets;
 import io.sluice.node.edge.resource.ServiceEndpoint;
 import io.sluice.node.edge.stream.PipeCreation;
 import io.sluice.node.edge.stream.StreamTags;
+import io.sluice.node.edge.stream.group.DestinationRules;
 import io.sluice.node.edge.stream.group.GroupServices;
 import io.sluice.node.edge.stream.shard.PipeResources;
 import io.sluice.node.edge.stream.shard.StreamErrors;
@@ -32,7 +32,7 @@ import java.util.function.Supplier;
 
 /** Serves {@code ChannelService}. */
 public record ChannelEndpoint(
-        GroupServices services, PipeResources resources, Buckets buckets, Supplier<ServiceModel> model)
+        GroupServices services, PipeResources resources, DestinationRules destinations, Supplier<ServiceModel> model)
         implements ServiceEndpoint {
     private static final ResourceKind KIND = ResourceKind.CHANNEL;
 
@@ -67,7 +67,7 @@ public record ChannelEndpoint(
                 StreamTags.check(request.getTagsMap()));
         return services.routing()
                 .permit(call, id)
-                .thenRun(() -> ChannelDestinations.compile(settings).requireBuckets(buckets, call.account()))
+                .thenRun(() -> destinations.requireBuckets(call.account(), settings))
                 .thenCompose(valid -> resources.source(
                         call, request.getStreamConfigurationList(0).getStreamArn()))
                 .thenCompose(stream -> creation.on(stream, PipeCreation.LATEST))
@@ -81,7 +81,7 @@ public record ChannelEndpoint(
                 .setChannelId(id.name())
                 .setServiceExecutionRoleArn(request.getServiceExecutionRoleArn())
                 .addStreamConfigurationList(request.getStreamConfigurationList(0))
-                .setS3DestinationConfiguration(ChannelDestinations.withDefaults(
+                .setS3DestinationConfiguration(ChannelDefaults.withDefaults(
                         request.getS3DestinationConfiguration(), request.getChannelName(), id.name()));
         settings.getLoggingConfigurationBuilder()
                 .getCloudWatchLogsBuilder()
@@ -108,7 +108,7 @@ public record ChannelEndpoint(
                 .thenApply(this::shown);
     }
 
-    private static ChannelDescription changed(OwnedPipe found, UpdateChannelRequest request) {
+    private ChannelDescription changed(OwnedPipe found, UpdateChannelRequest request) {
         ChannelDescription.Builder settings = stored(found);
         if (request.hasS3DestinationConfiguration()) {
             settings.getS3DestinationConfigurationBuilder()
@@ -121,7 +121,7 @@ public record ChannelEndpoint(
                     .clearEnabled()
                     .mergeFrom(request.getLoggingConfiguration().getCloudWatchLogs());
         }
-        var unused = ChannelDestinations.compile(settings.build());
+        destinations.checkChannel(settings.build());
         return settings.build();
     }
 

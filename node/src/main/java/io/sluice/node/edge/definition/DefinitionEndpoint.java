@@ -11,7 +11,6 @@ import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.keys.AccessKeyOperations;
-import io.sluice.node.edge.out.Providers;
 import io.sluice.node.edge.queue.QueueEndpoint;
 import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.ServiceEndpoint;
@@ -19,13 +18,15 @@ import io.sluice.node.edge.resource.ServiceParts;
 import io.sluice.node.edge.stream.StreamEndpoint;
 import io.sluice.node.edge.stream.group.GroupEndpoint;
 import io.sluice.node.edge.topic.TopicDefinitions;
+import io.sluice.node.edge.topic.settings.EndpointRules;
 import io.sluice.node.edge.topic.settings.TopicArns;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import java.util.Map;
 
 /** Serves {@code DefinitionService} with the checks of the operations that create each kind. */
-public record DefinitionEndpoint(ServiceParts parts, QueueEndpoint queues, GroupEndpoint groups, Providers providers)
+public record DefinitionEndpoint(
+        ServiceParts parts, QueueEndpoint queues, GroupEndpoint groups, EndpointRules providers)
         implements ServiceEndpoint {
     @Override
     public ServerServiceDefinition bindService() {

@@ -15,11 +15,12 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
-import io.sluice.node.edge.delivery.bucket.Buckets;
-import io.sluice.node.edge.pipe.handler.HandlerSettings;
+import io.sluice.node.edge.keys.SecretSeal;
 import io.sluice.node.edge.stream.PipeCreation;
+import io.sluice.node.edge.stream.group.DestinationRules;
 import io.sluice.node.edge.stream.group.GroupServices;
-import io.sluice.node.edge.stream.group.PipeServices;
+import io.sluice.node.edge.stream.group.HandlerAccess;
+import io.sluice.node.edge.stream.group.HandlerSettings;
 import io.sluice.node.edge.stream.shard.PipeResources;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.Bytes;
@@ -31,10 +32,10 @@ import java.util.concurrent.CompletableFuture;
 /** Creates, updates and deletes delivery streams. Each change is complete when its call returns. */
 record DeliveryStreamLifecycle(
         GroupServices services,
-        PipeServices pipes,
+        HandlerAccess pipes,
         PipeResources resources,
-        FirehoseDestinations destinations,
-        Buckets buckets) {
+        DestinationRules destinations,
+        SecretSeal seal) {
     private static final int MEGABYTES_PER_SHARD = 10;
 
     CompletableFuture<CreateDeliveryStreamResponse> create(ApiCall call, CreateDeliveryStreamRequest request) {
@@ -44,7 +45,8 @@ record DeliveryStreamLifecycle(
         return services.routing()
                 .permit(call, name)
                 .thenApply(allowed -> DestinationUpdates.apply(none, given(request, name, none)))
-                .thenCompose(destination -> new SchemaOperations(resources).withColumns(call, destination))
+                .thenCompose(
+                        destination -> new SchemaOperations(resources, destinations).withColumns(call, destination))
                 .thenApply(destination -> checked(
                         call,
                         name,
@@ -118,7 +120,7 @@ record DeliveryStreamLifecycle(
                 given(request, found.id(), stored));
         // The rules compare the version, so that the retry of an update gets its first reply.
         long version = Objects.requireNonNullElse(Longs.tryParse(request.getCurrentDeliveryStreamVersionId()), 0L);
-        return new SchemaOperations(resources)
+        return new SchemaOperations(resources, destinations)
                 .withColumns(call, changed)
                 .thenApply(destination -> checked(
                         call,
@@ -137,7 +139,7 @@ record DeliveryStreamLifecycle(
     private Message given(Message request, ResourceName name, DeliveryDestination stored) {
         Message given = DestinationUpdates.givenIn(request);
         return given instanceof HttpDestination http
-                ? new EndpointKeys(destinations.seal(), name)
+                ? new EndpointKeys(seal, name)
                         .sealed(
                                 http,
                                 stored.getHttpEndpointDestinationDescription().getEndpointConfiguration())
@@ -155,8 +157,7 @@ record DeliveryStreamLifecycle(
                             .getUrl(),
                     pipes.allowedUrl());
         }
-        // Keys must have room for any later version.
-        destinations.compile(name, settings, Integer.MAX_VALUE).requireBuckets(buckets, name.account());
+        destinations.checkDeliveryStream(name, settings);
         return settings;
     }
 

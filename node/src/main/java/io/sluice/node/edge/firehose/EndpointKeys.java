@@ -9,7 +9,7 @@ import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.ResourceName;
 
 /** Stores the access keys of HTTP endpoints as those of users are stored: sealed, if the nodes have a sealing file. */
-record EndpointKeys(SecretSeal seal, ResourceName deliveryStream) {
+public record EndpointKeys(SecretSeal seal, ResourceName deliveryStream) {
     /** A stored key is kept only for its own URL, so that nobody can have it sent elsewhere. */
     HttpDestination sealed(HttpDestination given, HttpDestinationEndpoint stored) {
         if (!given.hasEndpointConfiguration()) {
@@ -29,7 +29,7 @@ record EndpointKeys(SecretSeal seal, ResourceName deliveryStream) {
         return clear.isEmpty() ? "" : seal.sealText(deliveryStream.name(), deliveryStream.account(), clear);
     }
 
-    String open(String stored) {
+    public String open(String stored) {
         return seal.openText(deliveryStream.name(), deliveryStream.account(), stored)
                 .orElseThrow(() -> new ApiFailure(
                         ErrorShape.SERVICE_UNAVAILABLE,

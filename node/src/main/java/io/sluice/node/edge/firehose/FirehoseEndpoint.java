@@ -2,12 +2,13 @@ package io.sluice.node.edge.firehose;
 
 import io.grpc.ServerServiceDefinition;
 import io.sluice.api.v1.FirehoseServiceGrpc;
-import io.sluice.node.edge.delivery.bucket.Buckets;
+import io.sluice.node.edge.keys.SecretSeal;
 import io.sluice.node.edge.resource.ServiceBinder;
 import io.sluice.node.edge.resource.ServiceEndpoint;
 import io.sluice.node.edge.stream.StreamEndpoint;
+import io.sluice.node.edge.stream.group.DestinationRules;
 import io.sluice.node.edge.stream.group.GroupServices;
-import io.sluice.node.edge.stream.group.PipeServices;
+import io.sluice.node.edge.stream.group.HandlerAccess;
 import io.sluice.node.edge.wire.ModelBinder;
 import io.sluice.node.edge.wire.shape.ServiceModel;
 import io.sluice.node.model.ResourceKind;
@@ -17,9 +18,9 @@ import java.util.function.Supplier;
 public record FirehoseEndpoint(
         StreamEndpoint streams,
         GroupServices services,
-        PipeServices pipes,
-        FirehoseDestinations destinations,
-        Buckets buckets,
+        HandlerAccess pipes,
+        DestinationRules destinations,
+        SecretSeal seal,
         Supplier<ServiceModel> model)
         implements ServiceEndpoint {
     @Override
@@ -27,10 +28,10 @@ public record FirehoseEndpoint(
         ServiceBinder service =
                 services.parts().binder(FirehoseServiceGrpc.getServiceDescriptor(), ResourceKind.DELIVERY_STREAM);
         ModelBinder ofAws = new ModelBinder(service, model);
-        var lifecycle = new DeliveryStreamLifecycle(services, pipes, streams.resources(), destinations, buckets);
+        var lifecycle = new DeliveryStreamLifecycle(services, pipes, streams.resources(), destinations, seal);
         var directory = new DeliveryStreams(streams.resources());
         var puts = new DirectPuts(streams.resources(), streams.puts());
-        var schemas = new SchemaOperations(streams.resources());
+        var schemas = new SchemaOperations(streams.resources(), destinations);
         ofAws.unary(FirehoseServiceGrpc.getCreateDeliveryStreamMethod(), lifecycle::create);
         ofAws.unary(FirehoseServiceGrpc.getUpdateDestinationMethod(), lifecycle::update);
         ofAws.unary(FirehoseServiceGrpc.getDeleteDeliveryStreamMethod(), lifecycle::delete);

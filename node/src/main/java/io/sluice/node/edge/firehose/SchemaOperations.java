@@ -15,7 +15,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.CallId;
-import io.sluice.node.edge.delivery.format.HiveSchema;
+import io.sluice.node.edge.stream.group.DestinationRules;
 import io.sluice.node.edge.stream.shard.PipeResources;
 import io.sluice.node.edge.stream.shard.StreamErrors;
 import io.sluice.node.model.ResourceKind;
@@ -32,7 +32,7 @@ import java.util.regex.Pattern;
  * The schemas that stand for tables of Glue. A delivery stream has a copy of its columns in each version of its
  * settings, because a repeated plan must write the same rows.
  */
-record SchemaOperations(PipeResources resources) {
+record SchemaOperations(PipeResources resources, DestinationRules destinations) {
     private static final Pattern NAME = Pattern.compile("[\\w-]{1,128}\\.[\\w-]{1,128}");
 
     /** The delivery streams come first, so that a call that breaks off still leaves a change for {@code apply}. */
@@ -43,7 +43,7 @@ record SchemaOperations(PipeResources resources) {
                 NAME.matcher(name).matches(),
                 "A schema's name has the form DATABASE.TABLE, of letters, digits, hyphens and underscores.");
         if (!columns.isEmpty()) {
-            HiveSchema.parse(columns);
+            destinations.checkColumns(columns);
         }
         ResourceName scope = new ResourceName(ResourceKind.DELIVERY_STREAM, call.account(), name);
         CallId id = resources.routing().id(call, request.getRequestId(), ApiOperation.PUT_SCHEMA, scope);

@@ -17,11 +17,9 @@ import io.sluice.node.edge.call.CallDeadlines;
 import io.sluice.node.edge.call.CallIds;
 import io.sluice.node.edge.call.LeaderAddresses;
 import io.sluice.node.edge.encryption.PayloadCipher;
-import io.sluice.node.edge.pipe.QueueSources;
 import io.sluice.node.edge.queue.browse.BrowseOperations;
 import io.sluice.node.edge.queue.consume.ConsumeServices;
 import io.sluice.node.edge.queue.consume.ConsumerStreams;
-import io.sluice.node.edge.queue.consume.QueueSource;
 import io.sluice.node.edge.queue.message.ExtendedQueues;
 import io.sluice.node.edge.queue.message.MessageGroupOperations;
 import io.sluice.node.edge.queue.message.MessageValidator;
@@ -148,8 +146,8 @@ public final class QueueEndpoint implements ServiceEndpoint {
         return routing;
     }
 
-    public QueueSources pipeSources() {
-        return (queue, reading, health, serial) -> new QueueSource(consuming, queue, reading, health, serial);
+    public ConsumeServices consuming() {
+        return consuming;
     }
 
     @Override

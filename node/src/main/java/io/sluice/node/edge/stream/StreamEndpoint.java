@@ -13,7 +13,7 @@ import io.sluice.node.edge.resource.ServiceParts;
 import io.sluice.node.edge.stream.group.GroupEndpoint;
 import io.sluice.node.edge.stream.group.GroupMeters;
 import io.sluice.node.edge.stream.group.GroupServices;
-import io.sluice.node.edge.stream.group.PipeServices;
+import io.sluice.node.edge.stream.group.HandlerAccess;
 import io.sluice.node.edge.stream.put.PutOperations;
 import io.sluice.node.edge.stream.read.IteratorOperations;
 import io.sluice.node.edge.stream.read.ReadOperations;
@@ -24,7 +24,6 @@ import io.sluice.node.edge.stream.shard.ShardMaps;
 import io.sluice.node.edge.stream.shard.StreamMeters;
 import io.sluice.node.edge.stream.shard.StreamRouting;
 import io.sluice.node.edge.stream.shard.Targets;
-import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceKind;
 import java.util.SortedMap;
 
@@ -75,13 +74,12 @@ public final class StreamEndpoint implements ServiceEndpoint {
     }
 
     /** The service of consumer groups, which reads through this one. */
-    public GroupEndpoint groups(NodeId node, PolicyCache.Source queuePolicies, PipeServices pipes) {
+    public GroupEndpoint groups(PolicyCache.Source queuePolicies, HandlerAccess handlers, MeterRegistry meters) {
         ResourceRouting queues = new ResourceRouting(parts.router(), parts.authorizer(queuePolicies));
         return new GroupEndpoint(
-                new GroupServices(parts, routing, local, iterators, reads, queues, GroupMeters.of(pipes.meters())),
-                pipes,
-                resources(),
-                node);
+                new GroupServices(parts, routing, local, iterators, reads, queues, GroupMeters.of(meters)),
+                handlers,
+                resources());
     }
 
     public PutOperations puts() {

@@ -12,7 +12,7 @@ import io.sluice.node.model.stream.PipeOwner;
 import java.util.concurrent.CompletableFuture;
 
 /** The two unlisted queues behind a queue on a stream. They are named by its id, which is never used again. */
-enum BackingQueue {
+public enum BackingQueue {
     RECORDS(""),
     DEAD_LETTERS(".dead");
 
@@ -31,7 +31,7 @@ enum BackingQueue {
         return PipeOwner.prefix(ResourceKind.STREAM_QUEUE) + queueName + suffix.replace('.', ':');
     }
 
-    CompletableFuture<LocatedResource> locate(ResourceRouting routing, ApiCall call, ResourceName id) {
+    public CompletableFuture<LocatedResource> locate(ResourceRouting routing, ApiCall call, ResourceName id) {
         return routing.findListed(call, nameFor(id))
                 .thenApply(found -> found.orElseThrow(() -> new ApiFailure(
                         ErrorShape.RESOURCE_NOT_FOUND,

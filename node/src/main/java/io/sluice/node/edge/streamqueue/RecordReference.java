@@ -9,8 +9,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /** What a queue holds of a record. Its size lets a receive bound the response before it reads anything. */
-record RecordReference(int shard, long number, int dataBytes) {
-    static RecordReference to(ShardRecord record) {
+public record RecordReference(int shard, long number, int dataBytes) {
+    public static RecordReference to(ShardRecord record) {
         SequenceNumber sequence = SequenceNumber.of(record);
         return new RecordReference(
                 sequence.shard(), sequence.number(), record.getData().size());
@@ -22,7 +22,7 @@ record RecordReference(int shard, long number, int dataBytes) {
     }
 
     /** A message like any other, so that surveys of encryption keys need not know it. */
-    Bytes payload(PayloadCipher cipher) {
+    public Bytes payload(PayloadCipher cipher) {
         byte[] body = ByteBuffer.allocate(16)
                 .putInt(shard)
                 .putLong(number)

@@ -13,12 +13,12 @@ import io.sluice.api.v1.SetPlatformApplicationAttributesResponse;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
-import io.sluice.node.edge.out.Providers;
-import io.sluice.node.edge.out.Push;
 import io.sluice.node.edge.topic.settings.Account;
+import io.sluice.node.edge.topic.settings.EndpointRules;
 import io.sluice.node.edge.topic.settings.PlatformArn;
 import io.sluice.node.edge.topic.settings.PlatformAttributes;
 import io.sluice.node.edge.topic.settings.PlatformCredentials;
+import io.sluice.node.edge.topic.settings.Push;
 import io.sluice.node.edge.topic.settings.TopicArns;
 import io.sluice.node.edge.topic.settings.TopicErrors;
 import io.sluice.node.edge.topic.settings.TopicRouting;
@@ -30,7 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 /** The operations on platform applications. */
-record ApplicationOperations(TopicRouting routing, PlatformCredentials credentials, Providers providers) {
+record ApplicationOperations(TopicRouting routing, PlatformCredentials credentials, EndpointRules providers) {
     private static final String PLATFORMS = "ADM|BAIDU|GCM|MPNS|WNS|(APNS|APNS_VOIP|MACOS)(_SANDBOX)?";
 
     CompletableFuture<CreatePlatformApplicationResponse> create(

@@ -17,7 +17,7 @@ import io.sluice.node.edge.encryption.PayloadCipher;
 import io.sluice.node.edge.filter.Field;
 import io.sluice.node.edge.filter.FilterPolicy;
 import io.sluice.node.edge.resource.LocatedResource;
-import io.sluice.node.edge.topic.delivery.StoredAnswers;
+import io.sluice.node.edge.topic.publish.StoredAnswers;
 import io.sluice.node.edge.topic.settings.Account;
 import io.sluice.node.edge.topic.settings.PhoneNumbers;
 import io.sluice.node.edge.topic.settings.PlatformArn;

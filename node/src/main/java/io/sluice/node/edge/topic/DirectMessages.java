@@ -10,14 +10,14 @@ import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.encryption.PayloadCipher;
-import io.sluice.node.edge.out.Providers;
-import io.sluice.node.edge.out.Sms;
 import io.sluice.node.edge.resource.Payloads;
-import io.sluice.node.edge.topic.delivery.MessageStructure;
-import io.sluice.node.edge.topic.delivery.PushPayloads;
+import io.sluice.node.edge.topic.publish.MessageStructure;
+import io.sluice.node.edge.topic.publish.PushPayloads;
 import io.sluice.node.edge.topic.settings.Account;
+import io.sluice.node.edge.topic.settings.EndpointRules;
 import io.sluice.node.edge.topic.settings.PhoneNumbers;
 import io.sluice.node.edge.topic.settings.PlatformArn;
+import io.sluice.node.edge.topic.settings.Sms;
 import io.sluice.node.edge.topic.settings.TopicErrors;
 import io.sluice.node.edge.topic.settings.TopicRouting;
 import io.sluice.node.model.Bytes;
@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Publishes to a phone number or a device, without a topic. Such messages are stored and retried like all others. */
-record DirectMessages(TopicRouting routing, Providers providers, PayloadCipher cipher) {
+record DirectMessages(TopicRouting routing, EndpointRules providers, PayloadCipher cipher) {
     private static final int BYTES_MAX = 256 * 1024;
 
     static boolean isDirect(PublishRequest request) {

@@ -17,7 +17,7 @@ import io.sluice.node.edge.call.CallId;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.resource.BatchRules;
 import io.sluice.node.edge.resource.LocatedResource;
-import io.sluice.node.edge.topic.delivery.Publications;
+import io.sluice.node.edge.topic.publish.Publications;
 import io.sluice.node.edge.topic.settings.TopicAttributes;
 import io.sluice.node.edge.topic.settings.TopicErrors;
 import io.sluice.node.edge.topic.settings.TopicRouting;

@@ -4,8 +4,8 @@ import io.sluice.api.v1.CheckDefinitionResponse;
 import io.sluice.api.v1.CreateTopicRequest;
 import io.sluice.api.v1.SubscribeRequest;
 import io.sluice.node.edge.call.ApiCall;
-import io.sluice.node.edge.out.Providers;
 import io.sluice.node.edge.resource.Names;
+import io.sluice.node.edge.topic.settings.EndpointRules;
 import io.sluice.node.edge.topic.settings.SubscriptionAttributes;
 import io.sluice.node.edge.topic.settings.SubscriptionEndpoints;
 import io.sluice.node.edge.topic.settings.TopicArns;
@@ -16,7 +16,7 @@ import io.sluice.node.model.topic.WrittenPolicies;
 import java.util.SortedMap;
 
 /** Validates topics and subscriptions without creating them. */
-public record TopicDefinitions(TopicArns arns, Providers providers) {
+public record TopicDefinitions(TopicArns arns, EndpointRules providers) {
     /** Returns the attributes as they would be stored, and the default policy unless there is another. */
     public SortedMap<String, String> check(ApiCall call, CreateTopicRequest request) {
         TopicOperations.checked(request.getTagsList());

@@ -2,11 +2,12 @@ package io.sluice.node.edge.topic;
 
 import io.grpc.ServerServiceDefinition;
 import io.sluice.api.v1.TopicServiceGrpc;
+import io.sluice.node.edge.keys.SecretSeal;
 import io.sluice.node.edge.resource.ServiceBinder;
 import io.sluice.node.edge.resource.ServiceEndpoint;
 import io.sluice.node.edge.resource.ServiceParts;
-import io.sluice.node.edge.topic.delivery.DeliveryParts;
-import io.sluice.node.edge.topic.delivery.Publications;
+import io.sluice.node.edge.topic.publish.Publications;
+import io.sluice.node.edge.topic.settings.EndpointRules;
 import io.sluice.node.edge.topic.settings.PlatformCredentials;
 import io.sluice.node.edge.topic.settings.SubscriptionEndpoints;
 import io.sluice.node.edge.topic.settings.TopicRouting;
@@ -16,12 +17,14 @@ import io.sluice.node.model.ResourceKind;
 public final class TopicEndpoint implements ServiceEndpoint {
     private final ServiceParts parts;
     private final TopicRouting routing;
-    private final DeliveryParts delivery;
+    private final EndpointRules endpoints;
+    private final SecretSeal seal;
     private final boolean showAddedAttributes;
 
-    public TopicEndpoint(ServiceParts parts, DeliveryParts delivery, boolean showAddedAttributes) {
+    public TopicEndpoint(ServiceParts parts, EndpointRules endpoints, SecretSeal seal, boolean showAddedAttributes) {
         this.parts = parts;
-        this.delivery = delivery;
+        this.endpoints = endpoints;
+        this.seal = seal;
         this.showAddedAttributes = showAddedAttributes;
         this.routing = new TopicRouting(parts);
     }
@@ -29,11 +32,11 @@ public final class TopicEndpoint implements ServiceEndpoint {
     @Override
     public ServerServiceDefinition bindService() {
         ServiceBinder service = parts.binder(TopicServiceGrpc.getServiceDescriptor(), ResourceKind.TOPIC);
-        DirectMessages direct = new DirectMessages(routing, delivery.providers(), parts.cipher());
+        DirectMessages direct = new DirectMessages(routing, endpoints, parts.cipher());
         TopicOperations topics = new TopicOperations(routing);
         SubscriptionOperations subscriptions = new SubscriptionOperations(
                 routing,
-                new SubscriptionEndpoints(routing.arns(), delivery.providers()),
+                new SubscriptionEndpoints(routing.arns(), endpoints),
                 parts.clockMillis(),
                 showAddedAttributes);
         SubscriptionListings listings = new SubscriptionListings(routing);
@@ -70,10 +73,9 @@ public final class TopicEndpoint implements ServiceEndpoint {
 
     private void bindMobile(ServiceBinder service, DirectMessages direct) {
         ApplicationOperations applications =
-                new ApplicationOperations(routing, new PlatformCredentials(delivery.seal()), delivery.providers());
+                new ApplicationOperations(routing, new PlatformCredentials(seal), endpoints);
         DeviceOperations devices = new DeviceOperations(routing);
-        SmsOperations sms =
-                new SmsOperations(routing, direct, delivery.providers().smsSender());
+        SmsOperations sms = new SmsOperations(routing, direct, endpoints.smsSender());
         service.unary(TopicServiceGrpc.getCreatePlatformApplicationMethod(), applications::create);
         service.unary(TopicServiceGrpc.getDeletePlatformApplicationMethod(), applications::delete);
         service.unary(TopicServiceGrpc.getListPlatformApplicationsMethod(), applications::list);

@@ -3,7 +3,7 @@ package io.sluice.node.app.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sluice.node.edge.delivery.bucket.Buckets;
+import io.sluice.node.worker.firehose.bucket.Buckets;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

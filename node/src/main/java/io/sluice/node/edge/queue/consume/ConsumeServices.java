@@ -78,11 +78,11 @@ public final class ConsumeServices {
     }
 
     /** An empty reservation for messages of this queue. */
-    Reservation memoryFor(LocatedResource queue) {
+    public Reservation memoryFor(LocatedResource queue) {
         return memory.open(queue.name().account());
     }
 
-    Receipts receipts() {
+    public Receipts receipts() {
         return receipts;
     }
 
@@ -113,11 +113,11 @@ public final class ConsumeServices {
                 .compose(CompletableFuture::completedFuture);
     }
 
-    MessageView viewOfAll() {
+    public MessageView viewOfAll() {
         return views.view(List.of("All"), List.of(), List.of("All")).orThrow();
     }
 
-    CompletableFuture<Long> visibilityMillis(LocatedResource queue) {
+    public CompletableFuture<Long> visibilityMillis(LocatedResource queue) {
         return router.query(queue.tablet(), new QueueQuery.DescribeQueue(queue.id()), System.nanoTime() + QUERY_NANOS)
                 .thenApply(reply -> QueueRouting.expect(QueueReply.QueueDescribed.class, reply, queue.name()))
                 .thenApply(found ->
@@ -125,7 +125,7 @@ public final class ConsumeServices {
     }
 
     /** Sends a command and retries it while the cluster cannot answer. */
-    RetriedCommand send(LocatedResource queue, QueueCommand command, OptionalLong waitMillis) {
+    public RetriedCommand send(LocatedResource queue, QueueCommand command, OptionalLong waitMillis) {
         return sender.send(queue, ids.fresh(ApiOperation.CONSUME).only(), command, waitMillis);
     }
 
@@ -139,12 +139,12 @@ public final class ConsumeServices {
     }
 
     /** The command that returns messages which no handler saw; before their format it counts their receives. */
-    QueueCommand unseen(LocatedResource queue, List<VisibilityChange> changes) {
+    public QueueCommand unseen(LocatedResource queue, List<VisibilityChange> changes) {
         return new QueueCommand.ChangeVisibility(queue.id(), changes, true, UNSEEN, returnsUnseen(queue));
     }
 
     /** Reads the payloads of messages that the reply to a poll has omitted. */
-    CompletableFuture<Reply> read(LocatedResource queue, List<QueueReply.ReceivedOne> omitted) {
+    public CompletableFuture<Reply> read(LocatedResource queue, List<QueueReply.ReceivedOne> omitted) {
         return router.query(
                 queue.tablet(), new QueueQuery.ReadLeased(queue.id(), omitted), System.nanoTime() + QUERY_NANOS);
     }
@@ -161,7 +161,7 @@ public final class ConsumeServices {
     }
 
     /** Makes all held messages visible at once. Completes when the cluster has answered or the attempt has failed. */
-    CompletableFuture<Void> release(LocatedResource queue, UnsettledMessages held, boolean unseen) {
+    public CompletableFuture<Void> release(LocatedResource queue, UnsettledMessages held, boolean unseen) {
         List<CompletableFuture<Void>> releases = new ArrayList<>();
         List<VisibilityChange> some = held.take(Limits.BATCH_ENTRIES_MAX);
         while (!some.isEmpty()) {
@@ -176,7 +176,7 @@ public final class ConsumeServices {
     }
 
     /** Makes messages visible at once. If this fails, they become visible when their visibility timeout ends. */
-    CompletableFuture<Void> release(LocatedResource queue, QueueCommand command) {
+    public CompletableFuture<Void> release(LocatedResource queue, QueueCommand command) {
         return send(queue, command, OptionalLong.empty()).result().handle((reply, thrown) -> null);
     }
 }

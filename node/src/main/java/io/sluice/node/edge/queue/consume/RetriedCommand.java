@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * leader neither ends the stream nor executes a command twice. It gives up before the replies kept for retries expire
  * ({@code Limits.REPLY_KEPT_MILLIS}).
  */
-final class RetriedCommand {
+public final class RetriedCommand {
     private static final long GIVE_UP_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long ATTEMPT_NANOS = TimeUnit.SECONDS.toNanos(20);
     private static final long BACKOFF_MILLIS_MIN = 50;
@@ -61,12 +61,12 @@ final class RetriedCommand {
     }
 
     /** The reply, or the last failure after giving up. */
-    CompletableFuture<Reply> result() {
+    public CompletableFuture<Reply> result() {
         return result;
     }
 
     /** Cancels the command and stops retrying. */
-    void cancel() {
+    public void cancel() {
         result.cancel(false);
         CompletableFuture<Reply> current = attempt;
         if (current != null) {

@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public final class UnsettledMessages {
     /** Maximum number of messages: twice the largest credit. */
-    static final int HELD_MAX = 20_000;
+    public static final int HELD_MAX = 20_000;
 
     private final int leaseSeconds;
     /** By message sequence, ordered by the time at which the lease began or was last extended. */
@@ -31,7 +31,7 @@ public final class UnsettledMessages {
      *
      * @param leaseSeconds duration of a session's leases from each extension; 0 if the stream is not a session
      */
-    UnsettledMessages(int leaseSeconds) {
+    public UnsettledMessages(int leaseSeconds) {
         this.leaseSeconds = leaseSeconds;
     }
 
@@ -45,7 +45,7 @@ public final class UnsettledMessages {
     }
 
     /** Adds a message whose lease began or was extended at this time. */
-    void add(Receipt receipt, long nowNanos) {
+    public void add(Receipt receipt, long nowNanos) {
         bySequence.remove(receipt.sequence());
         bySequence.put(receipt.sequence(), new Held(receipt.lease(), nowNanos));
         if (bySequence.size() > HELD_MAX) {
@@ -56,7 +56,7 @@ public final class UnsettledMessages {
         }
     }
 
-    void settle(List<Receipt> receipts) {
+    public void settle(List<Receipt> receipts) {
         for (Receipt receipt : receipts) {
             remove(receipt);
         }
@@ -71,7 +71,7 @@ public final class UnsettledMessages {
     }
 
     /** At most {@code receiptsMax} messages whose lease began or was last extended by this time, oldest first. */
-    List<Receipt> due(long sinceNanos, int receiptsMax) {
+    public List<Receipt> due(long sinceNanos, int receiptsMax) {
         List<Receipt> due = new ArrayList<>();
         for (Map.Entry<Long, Held> entry : bySequence.entrySet()) {
             if (entry.getValue().sinceNanos() - sinceNanos > 0 || due.size() == receiptsMax) {
@@ -103,7 +103,7 @@ public final class UnsettledMessages {
         return forgotten;
     }
 
-    int size() {
+    public int size() {
         return bySequence.size();
     }
 }

@@ -20,9 +20,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /** Sends the failed records of a stream to a queue. */
-record DeadLetterSender(GroupServices services, LocatedResource stream, LocatedResource queue) {
+public record DeadLetterSender(GroupServices services, LocatedResource stream, LocatedResource queue) {
     /** Reads the record again, and sends it unless it has expired. */
-    CompletableFuture<Void> send(SequenceNumber failed, String failure) {
+    public CompletableFuture<Void> send(SequenceNumber failed, String failure) {
         ApiCall call = services.step();
         return services.read(call, stream, new ShardPosition(failed.shard(), failed.number()), 1)
                 .thenCompose(read -> Futures.each(

@@ -12,7 +12,6 @@ import io.sluice.node.edge.access.Caller;
 import io.sluice.node.edge.resource.ServiceBinder;
 import io.sluice.node.edge.resource.ServiceEndpoint;
 import io.sluice.node.edge.stream.shard.PipeResources;
-import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import java.util.Set;
@@ -23,32 +22,31 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves {@code ConsumerGroupService}, and makes this node a member of every pipe. Only a stop blocks. */
+/** Serves {@code ConsumerGroupService}. Does not block. */
 public final class GroupEndpoint implements ServiceEndpoint {
     private static final Logger LOG = LoggerFactory.getLogger(GroupEndpoint.class);
     private static final int CALLS_MAX = 5_000;
-    private static final int TICKS_PER_PIPE_CHECK = 4;
 
     private final GroupServices services;
     private final GroupOperations groups;
     private final PipeOperations pipes;
     private final GroupSessions sessions;
     private final Set<ConsumeCall> calls = ConcurrentHashMap.newKeySet();
-    private final PipeWorkers workers;
-    private CompletableFuture<Void> pipeCheck = CompletableFuture.allOf();
-    private long ticks;
     private volatile boolean stopping;
 
-    public GroupEndpoint(GroupServices services, PipeServices shared, PipeResources resources, NodeId node) {
+    public GroupEndpoint(GroupServices services, HandlerAccess shared, PipeResources resources) {
         this.services = services;
         this.groups = new GroupOperations(services, resources);
         this.pipes = new PipeOperations(services, shared, resources);
         this.sessions = new GroupSessions(services);
-        this.workers = new PipeWorkers(services, shared, sessions, node);
     }
 
     public GroupServices services() {
         return services;
+    }
+
+    public GroupSessions sessions() {
+        return sessions;
     }
 
     public void start() {
@@ -87,7 +85,6 @@ public final class GroupEndpoint implements ServiceEndpoint {
     public void stopWaiting() {
         stopping = true;
         calls.forEach(call -> call.stop("The node is stopping."));
-        workers.stop();
     }
 
     private ConsumeCall open(
@@ -107,11 +104,6 @@ public final class GroupEndpoint implements ServiceEndpoint {
             calls.removeIf(ConsumeCall::isClosed);
             calls.forEach(ConsumeCall::tick);
             sessions.tick();
-            workers.tick();
-            if (++ticks % TICKS_PER_PIPE_CHECK == 0 && pipeCheck.isDone()) {
-                pipeCheck = CompletableFuture.runAsync(
-                        workers::follow, services.local().readers());
-            }
         } catch (RuntimeException e) {
             LOG.warn("cannot serve consumer groups now, will retry", e);
         }

@@ -108,7 +108,7 @@ public record GroupServices(
     }
 
     /** A queue of a pipe, whose permission was checked when the pipe was created. */
-    CompletableFuture<LocatedResource> listedQueue(String account, String name) {
+    public CompletableFuture<LocatedResource> listedQueue(String account, String name) {
         return queues.findListed(step(), new ResourceName(ResourceKind.QUEUE, account, name))
                 .thenApply(found -> found.orElseThrow(() -> missingQueue(name)));
     }
@@ -131,7 +131,7 @@ public record GroupServices(
     }
 
     /** Fails if the queue is full. Unlike a refused delivery, it writes nothing to the log. */
-    CompletableFuture<LocatedResource> withRoom(LocatedResource queue) {
+    public CompletableFuture<LocatedResource> withRoom(LocatedResource queue) {
         return queues.size(step(), queue.tablet(), queue.id()).thenApply(size -> {
             if (size.isFull()) {
                 throw fullQueue(queue);
@@ -148,7 +148,7 @@ public record GroupServices(
         return new ApiFailure(ErrorShape.RESOURCE_NOT_FOUND, "Queue " + name + " not found.");
     }
 
-    CompletableFuture<Reply> execute(ConsumerCommand command) {
+    public CompletableFuture<Reply> execute(ConsumerCommand command) {
         return routing.execute(
                 step(),
                 TabletId.CATALOG,
@@ -156,7 +156,7 @@ public record GroupServices(
                 command);
     }
 
-    <R extends Reply> CompletableFuture<R> query(
+    public <R extends Reply> CompletableFuture<R> query(
             ApiCall call, LocatedResource stream, ConsumerQuery query, Class<R> type) {
         return routing.query(call, TabletId.CATALOG, query)
                 .thenApply(reply -> StreamErrors.expect(type, reply, stream.name()));

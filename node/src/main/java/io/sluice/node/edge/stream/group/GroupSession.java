@@ -31,9 +31,9 @@ import java.util.stream.Collectors;
  * One member of a consumer group, from its joining to its end: follows its leases and stores its checkpoints. What
  * changes it runs on {@code serial}.
  */
-final class GroupSession {
-    static final int TICK_MILLIS = 250;
-    static final int TIMEOUT_MILLIS_MIN = 3_000;
+public final class GroupSession {
+    public static final int TICK_MILLIS = 250;
+    public static final int TIMEOUT_MILLIS_MIN = 3_000;
 
     private static final long HAND_OVER_MILLIS = 10_000;
 
@@ -72,7 +72,7 @@ final class GroupSession {
         this.polls = new ShardPolls(services, stream, join.group(), peer, serial);
     }
 
-    static ApiError unavailable(String why) {
+    public static ApiError unavailable(String why) {
         return new ApiError(ErrorShape.SERVICE_UNAVAILABLE, why + " Join again.");
     }
 
@@ -81,11 +81,11 @@ final class GroupSession {
     }
 
     /** Known once a shard is assigned. */
-    long groupId() {
+    public long groupId() {
         return groupId;
     }
 
-    LocatedResource stream() {
+    public LocatedResource stream() {
         return stream;
     }
 
@@ -93,26 +93,26 @@ final class GroupSession {
         return ended;
     }
 
-    boolean holds(Lease lease) {
+    public boolean holds(Lease lease) {
         return held(lease).isPresent();
     }
 
-    void poll(Lease lease) {
+    public void poll(Lease lease) {
         held(lease).filter(OwnedShard::poll).ifPresent(polls::add);
     }
 
     /** Lets the next poll begin at a record that was sent before. */
-    void rewind(Lease lease, long number) {
+    public void rewind(Lease lease, long number) {
         held(lease).ifPresent(shard -> shard.rewind(number));
     }
 
     /** Number of the record with which the next poll begins; 0 for the oldest, or if the shard is lost. */
-    long next(Lease lease) {
+    public long next(Lease lease) {
         return held(lease).map(shard -> shard.position().next()).orElse(0L);
     }
 
     /** The plan that was open when the shard was assigned. */
-    Optional<BatchPlan> inheritedPlan(Lease lease) {
+    public Optional<BatchPlan> inheritedPlan(Lease lease) {
         return held(lease).flatMap(OwnedShard::inheritedPlan);
     }
 
@@ -120,7 +120,7 @@ final class GroupSession {
      * Logs a plan, and tells whether it was accepted. Without a reply the plan may exist or not, so the session ends,
      * and the next owner reads the lease.
      */
-    void plan(Lease lease, BatchPlan plan, Consumer<Boolean> accepted) {
+    public void plan(Lease lease, BatchPlan plan, Consumer<Boolean> accepted) {
         held(lease)
                 .ifPresentOrElse(
                         shard -> when(
@@ -136,16 +136,16 @@ final class GroupSession {
     }
 
     /** Gives up a shard at its last checkpoint. */
-    void release(Lease lease) {
+    public void release(Lease lease) {
         checkpoint(ShardCheckpoint.newBuilder().setLease(lease).setRelease(true).build(), CompletableFuture::allOf);
     }
 
-    void resume() {
+    public void resume() {
         polls.resume();
     }
 
     /** Stores a checkpoint after {@code before} has succeeded, and sends the result. A failure ends the session. */
-    void checkpoint(ShardCheckpoint request, Supplier<CompletableFuture<?>> before) {
+    public void checkpoint(ShardCheckpoint request, Supplier<CompletableFuture<?>> before) {
         held(request.getLease())
                 .ifPresentOrElse(
                         shard -> when(
@@ -277,7 +277,7 @@ final class GroupSession {
     }
 
     /** Leaves the group. If that fails, the leader misses the heartbeats. */
-    CompletableFuture<?> leave() {
+    public CompletableFuture<?> leave() {
         if (ended) {
             return CompletableFuture.allOf();
         }

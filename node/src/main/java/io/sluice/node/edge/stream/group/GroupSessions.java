@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /** The members that this node serves. One heartbeat speaks for all, and its answer tells whose group has changed. */
-final class GroupSessions {
+public final class GroupSessions {
     private final GroupServices services;
     private final ShardReleases releases;
     private final Set<GroupSession> open = ConcurrentHashMap.newKeySet();
@@ -23,13 +23,13 @@ final class GroupSessions {
         this.releases = new ShardReleases(services::execute);
     }
 
-    ConsumerCommand.Join joining(LocatedResource stream, String group, String name, int timeoutMillis) {
+    public ConsumerCommand.Join joining(LocatedResource stream, String group, String name, int timeoutMillis) {
         long id = services.parts().ids().fresh(ApiOperation.CONSUME_STREAM).number(0) & Long.MAX_VALUE;
         return new ConsumerCommand.Join(stream.id(), group, new GroupMember(id, name, timeoutMillis));
     }
 
     /** Serves a member that has joined. Call it on {@code serial}. */
-    GroupSession open(LocatedResource stream, ConsumerCommand.Join join, SessionPeer peer, Executor serial) {
+    public GroupSession open(LocatedResource stream, ConsumerCommand.Join join, SessionPeer peer, Executor serial) {
         GroupSession session = new GroupSession(services, releases, stream, join, peer, serial);
         open.add(session);
         session.refresh();

@@ -22,7 +22,6 @@ import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.filter.FilterPolicy;
 import io.sluice.node.edge.filter.InvalidFilterException;
-import io.sluice.node.edge.pipe.handler.HandlerSettings;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.shard.PipeResources;
 import io.sluice.node.edge.stream.shard.StreamErrors;
@@ -38,7 +37,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Creates, changes, lists and deletes pipes. */
-record PipeOperations(GroupServices services, PipeServices shared, PipeResources resources) {
+record PipeOperations(GroupServices services, HandlerAccess shared, PipeResources resources) {
     private static final int FILTER_BYTES_MAX = 4_096;
     private static final int SECRET_BYTES = 32;
     private static final SecureRandom RANDOM = new SecureRandom();

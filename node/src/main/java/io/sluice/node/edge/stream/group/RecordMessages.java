@@ -20,19 +20,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Makes messages for one queue out of the records of one stream. */
-record RecordMessages(ResourceName stream, String queue, PayloadCipher cipher) {
+public record RecordMessages(ResourceName stream, String queue, PayloadCipher cipher) {
     private static final int BODY_BYTES_MAX = 1 << 20;
     private static final int REASON_CHARS_MAX = 1_024;
     private static final Pattern GROUP_ID = Pattern.compile("[!-~]{1,128}");
     private static final Digests DIGESTS = new Digests();
 
     /** {@code failure} is empty unless it is a dead letter. */
-    DeliveryItem item(ShardRecord record, String failure) {
+    public DeliveryItem item(ShardRecord record, String failure) {
         return item(record, failure, "");
     }
 
     /** For the user record at this index of an aggregate. */
-    DeliveryItem userItem(ShardRecord record, int index, Pipe.Cursor cursor) {
+    public DeliveryItem userItem(ShardRecord record, int index, Pipe.Cursor cursor) {
         DeliveryItem item = item(record, "", Integer.toString(index));
         return new DeliveryItem(cursor.firstItemOf(item.number()) + index, item.payload(), item.groupId());
     }

@@ -60,7 +60,7 @@ public record RecordRanges(GroupServices services, LocatedResource stream) {
     }
 
     /** Whether no record of a shard can have expired by that time. */
-    CompletableFuture<Boolean> wasComplete(int shard, long millis) {
+    public CompletableFuture<Boolean> wasComplete(int shard, long millis) {
         return mapWith(shard, services.step())
                 .thenApply(map -> map.all()
                         .anyMatch(one -> one.index() == shard
@@ -74,7 +74,7 @@ public record RecordRanges(GroupServices services, LocatedResource stream) {
         return maps.get(stream, call.deadlineNanos()).thenCompose(map -> maps.having(map, shard, call.deadlineNanos()));
     }
 
-    CompletableFuture<StreamReply.Lag> lag(ShardPosition from) {
+    public CompletableFuture<StreamReply.Lag> lag(ShardPosition from) {
         ApiCall call = services.step();
         return mapWith(from.shard(), call)
                 .thenCompose(map -> services.routing()
@@ -86,7 +86,7 @@ public record RecordRanges(GroupServices services, LocatedResource stream) {
     }
 
     /** The beginning of a page, as far as its numbers are consecutive. Records can expire while a page is filled. */
-    static List<ShardRecord> withoutGap(List<ShardRecord> page) {
+    public static List<ShardRecord> withoutGap(List<ShardRecord> page) {
         int size = page.size();
         while (size > 1 && number(page.get(size - 1)) - number(page.get(0)) != size - 1) {
             size--;
@@ -94,7 +94,7 @@ public record RecordRanges(GroupServices services, LocatedResource stream) {
         return page.subList(0, size);
     }
 
-    static long number(ShardRecord record) {
+    public static long number(ShardRecord record) {
         return SequenceNumber.of(record).number();
     }
 }

@@ -4,7 +4,7 @@ import io.sluice.api.v1.ConsumeStreamResponse;
 import io.sluice.node.edge.call.ApiError;
 
 /** The member that a session serves: a caller of ConsumeStream, or a pipe. Called on the session's executor. */
-interface SessionPeer {
+public interface SessionPeer {
     int recordsMax();
 
     /** Whether it takes records now. */

@@ -1,6 +1,5 @@
 package io.sluice.node.edge.topic.settings;
 
-import io.sluice.node.edge.out.Push;
 import io.sluice.node.edge.resource.MessageText;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;

@@ -1,7 +1,6 @@
 package io.sluice.node.edge.topic.settings;
 
 import io.sluice.node.edge.keys.SecretSeal;
-import io.sluice.node.edge.out.Push;
 import io.sluice.node.model.topic.AccountEntry;
 import java.util.Map;
 import java.util.Optional;

@@ -4,11 +4,9 @@ import io.sluice.api.v1.SubscribeRequest;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
-import io.sluice.node.edge.out.Mailer;
-import io.sluice.node.edge.out.Providers;
-import io.sluice.node.edge.out.Urls;
 import io.sluice.node.edge.resource.Arn;
 import io.sluice.node.edge.resource.Names;
+import io.sluice.node.edge.resource.Urls;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.topic.Subscriber;
@@ -20,7 +18,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Checks the protocol and endpoint of a new subscription. */
-public record SubscriptionEndpoints(TopicArns arns, Providers providers) {
+public record SubscriptionEndpoints(TopicArns arns, EndpointRules providers) {
     private static final Pattern PHONE = Pattern.compile("\\+?[0-9]([-/.]?[0-9]){0,14}");
     private static final Pattern PASSWORD = Pattern.compile("^(https?://[^/?#:@]*):[^/?#@]*@");
 
@@ -104,7 +102,7 @@ public record SubscriptionEndpoints(TopicArns arns, Providers providers) {
                             "Not authorized to subscribe internal endpoints; see topics.allowedNetworks");
                 }
             }
-            case "email", "email-json" -> TopicErrors.require(Mailer.isAddress(endpoint), "Email address");
+            case "email", "email-json" -> TopicErrors.require(MailAddresses.isValid(endpoint), "Email address");
             case PhoneNumbers.PROTOCOL -> {
                 if (!PHONE.matcher(endpoint).matches()) {
                     throw new ApiFailure(ErrorShape.INVALID_PARAMETER, "Invalid SMS endpoint: " + endpoint);

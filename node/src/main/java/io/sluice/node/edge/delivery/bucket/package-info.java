@@ -1,5 +1,0 @@
-/** The buckets that the operator has configured, and the keys that may be written there. */
-@NullMarked
-package io.sluice.node.edge.delivery.bucket;
-
-import org.jspecify.annotations.NullMarked;

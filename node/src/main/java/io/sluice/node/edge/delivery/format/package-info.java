@@ -1,5 +1,0 @@
-/** Splits and checks records, and encodes them as objects: concatenated, compressed, or as Parquet. */
-@NullMarked
-package io.sluice.node.edge.delivery.format;
-
-import org.jspecify.annotations.NullMarked;

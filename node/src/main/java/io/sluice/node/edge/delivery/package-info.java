@@ -1,5 +1,0 @@
-/** Brings planned batches of a shard to a bucket or an HTTP endpoint, for delivery streams and channels. */
-@NullMarked
-package io.sluice.node.edge.delivery;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What a pipe does on the node that runs it: a source, a sink, and the loop between them. */
-@NullMarked
-package io.sluice.node.edge.pipe;
-
-import org.jspecify.annotations.NullMarked;

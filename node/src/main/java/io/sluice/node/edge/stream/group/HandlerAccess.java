@@ -1,0 +1,23 @@
+package io.sluice.node.edge.stream.group;
+
+import io.sluice.node.edge.access.Action;
+import io.sluice.node.edge.call.Access;
+import io.sluice.node.edge.call.ApiCall;
+import java.net.URI;
+import java.util.function.Predicate;
+
+/**
+ * Who may have the cluster call a URL, and which.
+ *
+ * @param allowedUrl false if the URL itself shows that it may not be called
+ * @param clusterAccount the account whose keys may administer without naming the action
+ */
+public record HandlerAccess(Predicate<URI> allowedUrl, String clusterAccount) {
+    private static final Action CREATE_HANDLER = Action.ofAdministration("CreateHandler");
+
+    /** Unlike a web hook, a handler never confirms that it wants to be called. */
+    public void requireHandlerPermission(ApiCall call) {
+        var unused =
+                Access.ofCluster(call.caller(), CREATE_HANDLER, clusterAccount).orThrow();
+    }
+}

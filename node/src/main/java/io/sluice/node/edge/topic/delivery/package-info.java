@@ -1,5 +1,0 @@
-/** Turns published messages into what each subscriber gets, and sends them to outside endpoints. */
-@NullMarked
-package io.sluice.node.edge.topic.delivery;
-
-import org.jspecify.annotations.NullMarked;

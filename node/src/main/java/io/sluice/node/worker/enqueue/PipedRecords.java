@@ -1,0 +1,75 @@
+package io.sluice.node.worker.enqueue;
+
+import io.sluice.api.v1.ShardRecord;
+import io.sluice.node.edge.stream.group.RecordMessages;
+import io.sluice.node.leader.DeliveryBatches;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.DeliveryBatch;
+import io.sluice.node.model.DeliveryItem;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.worker.pipe.KplAggregates;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.ListIterator;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Makes the deliveries for one page of a shard, in steps: a page of aggregates can hold hundreds of thousands of user
+ * records. Those have a cursor of their own, and the order holds because every sender delivers in order.
+ */
+final class PipedRecords {
+    private static final int STEP_RECORDS = 1_000;
+
+    private final Iterator<ShardRecord> records;
+    private final RecordMessages messages;
+    private final Predicate<ShardRecord> filter;
+    private final boolean unpacks;
+    private ListIterator<ShardRecord> userRecords = Collections.emptyListIterator();
+
+    PipedRecords(List<ShardRecord> records, RecordMessages messages, Predicate<ShardRecord> filter, boolean unpacks) {
+        this.records = records.iterator();
+        this.messages = messages;
+        this.filter = filter;
+        this.unpacks = unpacks;
+    }
+
+    boolean hasMore() {
+        return records.hasNext() || userRecords.hasNext();
+    }
+
+    /** The next commands, to be applied in order. */
+    List<DeliveryBatch> next(ResourceId stream, ResourceId queue, Pipe.Cursor whole) {
+        Pipe.Cursor aggregated = new Pipe.Cursor(whole.group(), whole.shard(), true);
+        DeliveryBatches batches = new DeliveryBatches(stream);
+        for (int left = STEP_RECORDS; left > 0 && hasMore(); ) {
+            Pipe.Cursor cursor = userRecords.hasNext() ? aggregated : whole;
+            List<DeliveryItem> run = new ArrayList<>();
+            for (; left > 0 && hasMore() && userRecords.hasNext() == cursor.aggregated(); left--) {
+                (cursor.aggregated() ? nextUserRecord(cursor) : nextRecord()).ifPresent(run::add);
+            }
+            if (!run.isEmpty()) {
+                batches.add(queue, cursor.number(), Bytes.EMPTY, true, run);
+            }
+        }
+        return batches.finish();
+    }
+
+    private Optional<DeliveryItem> nextRecord() {
+        ShardRecord record = records.next();
+        if (unpacks) {
+            userRecords = KplAggregates.unpack(record).listIterator();
+        }
+        return !userRecords.hasNext() && filter.test(record)
+                ? Optional.of(messages.item(record, ""))
+                : Optional.empty();
+    }
+
+    private Optional<DeliveryItem> nextUserRecord(Pipe.Cursor cursor) {
+        int index = userRecords.nextIndex();
+        return Optional.of(userRecords.next()).filter(filter).map(record -> messages.userItem(record, index, cursor));
+    }
+}

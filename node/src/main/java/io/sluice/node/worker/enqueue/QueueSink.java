@@ -1,0 +1,87 @@
+package io.sluice.node.worker.enqueue;
+
+import io.sluice.api.v1.ShardRecord;
+import io.sluice.node.cluster.routing.Futures;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.stream.group.GroupServices;
+import io.sluice.node.edge.stream.group.RecordMessages;
+import io.sluice.node.edge.stream.shard.SequenceNumber;
+import io.sluice.node.model.Format;
+import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.worker.pipe.Outcome;
+import io.sluice.node.worker.pipe.RecordFilter;
+import io.sluice.node.worker.pipe.Sink;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Sends the records of a stream to a queue. The queue keeps a cursor for each shard and skips what it has, so a batch
+ * may be delivered again, also by a former owner. Confined to {@code serial}.
+ */
+public final class QueueSink implements Sink<ShardRecord> {
+    public static final int RECORDS_MAX = 1_000;
+
+    private static final int DELIVERIES_MAX = 4;
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final GroupServices services;
+    private final Pipe pipe;
+    private final LongSupplier groupId;
+    private final RecordFilter filter;
+    private final Executor serial;
+    private int delivering;
+
+    /** While the queue fails, one page a second is read for it. */
+    private OptionalLong failedNanos = OptionalLong.empty();
+
+    public QueueSink(GroupServices services, Pipe pipe, LongSupplier groupId, Executor serial) {
+        this.services = services;
+        this.pipe = pipe;
+        this.groupId = groupId;
+        this.filter = RecordFilter.of(pipe);
+        this.serial = serial;
+    }
+
+    @Override
+    public int room() {
+        if (failedNanos.isEmpty()) {
+            return DELIVERIES_MAX - delivering;
+        }
+        return delivering == 0 && System.nanoTime() - failedNanos.getAsLong() > RETRY_NANOS ? 1 : 0;
+    }
+
+    @Override
+    public CompletableFuture<Outcome> deliver(List<ShardRecord> records, Runnable sent) {
+        Pipe.Cursor cursor = new Pipe.Cursor(
+                groupId.getAsLong(), SequenceNumber.of(records.get(0)).shard());
+        CompletableFuture<LocatedResource> found = services.listedQueue(pipe.account(), pipe.queueName());
+        CompletableFuture<LocatedResource> target =
+                failedNanos.isPresent() ? found.thenCompose(services::withRoom) : found;
+        delivering++;
+        return target.thenComposeAsync(queue -> append(queue, cursor, records), serial)
+                .whenCompleteAsync((done, thrown) -> ended(thrown == null), serial)
+                .thenApply(done -> Outcome.delivered(records.size()));
+    }
+
+    private void ended(boolean delivered) {
+        delivering--;
+        failedNanos = delivered ? OptionalLong.empty() : OptionalLong.of(System.nanoTime());
+    }
+
+    private CompletableFuture<Void> append(LocatedResource queue, Pipe.Cursor cursor, List<ShardRecord> records) {
+        RecordMessages messages = new RecordMessages(
+                pipe.sourceResource(), pipe.queueName(), services.parts().cipher());
+        boolean unpacks = services.queues().format(queue.tablet()) >= Format.SIXTH;
+        return appendRest(queue, cursor, new PipedRecords(records, messages, filter::passes, unpacks));
+    }
+
+    private CompletableFuture<Void> appendRest(LocatedResource queue, Pipe.Cursor cursor, PipedRecords records) {
+        CompletableFuture<Void> step = Futures.inOrder(
+                records.next(pipe.source(), queue.id(), cursor), batch -> services.deliver(queue, batch));
+        return records.hasMore() ? step.thenComposeAsync(done -> appendRest(queue, cursor, records), serial) : step;
+    }
+}

@@ -1,0 +1,60 @@
+package io.sluice.node.worker.outbound;
+
+import com.google.common.base.Throwables;
+import org.slf4j.LoggerFactory;
+
+/**
+ * How an attempt ended.
+ *
+ * @param status the protocol's status code; 0 if there was none
+ * @param pauseMillis how long the other side asks to be left alone
+ */
+public record Answer(Verdict verdict, int status, String text, long pauseMillis) {
+    /** What follows from an answer. */
+    public enum Verdict {
+        DELIVERED,
+        CAPTURED,
+        /** Another attempt may succeed. */
+        TEMPORARY,
+        /** This message will never be taken. */
+        REFUSED,
+        /** The device or number takes no messages any more. */
+        GONE
+    }
+
+    public static Answer of(Verdict verdict, int status, String text) {
+        return new Answer(verdict, status, text, 0);
+    }
+
+    public static Answer refused(String reason) {
+        return of(Verdict.REFUSED, 0, reason);
+    }
+
+    static Answer captured(String message) {
+        return of(Verdict.CAPTURED, 0, message);
+    }
+
+    static Answer failed(Throwable thrown) {
+        Throwable root = Throwables.getRootCause(thrown);
+        return root instanceof AddressGuard.Blocked
+                ? refused(String.valueOf(root.getMessage()))
+                : of(
+                        Verdict.TEMPORARY,
+                        0,
+                        root.getClass().getSimpleName() + (root.getMessage() == null ? "" : ": " + root.getMessage()));
+    }
+
+    /** Tenants read this. A library's text may quote the operator's login, so only the log gets it. */
+    static Answer providerFailed(Throwable thrown) {
+        LoggerFactory.getLogger(Answer.class).debug("a provider failed", thrown);
+        return of(
+                Verdict.TEMPORARY,
+                0,
+                "the provider failed: "
+                        + Throwables.getRootCause(thrown).getClass().getSimpleName());
+    }
+
+    Answer as(Verdict other) {
+        return new Answer(other, status, text, pauseMillis);
+    }
+}

@@ -1,0 +1,39 @@
+package io.sluice.node.worker.outbound;
+
+import io.sluice.node.edge.resource.Urls;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.X509TrustManager;
+
+/**
+ * The operator's providers.
+ *
+ * @param trust empty to trust the system's authorities
+ */
+public record ProviderConfig(
+        Duration timeout,
+        Optional<X509TrustManager> trust,
+        Optional<Login> smtp,
+        String mailFrom,
+        Optional<Login> sms,
+        String smsSender,
+        List<String> smsOriginationNumbers,
+        boolean smsInParts,
+        PushUrls push) {
+    /** A server, whose URL may name a user. */
+    public record Login(URI url, String password) {
+        String user() {
+            return Urls.userInfo(url).orElse("");
+        }
+
+        @Override
+        public String toString() {
+            return url.toString();
+        }
+    }
+
+    /** Each is empty if that service is not used. */
+    public record PushUrls(String fcm, String fcmToken, String apns, String apnsSandbox) {}
+}

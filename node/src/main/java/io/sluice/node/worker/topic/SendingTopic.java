@@ -1,0 +1,104 @@
+package io.sluice.node.worker.topic;
+
+import io.sluice.node.command.CatalogReply;
+import io.sluice.node.edge.access.Action;
+import io.sluice.node.edge.access.Caller;
+import io.sluice.node.edge.access.Identity;
+import io.sluice.node.edge.access.Policy;
+import io.sluice.node.edge.access.PolicyEvaluator;
+import io.sluice.node.edge.access.RequestContext;
+import io.sluice.node.edge.access.Scope;
+import io.sluice.node.edge.resource.Arn;
+import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.resource.MessageIds;
+import io.sluice.node.edge.resource.PolicyCache;
+import io.sluice.node.edge.topic.settings.TopicArns;
+import io.sluice.node.edge.topic.settings.TopicAttributes;
+import io.sluice.node.model.Format;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.TabletId;
+import io.sluice.node.model.topic.Subscriber;
+import io.sluice.node.model.topic.SubscriptionVersion;
+import io.sluice.node.model.topic.TopicSettings;
+import io.sluice.node.model.topic.WrittenPolicies;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** A topic as the sender of messages: its links, its signature, and what it may send to. */
+record SendingTopic(DeliveryParts parts, ResourceId id, TopicSettings settings) {
+    private static final Action SEND = Action.of(ResourceKind.QUEUE, "SendMessage");
+
+    String arn() {
+        boolean development = parts.queuePolicies().isEmpty();
+        return new TopicArns(
+                        development
+                                ? settings.attributes().getOrDefault(TopicAttributes.REGION, parts.region())
+                                : parts.region())
+                .of(settings);
+    }
+
+    /** A link for this subscriber. */
+    String url(SubscriptionVersion subscription, String path) {
+        String origin = subscription.attribute(WrittenPolicies.LINK_ORIGIN);
+        return origin.isEmpty() ? publicUrl(path) : origin + path;
+    }
+
+    private String publicUrl(String path) {
+        return parts.publicUrl().endsWith("/") ? parts.publicUrl() + path.substring(1) : parts.publicUrl() + path;
+    }
+
+    String certificateUrl() {
+        return parts.certificateUrl().orElseGet(() -> publicUrl(certificatePath()));
+    }
+
+    String certificateUrl(SubscriptionVersion subscription) {
+        return parts.certificateUrl().orElseGet(() -> url(subscription, certificatePath()));
+    }
+
+    /** Until all nodes are upgraded, a load balancer may lead to one that serves only the plain path. */
+    private String certificatePath() {
+        return parts.router().format(TabletId.CATALOG) >= Format.SEVENTH
+                ? parts.signer().certificatePath()
+                : "/SimpleNotificationService.pem";
+    }
+
+    String signatureVersion() {
+        return settings.attributes().getOrDefault(TopicAttributes.SIGNATURE_VERSION, "1");
+    }
+
+    /** A refusal loses messages, so it never rests on a cached policy. */
+    CompletableFuture<Boolean> isAllowed(Subscriber subscriber, ResourceName queue, CatalogReply.Placed placed) {
+        if (parts.queuePolicies().isEmpty()) {
+            return CompletableFuture.completedFuture(true);
+        }
+
+        PolicyCache policies = parts.queuePolicies().get();
+        LocatedResource located = LocatedResource.of(queue, placed);
+        return policies.of(located)
+                .thenCompose(cached -> allows(cached, subscriber, queue)
+                        ? CompletableFuture.completedFuture(true)
+                        : policies.current(located).thenApply(current -> allows(current, subscriber, queue)));
+    }
+
+    private boolean allows(Optional<Policy> policy, Subscriber subscriber, ResourceName queue) {
+        if (policy.isEmpty()) {
+            return queue.account().equals(settings.account()) && queue.account().equals(subscriber.owner());
+        }
+        Identity service = new Identity(settings.account(), "sns.amazonaws.com", "", Scope.EVERYTHING, false);
+        RequestContext send = new RequestContext(
+                new Caller(service, Optional.empty(), true),
+                queue.kind() == ResourceKind.QUEUE ? SEND : Action.of(ResourceKind.STREAM, "PutRecord"),
+                Arn.of(parts.region(), queue),
+                queue.account(),
+                Instant.ofEpochMilli(parts.clockMillis().getAsLong()),
+                arn());
+        return PolicyEvaluator.allowsService(send, policy.get());
+    }
+
+    MessageIds messageIds() {
+        return new MessageIds(parts.router()::idMasks);
+    }
+}

@@ -1,0 +1,118 @@
+package io.sluice.node.worker.topic;
+
+import io.sluice.node.command.CatalogReply;
+import io.sluice.node.edge.call.UnreadableData;
+import io.sluice.node.edge.filter.FilterPolicy;
+import io.sluice.node.edge.resource.Names;
+import io.sluice.node.edge.resource.Payloads;
+import io.sluice.node.edge.topic.publish.MessageStructure;
+import io.sluice.node.edge.topic.settings.SubscriptionAttributes;
+import io.sluice.node.edge.topic.settings.TopicArns;
+import io.sluice.node.edge.topic.settings.TopicAttributes;
+import io.sluice.node.leader.topic.Fanout;
+import io.sluice.node.model.Bytes;
+import io.sluice.node.model.DeliveryItem;
+import io.sluice.node.model.JournalBatch;
+import io.sluice.node.model.ResourceName;
+import io.sluice.node.model.topic.Subscriber;
+import io.sluice.node.model.topic.SubscriptionVersion;
+import io.sluice.node.model.topic.WrittenPolicies;
+import io.sluice.record.v1.NotificationRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** The compiled subscriptions of one revision of a topic. */
+final class TopicFanout implements Fanout {
+    private final SendingTopic topic;
+    private final List<Route> routes = new ArrayList<>();
+    private final List<OpenedMessage.Options> options = new ArrayList<>();
+
+    TopicFanout(SendingTopic topic, List<SubscriptionVersion> versions) {
+        this.topic = topic;
+        versions.forEach(this::addRoute);
+    }
+
+    private void addRoute(SubscriptionVersion version) {
+        Subscriber subscriber = version.subscriber();
+        Optional<ResourceName> resource =
+                subscriber.isOutside() ? Optional.empty() : TopicArns.subscribed(subscriber.endpoint());
+        boolean raw = !version.attribute(SubscriptionAttributes.RAW).isEmpty();
+        boolean grouped = !topic.settings().isFifo() || Names.isFifo(subscriber.endpoint());
+        boolean signed = !raw
+                && !subscriber.protocol().equals(Subscriber.FIREHOSE)
+                && !topic.settings().isFifo()
+                && (subscriber.isOutside()
+                        ? subscriber.isHttp() || subscriber.protocol().equals("email-json")
+                        : topic.settings()
+                                .attribute(TopicAttributes.SIGN_ENVELOPES)
+                                .isEmpty());
+        String filter = version.attribute(SubscriptionVersion.FILTER_POLICY);
+        boolean hasOwnLinks = !version.attribute(WrittenPolicies.LINK_ORIGIN).isEmpty();
+        Bytes suffix = Payloads.suffix(NotificationRecord.newBuilder()
+                .setUnsubscribeUrl(
+                        raw
+                                ? ""
+                                : topic.url(
+                                        version,
+                                        "/?Action=Unsubscribe&SubscriptionArn="
+                                                + TopicArns.ofSubscription(topic.arn(), version)))
+                .setCertificateUrl(signed && hasOwnLinks ? topic.certificateUrl(version) : "")
+                .setUngrouped(!grouped)
+                .build());
+        routes.add(new Route(
+                routes.size(), version, resource, SubscriptionAttributes.deadLetterQueue(version), suffix, grouped));
+        options.add(new OpenedMessage.Options(
+                filter.isEmpty() ? null : FilterPolicy.parse(filter),
+                !version.attribute(SubscriptionAttributes.SCOPE).isEmpty(),
+                raw && subscriber.protocol().equals(Subscriber.QUEUE),
+                signed,
+                MessageStructure.keyOf(subscriber.protocol(), subscriber.endpoint())));
+    }
+
+    @Override
+    public List<Route> routes() {
+        return routes;
+    }
+
+    @Override
+    public Fanout.Message open(JournalBatch message, boolean replayed) {
+        try {
+            return new OpenedMessage(topic, options, message, replayed);
+        } catch (UnreadableData e) {
+            String id = topic.messageIds().of(topic.id(), message.first());
+            topic.parts()
+                    .cipher()
+                    .failures()
+                    .add(topic.id(), topic.settings().name(), "Message " + id + ": " + e.reason());
+            Bytes origin = Payloads.suffix(
+                    NotificationRecord.newBuilder().setTopicArn(topic.arn()).build());
+            return new UnreadableMessage(
+                    id,
+                    message.millis(),
+                    new DeliveryItem(message.first(), message.records().concat(origin), ""),
+                    e.reason());
+        }
+    }
+
+    @Override
+    public CompletableFuture<Boolean> isAllowed(Route route, ResourceName resource, CatalogReply.Placed placed) {
+        return topic.isAllowed(route.subscription().subscriber(), resource, placed);
+    }
+
+    @Override
+    public boolean signs(Route route) {
+        return options.get(route.index()).signed();
+    }
+
+    @Override
+    public String account() {
+        return topic.settings().account();
+    }
+
+    @Override
+    public boolean isFifo() {
+        return topic.settings().isFifo();
+    }
+}

@@ -1,0 +1,145 @@
+package io.sluice.node.worker.firehose;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.sluice.api.v1.FormatConversion;
+import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.worker.firehose.format.BadRecord;
+import io.sluice.node.worker.firehose.format.HiveSchema;
+import io.sluice.node.worker.firehose.format.ParquetFormat;
+import io.sluice.node.worker.firehose.format.RecordSplitter;
+import io.sluice.node.worker.firehose.format.UserRecord;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Any text is accepted or refused by name. Another exception from a record would stop its shard for ever. */
+final class DeliveryParsersTest {
+    private static final String QUERY = "{id, \"a-b\": .x[0].\"a-b\", day: .[\"t\"] | strftime(\"%Y/%m\")}";
+    private static final String COLUMNS =
+            "id int, t timestamp, x array<struct<`a-b`:decimal(4,1)>>, m map<string,date>";
+    private static final String RECORD =
+            "{\"id\": 7, \"t\": 2678400, \"x\": [{\"a-b\": 1.50}], \"m\": {\"k\": \"2027-01-02\"}}";
+    private static final List<String> PIECES = List.of(
+            "",
+            "\"",
+            "{",
+            "}",
+            "[",
+            "]",
+            ",",
+            ":",
+            ".",
+            "<",
+            ">",
+            "`",
+            "%",
+            "e999999999",
+            "99999999999",
+            "-",
+            "\\ud800",
+            "null",
+            " ",
+            "\u00fc",
+            "\0");
+
+    private final Random random = new Random(1);
+
+    @Test
+    void aQueryTakesPathsAndTimes() {
+        assertThat(PartitionQuery.parse(QUERY).keysOf(ByteString.copyFromUtf8(RECORD)))
+                .isEqualTo(Map.of("id", "7", "a-b", "1.50", "day", "1970/02"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "{}",
+                ".a",
+                "{a: .b | tostring}",
+                "{a: .b + 1}",
+                "{a: .t | strftime(\"%q\")}",
+                "{a: .b} | {c: .a}"
+            })
+    void otherJqIsRefused(String query) {
+        assertThatThrownBy(() -> PartitionQuery.parse(query)).isInstanceOf(ApiFailure.class);
+    }
+
+    @Test
+    void changedSettingsAreAcceptedOrRefused() {
+        assertThat(refusals(QUERY, PartitionQuery::parse)).isBetween(1L, 1_999L);
+        assertThat(refusals(COLUMNS, HiveSchema::parse)).isBetween(1L, 1_999L);
+    }
+
+    @Test
+    void changedRecordsAreConvertedOrRejected() throws IOException {
+        assertThat(refusals(RECORD, text -> PartitionQuery.parse(QUERY).keysOf(ByteString.copyFromUtf8(text))))
+                .isBetween(1L, 1_999L);
+        assertThat(refusals(
+                        RECORD + RECORD,
+                        text -> RecordSplitter.JSON.split(
+                                record(text),
+                                part -> assertThat(part.data().toStringUtf8())
+                                        .startsWith("{")
+                                        .endsWith("}"))))
+                .isBetween(1L, 1_999L);
+        FormatConversion.Builder settings = FormatConversion.newBuilder();
+        settings.getSchemaConfigurationBuilder().setColumns(COLUMNS);
+        List<String> reasons = new ArrayList<>();
+        assertThat(new ParquetFormat(settings.build())
+                        .encode(
+                                changed(RECORD).map(DeliveryParsersTest::record).toList(),
+                                (record, reason) -> reasons.add(reason)))
+                .isPresent();
+        assertThat(reasons)
+                .contains("The record is not valid JSON.", "The value of a-b does not fit the type of that column.");
+    }
+
+    @Test
+    void recordsAreSplitAcrossTheParsersBuffersAndAtDelimiters() {
+        List<String> parts = new ArrayList<>();
+        RecordSplitter.JSON.split(
+                record((RECORD + "\r\n" + RECORD).repeat(500)),
+                part -> parts.add(part.data().toStringUtf8()));
+        RecordSplitter.at(new byte[] {'#', '#'})
+                .split(
+                        record(RECORD + "####" + RECORD + "##"),
+                        part -> parts.add(part.data().toStringUtf8()));
+        assertThat(parts).hasSize(1_002).containsOnly(RECORD);
+    }
+
+    private long refusals(String valid, Consumer<String> parse) {
+        parse.accept(valid);
+        return changed(valid)
+                .filter(text -> {
+                    try {
+                        parse.accept(text);
+                        return false;
+                    } catch (ApiFailure | BadRecord refused) {
+                        return true;
+                    }
+                })
+                .count();
+    }
+
+    private Stream<String> changed(String valid) {
+        return random.ints(2_000, 0, valid.length())
+                .mapToObj(at -> valid.substring(0, at)
+                        + PIECES.get(random.nextInt(PIECES.size()))
+                        + valid.substring(at + random.nextInt(2)));
+    }
+
+    private static UserRecord record(String text) {
+        return new UserRecord(ByteString.copyFromUtf8(text), 0, ByteString.EMPTY);
+    }
+}

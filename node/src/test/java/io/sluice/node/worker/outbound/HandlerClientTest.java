@@ -1,0 +1,130 @@
+package io.sluice.node.worker.outbound;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.net.InetAddresses;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongPredicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Responses as they come from a socket. A tilde is a line break. */
+final class HandlerClientTest {
+    private static final Duration PATIENT = Duration.ofSeconds(30);
+
+    private final ProviderConfig config = NoProviders.CONFIG;
+    private final HttpPoster poster =
+            new HttpPoster(HttpPoster.guardedBy(new AddressGuard(List.of("127.0.0.1"))), config);
+    private final ServerSocket server = new ServerSocket(0, 1, InetAddresses.forString("127.0.0.1"));
+
+    HandlerClientTest() throws IOException {}
+
+    @AfterEach
+    void close() throws IOException {
+        poster.close();
+        server.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "HTTP/1.1 200 OK~content-length: 2~~{}, COMPLETE",
+        "HTTP/1.1 204 No Content~~, COMPLETE",
+        "HTTP/1.0 200 OK~~until the connection ends, COMPLETE",
+        "HTTP/1.1 200 OK~transfer-encoding: chunked~~2~{}~0~~, COMPLETE",
+        "HTTP/1.1 200 OK~content-length: 9~~{}, BROKEN",
+        "HTTP/1.1 200 OK~content-length: 9~~, BROKEN",
+        "HTTP/1.1 200 OK~transfer-encoding: chunked~~2~{}~, BROKEN",
+        "HTTP/1.1 200 OK~transfer-encoding: chunked~~, BROKEN",
+        "HTTP/1.1 200 OK~, BROKEN",
+        "no HTTP~~, BROKEN",
+        "'', BROKEN"
+    })
+    void onlyACompleteResponseCounts(String response, HandlerClient.End end) throws IOException {
+        HandlerClient.Call call = post(PATIENT, bytes -> true);
+        answer(response).close();
+
+        assertThat(call.response().join().end()).isEqualTo(end);
+    }
+
+    @Test
+    void aResponseThatStopsComingTimesOut() throws IOException {
+        HandlerClient.Call call = post(Duration.ofSeconds(3), bytes -> true);
+        try (Socket open = answer("HTTP/1.1 200 OK~content-length: 9~~{}")) {
+            assertThat(call.response().join().problem()).isEqualTo("did not answer within 3 s");
+            assertThat(open.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void aLargeRequestWaitsForABusyServerUntilItsOwnTimeout() {
+        try (HttpPoster soonIdle = new HttpPoster(
+                HttpPoster.guardedBy(new AddressGuard(List.of("127.0.0.1"))).idleTimeoutMillis(100), config)) {
+            URI url = URI.create("http://127.0.0.1:" + server.getLocalPort());
+            HandlerClient.Call call = new HandlerClient(soonIdle)
+                    .post(url, Map.of(), new byte[4 << 20], Duration.ofSeconds(8), bytes -> true);
+
+            assertThat(call.response().join().problem()).isEqualTo("did not answer within 8 s");
+        }
+    }
+
+    @Test
+    void aResponseAboveTheLimitIsBroken() throws IOException {
+        HandlerClient.Call call = post(PATIENT, bytes -> true);
+        try (Socket open = answer("HTTP/1.0 200 OK~~" + " ".repeat(HandlerClient.BODY_BYTES_MAX))) {
+            open.getOutputStream().write(' ');
+
+            assertThat(call.response().join().problem()).contains("more than 1 MiB");
+        }
+    }
+
+    @Test
+    void aNodeWithoutMemoryDoesNotBlameTheHandler() throws IOException {
+        HandlerClient.Call call = post(PATIENT, bytes -> false);
+        answer("HTTP/1.1 200 OK~content-length: 2~~{}").close();
+
+        assertThat(call.response().join().end()).isEqualTo(HandlerClient.End.ABANDONED);
+    }
+
+    @Test
+    void anAbortClosesTheConnection() throws IOException {
+        HandlerClient.Call call = post(PATIENT, bytes -> true);
+        try (Socket open = answer("")) {
+            call.abort();
+
+            assertThat(call.response().join().end()).isEqualTo(HandlerClient.End.ABANDONED);
+            assertThat(open.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void aClosedPortHasSeenNothing() throws IOException {
+        server.close();
+
+        assertThat(post(PATIENT, bytes -> true).response().join().end()).isEqualTo(HandlerClient.End.NOT_SENT);
+    }
+
+    private HandlerClient.Call post(Duration timeout, LongPredicate memory) {
+        URI url = URI.create("http://127.0.0.1:" + server.getLocalPort());
+        return new HandlerClient(poster).post(url, Map.of(), new byte[] {0}, timeout, memory);
+    }
+
+    private Socket answer(String response) throws IOException {
+        Socket socket = server.accept();
+        socket.setSoTimeout((int) PATIENT.toMillis());
+        int read;
+        do {
+            read = socket.getInputStream().read();
+        } while (read > 0);
+        socket.getOutputStream().write(response.replace("~", "\r\n").getBytes(StandardCharsets.US_ASCII));
+        return socket;
+    }
+}

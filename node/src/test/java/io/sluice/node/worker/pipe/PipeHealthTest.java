@@ -1,0 +1,68 @@
+package io.sluice.node.worker.pipe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.stream.Pipe;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+final class PipeHealthTest {
+    private final MeterRegistry registry = new SimpleMeterRegistry();
+    private final AtomicLong seconds = new AtomicLong(1);
+    private final PipeHealth health = new PipeHealth(
+            new Pipe(new ResourceId(1), "0", "s", "p", "q", ""),
+            registry,
+            registry.counter("failures"),
+            () -> TimeUnit.SECONDS.toNanos(seconds.get()));
+
+    @Test
+    void aPipeIsStuckFromItsFirstFailureUntilASuccessOrALongSilence() {
+        health.failed("down");
+        seconds.addAndGet(100);
+        health.failed("down");
+        assertThat(stuckSeconds()).isEqualTo(100);
+
+        health.record(Outcome.delivered(1));
+        assertThat(stuckSeconds()).isZero();
+
+        health.failed("down");
+        seconds.addAndGet(3_600);
+        assertThat(stuckSeconds()).isZero();
+    }
+
+    @Test
+    void oneFailureIsNoStandstillButABlockedShardIsWhileOthersFlow() {
+        health.failed("once");
+        seconds.addAndGet(100);
+        assertThat(stuckSeconds()).isZero();
+
+        health.setBlocked(Optional.of(new PipeHealth.Blocked(TimeUnit.SECONDS.toNanos(1), "a bad record")));
+        health.record(Outcome.delivered(1));
+
+        assertThat(stuckSeconds()).isEqualTo(100);
+        assertThat(health.report("")).contains("a bad record");
+        health.setPaused(true);
+        assertThat(stuckSeconds()).isZero();
+    }
+
+    @Test
+    void onlyChangesAreReportedAndAtMostEveryFiveSeconds() {
+        assertThat(health.report("of a former owner")).isEmpty();
+        health.failed("down");
+        assertThat(health.report("")).contains("down");
+
+        health.record(Outcome.delivered(1));
+        assertThat(health.report("down")).isEmpty();
+        seconds.addAndGet(5);
+        assertThat(health.report("down")).contains("");
+    }
+
+    private double stuckSeconds() {
+        return registry.get("sluice.pipe.stuck.seconds").gauge().value();
+    }
+}
