@@ -13,6 +13,7 @@ import io.sluice.node.command.Command;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.codec.EntryCodec;
+import io.sluice.node.model.Backoff;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.Limits;
@@ -42,8 +43,7 @@ import java.util.function.Function;
  * it.
  */
 public final class TabletRouter implements Router {
-    private static final long PAUSE_MILLIS_FIRST = 10;
-    private static final long PAUSE_MILLIS_MAX = 200;
+    private static final Backoff BACKOFF = Backoff.doubling(10, 200);
     private static final long RETRY_MILLIS = 500;
     private static final String AWAITING_LEADER = "its leader has not responded";
 
@@ -259,7 +259,7 @@ public final class TabletRouter implements Router {
         private final Function<NodeId, CompletableFuture<Reply>> step;
         private final CompletableFuture<Reply> result = new CompletableFuture<>();
         private volatile CompletableFuture<Reply> current = CompletableFuture.completedFuture(Reply.Done.DONE);
-        private long pauseMillis = PAUSE_MILLIS_FIRST;
+        private int failures;
         private long triedNanos;
         private long troubledNanos;
         private boolean retriedAtReachableLeader;
@@ -371,7 +371,7 @@ public final class TabletRouter implements Router {
         }
 
         private boolean isRetry() {
-            return pauseMillis > PAUSE_MILLIS_FIRST;
+            return failures > 0;
         }
 
         private void pause(String why) {
@@ -388,8 +388,7 @@ public final class TabletRouter implements Router {
                 return;
             }
             trouble = why;
-            long millis = pauseMillis;
-            pauseMillis = Math.min(PAUSE_MILLIS_MAX, 2 * pauseMillis);
+            long millis = BACKOFF.millisAfter(++failures);
             var unused = timer.newTimeout(timeout -> tryOnce(), millis, TimeUnit.MILLISECONDS);
         }
     }

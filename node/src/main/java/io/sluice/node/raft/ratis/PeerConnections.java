@@ -1,5 +1,6 @@
 package io.sluice.node.raft.ratis;
 
+import io.sluice.node.model.Backoff;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.raft.api.RaftPeers;
@@ -45,9 +46,7 @@ public final class PeerConnections implements AutoCloseable {
      * Time that new connections get before they are replaced again. It doubles each time up to the maximum, because a
      * node that is silent for lack of CPU time would otherwise get even less.
      */
-    private static final long PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(2);
-
-    private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(32);
+    private static final Backoff BACKOFF = Backoff.doubling(2_000, 32_000);
 
     /** Connections that work at this age have ended the outage, so the pause starts at the minimum again. */
     private static final long SETTLED_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -58,14 +57,14 @@ public final class PeerConnections implements AutoCloseable {
     private final Map<NodeId, Long> heardNanos = new ConcurrentHashMap<>();
     private final Map<NodeId, Renewal> renewals = new ConcurrentHashMap<>();
 
-    /** Time of the last replacement, and the pause until the next one. */
-    private record Renewal(long atNanos, long pauseNanos) {
-        Renewal next(long nowNanos) {
-            return new Renewal(nowNanos, Math.min(PAUSE_NANOS_MAX, 2 * pauseNanos));
+    /** Time of the last replacement, and how many there were in a row. */
+    private record Renewal(long atNanos, int count) {
+        long pauseNanos() {
+            return TimeUnit.MILLISECONDS.toNanos(BACKOFF.millisAfter(count));
         }
     }
 
-    /** Replaces connections. Per node at most one task is queued within {@link #PAUSE_NANOS_MIN}. */
+    /** Replaces connections. Per node at most one task is queued within the first pause. */
     private final ExecutorService renewing = Executors.newSingleThreadExecutor(task -> {
         Thread made = new Thread(task, "raft-connections");
         made.setDaemon(true);
@@ -129,7 +128,7 @@ public final class PeerConnections implements AutoCloseable {
         }
         boolean stuck = last == null || nowNanos - last.atNanos() >= last.pauseNanos();
         if (stuck) {
-            renewals.put(node, last == null ? new Renewal(nowNanos, PAUSE_NANOS_MIN) : last.next(nowNanos));
+            renewals.put(node, new Renewal(nowNanos, last == null ? 1 : last.count() + 1));
         }
         return stuck;
     }

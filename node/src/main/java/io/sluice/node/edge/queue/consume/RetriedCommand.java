@@ -5,6 +5,7 @@ import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.model.Backoff;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.raft.api.ProposeFailure;
 import java.util.OptionalLong;
@@ -22,8 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class RetriedCommand {
     private static final long GIVE_UP_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long ATTEMPT_NANOS = TimeUnit.SECONDS.toNanos(20);
-    private static final long BACKOFF_MILLIS_MIN = 50;
-    private static final long BACKOFF_MILLIS_MAX = 1000;
+    private static final Backoff BACKOFF = Backoff.doubling(50, 1_000);
 
     private final Router router;
     private final ScheduledExecutorService timer;
@@ -34,7 +34,7 @@ public final class RetriedCommand {
     private final long startNanos = System.nanoTime();
     private final CompletableFuture<Reply> result = new CompletableFuture<>();
     private volatile @Nullable CompletableFuture<Reply> attempt;
-    private long backoffMillis = BACKOFF_MILLIS_MIN;
+    private int failures;
 
     private RetriedCommand(
             Router router,
@@ -113,8 +113,8 @@ public final class RetriedCommand {
 
     private boolean scheduled() {
         try {
-            var unused = timer.schedule(this::attempt, backoffMillis, TimeUnit.MILLISECONDS);
-            backoffMillis = Math.min(2 * backoffMillis, BACKOFF_MILLIS_MAX);
+            var unused = timer.schedule(this::attempt, BACKOFF.millisAfter(++failures), TimeUnit.MILLISECONDS);
+
             return true;
         } catch (RejectedExecutionException e) {
             // The node is shutting down: no more retries.

@@ -1,5 +1,6 @@
 package io.sluice.node.leader.stream.tier;
 
+import io.sluice.node.model.Backoff;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -9,13 +10,12 @@ import java.util.function.LongSupplier;
  * store that damages all objects would be filled without end, and without a problem to show. For one thread.
  */
 final class BadUploads {
-    private static final long PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(5);
-    private static final long PAUSE_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
+    private static final Backoff BACKOFF = Backoff.doubling(5_000, 600_000);
 
     private final LongSupplier nanos;
     private String object = "";
     private long foundNanos;
-    private long pauseNanos;
+    private int badRounds;
 
     BadUploads(LongSupplier nanos) {
         this.nanos = nanos;
@@ -25,16 +25,17 @@ final class BadUploads {
     void roundFound(String badObject) {
         object = badObject;
         foundNanos = nanos.getAsLong();
-        pauseNanos = Math.min(PAUSE_NANOS_MAX, Math.max(PAUSE_NANOS_MIN, 2 * pauseNanos));
+        badRounds++;
     }
 
     void roundWasClean() {
-        pauseNanos = 0;
+        badRounds = 0;
     }
 
     /** Throws during a pause, so that the node reports a problem for as long. */
     void requireNoPause() throws IOException {
-        if (pauseNanos > 0 && nanos.getAsLong() - foundNanos < pauseNanos) {
+        if (badRounds > 0
+                && TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - foundNanos) < BACKOFF.millisAfter(badRounds)) {
             throw new IOException("the store has lost or damaged " + object + "; its records are uploaded again");
         }
     }
