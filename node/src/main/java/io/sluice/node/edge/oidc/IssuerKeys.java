@@ -1,8 +1,13 @@
 package io.sluice.node.edge.oidc;
 
+import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.util.JSONObjectUtils;
 import java.io.IOException;
 import java.text.ParseException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -76,7 +81,7 @@ public final class IssuerKeys {
 
     private void read() {
         try {
-            JWKSet read = JWKSet.parse(source.read()).toPublicJWKSet();
+            JWKSet read = parse(source.read());
             if (!read.equals(keys)) {
                 keys = read;
                 LOG.info("the issuer {} has {} keys", name, read.size());
@@ -89,5 +94,23 @@ public final class IssuerKeys {
             }
             failure = Optional.of(text);
         }
+    }
+
+    /** A key that cannot be parsed is left out (RFC 7517, section 5), or a withdrawn key would stay valid. */
+    private JWKSet parse(String text) throws ParseException {
+        List<Object> listed = JSONObjectUtils.getJSONArray(JSONObjectUtils.parse(text), "keys");
+        if (listed == null) {
+            throw new ParseException("it has no member \"keys\"; keysUrl is the jwks_uri of the discovery document", 0);
+        }
+        List<JWK> usable = new ArrayList<>();
+        for (Object key : listed) {
+            try {
+                usable.addAll(JWKSet.parse(Collections.singletonMap("keys", Collections.singletonList(key)))
+                        .getKeys());
+            } catch (ParseException | RuntimeException e) {
+                LOG.debug("the issuer {} has a key that cannot be used: {}", name, e.toString());
+            }
+        }
+        return new JWKSet(usable).toPublicJWKSet();
     }
 }

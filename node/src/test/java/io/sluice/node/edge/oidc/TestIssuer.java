@@ -33,6 +33,9 @@ public final class TestIssuer {
     List<JWK> published = List.of(key);
     boolean down;
 
+    /** JSON that precedes the published keys. */
+    String oddKeys = "";
+
     public TestIssuer() {
         keys.refreshIfDue();
     }
@@ -50,7 +53,7 @@ public final class TestIssuer {
         if (down) {
             throw new IOException("connection refused");
         }
-        return new JWKSet(published).toString();
+        return new JWKSet(published).toString().replace("{\"keys\":[", "{\"keys\":[" + oddKeys);
     }
 
     public TokenVerifier verifier(Clock clock) {

@@ -116,6 +116,17 @@ final class TokenVerifierTest {
     }
 
     @Test
+    void aKeyThatCannotBeParsedHidesNoOther() {
+        String withdrawn = issuer.token("ann");
+        issuer.oddKeys = "{\"kty\": \"EC\", \"crv\": \"BP-256\", \"x\": \"AAAA\", \"y\": \"AAAA\"}, 7, ";
+        issuer.key = TestIssuer.newKey("second");
+        issuer.published = List.of(issuer.key);
+
+        assertThat(outcome(issuer.token("ann"))).isEqualTo("ann");
+        assertThat(outcome(withdrawn)).startsWith("INVALID_IDENTITY_TOKEN");
+    }
+
+    @Test
     void aNewKeyIsFetchedAtOnceButUnknownOnesOnlyTwiceAMinute() {
         issuer.key = TestIssuer.newKey("second");
         issuer.published = List.of(issuer.key);
