@@ -996,7 +996,8 @@ type StreamPipe struct {
 	Paused bool `protobuf:"varint,5,opt,name=paused,proto3" json:"paused,omitempty"`
 	// In listings: why its last delivery has failed; up to five seconds old.
 	LastError string `protobuf:"bytes,6,opt,name=last_error,json=lastError,proto3" json:"last_error,omitempty"`
-	// In listings with secrets: the key of its calls' signatures, as libraries for Standard Webhooks take it.
+	// The key of its calls' signatures, as libraries for Standard Webhooks take it; listed only on request. If it is
+	// empty, a new pipe gets a random one, and an update keeps the old one.
 	SigningSecret string `protobuf:"bytes,7,opt,name=signing_secret,json=signingSecret,proto3" json:"signing_secret,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

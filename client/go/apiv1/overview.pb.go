@@ -223,7 +223,12 @@ type ResourceSummary struct {
 	// The `MaximumMessages` of a queue; 0 for none.
 	MaximumMessages int64 `protobuf:"varint,21,opt,name=maximum_messages,json=maximumMessages,proto3" json:"maximum_messages,omitempty"`
 	// Whether a queue is at one of these limits, and refuses sends.
-	Full          bool `protobuf:"varint,22,opt,name=full,proto3" json:"full,omitempty"`
+	Full bool `protobuf:"varint,22,opt,name=full,proto3" json:"full,omitempty"`
+	// A pipe of this queue or stream whose last delivery has failed; empty for none. In the order `attention`, streams
+	// include the failing delivery streams that take direct puts, by their own names and ARNs.
+	FailingPipe string `protobuf:"bytes,23,opt,name=failing_pipe,json=failingPipe,proto3" json:"failing_pipe,omitempty"`
+	// The last error of that pipe.
+	PipeError     string `protobuf:"bytes,24,opt,name=pipe_error,json=pipeError,proto3" json:"pipe_error,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -410,6 +415,20 @@ func (x *ResourceSummary) GetFull() bool {
 		return x.Full
 	}
 	return false
+}
+
+func (x *ResourceSummary) GetFailingPipe() string {
+	if x != nil {
+		return x.FailingPipe
+	}
+	return ""
+}
+
+func (x *ResourceSummary) GetPipeError() string {
+	if x != nil {
+		return x.PipeError
+	}
+	return ""
 }
 
 // A way that messages take.
@@ -640,7 +659,7 @@ const file_sluice_api_v1_overview_proto_rawDesc = "" +
 	"\x05total\x18\x02 \x01(\x05R\x05total\x12\x1e\n" +
 	"\n" +
 	"incomplete\x18\x03 \x01(\bR\n" +
-	"incomplete\"\xef\x05\n" +
+	"incomplete\"\xb1\x06\n" +
 	"\x0fResourceSummary\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x10\n" +
 	"\x03arn\x18\x02 \x01(\tR\x03arn\x12\x18\n" +
@@ -665,7 +684,10 @@ const file_sluice_api_v1_overview_proto_rawDesc = "" +
 	"\x15messages_without_size\x18\x13 \x01(\x03R\x13messagesWithoutSize\x12#\n" +
 	"\rmaximum_bytes\x18\x14 \x01(\x03R\fmaximumBytes\x12)\n" +
 	"\x10maximum_messages\x18\x15 \x01(\x03R\x0fmaximumMessages\x12\x12\n" +
-	"\x04full\x18\x16 \x01(\bR\x04full\"d\n" +
+	"\x04full\x18\x16 \x01(\bR\x04full\x12!\n" +
+	"\ffailing_pipe\x18\x17 \x01(\tR\vfailingPipe\x12\x1d\n" +
+	"\n" +
+	"pipe_error\x18\x18 \x01(\tR\tpipeError\"d\n" +
 	"\fResourceLink\x12\x12\n" +
 	"\x04type\x18\x01 \x01(\tR\x04type\x12\x12\n" +
 	"\x04kind\x18\x02 \x01(\tR\x04kind\x12\x12\n" +

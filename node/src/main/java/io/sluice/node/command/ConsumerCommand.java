@@ -106,10 +106,10 @@ public sealed interface ConsumerCommand extends Command {
     }
 
     /** Changes the target and the filter of a pipe. A queue cannot replace a handler, nor a handler a queue. */
-    record UpdatePipe(Pipe pipe) implements ConsumerCommand {
+    record UpdatePipe(Pipe pipe, boolean replacesSecret) implements ConsumerCommand {
         @Override
         public int formatMin() {
-            return Format.HANDLER_PIPES;
+            return replacesSecret ? Format.REPLACED_SECRETS : Format.HANDLER_PIPES;
         }
 
         @Override
@@ -131,11 +131,19 @@ public sealed interface ConsumerCommand extends Command {
         }
     }
 
-    /** Stores the last error of a pipe; empty after a success. */
-    record ReportPipe(ResourceId source, String group, String error) implements ConsumerCommand {
+    /**
+     * Stores the last error of a pipe; empty after a success.
+     *
+     * @param endedStep if not 0, it tells instead that a node has ended while it worked at this position
+     */
+    record ReportPipe(ResourceId source, String group, String error, long endedStep) implements ConsumerCommand {
+        public ReportPipe(ResourceId source, String group, String error) {
+            this(source, group, error, 0);
+        }
+
         @Override
         public int formatMin() {
-            return Format.HANDLER_PIPES;
+            return endedStep == 0 ? Format.HANDLER_PIPES : Format.ENDED_STEPS;
         }
 
         @Override

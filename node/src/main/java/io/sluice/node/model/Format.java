@@ -104,8 +104,23 @@ public final class Format {
     /** Queues count their bytes and can be limited, accounts have quotas, and topics record who is behind. */
     public static final int QUOTAS = TWELFTH;
 
+    /** Adds the features below. */
+    public static final int THIRTEENTH = 13;
+
+    /** A visibility timeout that a handler sets outlasts its pipe's, and an unseen message can stay hidden. */
+    public static final int HANDLER_TIMEOUTS = THIRTEENTH;
+
+    /** The lifetime of a delayed message begins when it is due. */
+    public static final int LIFETIME_AFTER_DELAY = THIRTEENTH;
+
+    /** A pipe is paused when the same step has ended two nodes. */
+    public static final int ENDED_STEPS = THIRTEENTH;
+
+    /** The signing key of a pipe can be replaced. */
+    public static final int REPLACED_SECRETS = THIRTEENTH;
+
     /** The newest version that this release supports. */
-    public static final int NEWEST = TWELFTH;
+    public static final int NEWEST = THIRTEENTH;
 
     private Format() {}
 

@@ -60,7 +60,8 @@ final class FifoChecker {
         } else {
             Rule.F6_DEDUPLICATION.holds(!queue.messages.containsKey(sequence), message, " repeats nothing: ", result);
             queue.fifo.send(message, sequence, nowMillis);
-            message.ttlMillis().ifPresent(millis -> queue.existing(sequence).endMillis = nowMillis + millis);
+            message.ttlMillis()
+                    .ifPresent(millis -> queue.existing(sequence).endMillis = nowMillis + queue.delayMillis() + millis);
         }
         queue.keys.sent(message, sequence, nowMillis);
     }

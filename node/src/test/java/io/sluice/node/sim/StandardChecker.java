@@ -40,7 +40,7 @@ final class StandardChecker {
                         nowMillis,
                         message.payload(),
                         nowMillis + message.delayMillis().orElse(queue.delayMillis()));
-                message.ttlMillis().ifPresent(millis -> sent.endMillis = nowMillis + millis);
+                message.ttlMillis().ifPresent(millis -> sent.endMillis = sent.visibleMillis + millis);
                 sent.tenant = message.groupId();
                 sent.priority = message.priority();
                 queue.send(sent);

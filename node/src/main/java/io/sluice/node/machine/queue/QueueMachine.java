@@ -17,6 +17,7 @@ import io.sluice.node.machine.queue.fifo.FifoLedger;
 import io.sluice.node.machine.queue.fifo.FifoQueue;
 import io.sluice.node.machine.queue.fifo.FifoRules;
 import io.sluice.node.machine.queue.fifo.GroupChanges;
+import io.sluice.node.machine.queue.ledger.LeaseChange;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.SendKeys;
 import io.sluice.node.machine.queue.ledger.SizeLimits;
@@ -141,18 +142,14 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
 
     @Override
     public Reply changeVisibility(QueueCommand.ChangeVisibility command, ApplyContext context) {
-        long nowMillis = context.nowMillis();
-        Function<FifoQueue, Reply> inFifo = fifo -> FifoRules.changeVisibility(command, fifo, nowMillis);
+        Function<FifoQueue, Reply> inFifo = fifo -> FifoRules.changeVisibility(command, fifo);
         return QueueRuleRunner.run(command, context, inFifo, (ledger, held) -> {
             List<Reply> replies = new ArrayList<>(command.changes().size());
             for (QueueCommand.VisibilityChange change : command.changes()) {
                 if (command.strict() && !held.leases(change.receipt())) {
                     replies.add(new Reply.Rejected(RejectionCode.LEASE_LOST, ""));
-                } else if (command.unseen()) {
-                    held.returnUnseen(change.receipt().sequence());
-                    replies.add(Reply.Done.DONE);
                 } else {
-                    replies.add(hide(change, command.reason(), held, nowMillis));
+                    replies.add(hide(command, change, held, context));
                 }
             }
             return new QueueReply.Settled(replies);
@@ -160,17 +157,26 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
     }
 
     /** On standard queues an older receipt of the same message still works (AWS-validated behaviour). */
-    private static Reply hide(QueueCommand.VisibilityChange change, String reason, HeldMessages held, long nowMillis) {
+    private static Reply hide(
+            QueueCommand.ChangeVisibility command,
+            QueueCommand.VisibilityChange change,
+            HeldMessages held,
+            ApplyContext context) {
         Optional<MessageStateRow> row = held.find(change.receipt().sequence());
         if (row.isEmpty() || row.get().leases() < change.receipt().lease()) {
             return new Reply.Rejected(RejectionCode.MESSAGE_GONE, "");
         }
-        long dueMillis = nowMillis + change.visibilityMillis();
-        if (dueMillis > row.get().lastReceivedMillis() + Limits.VISIBILITY_MILLIS_MAX) {
+        if (LeaseChange.returnsUnseen(command, change, row.get().history(), context)) {
+            held.returnUnseen(change.receipt().sequence());
+            return Reply.Done.DONE;
+        }
+        LeaseChange lease =
+                LeaseChange.of(command, change, row.get().dueMillis(), row.get().history(), context);
+        if (lease.dueMillis() > row.get().lastReceivedMillis() + Limits.VISIBILITY_MILLIS_MAX) {
             return new Reply.Rejected(
                     RejectionCode.HIDDEN_TOO_LONG, Long.toString(Limits.VISIBILITY_MILLIS_MAX / 1000));
         }
-        held.extend(change.receipt().sequence(), row.get(), dueMillis, reason);
+        held.extend(change.receipt().sequence(), row.get(), lease);
         return Reply.Done.DONE;
     }
 
@@ -181,8 +187,10 @@ public final class QueueMachine implements QueueCommand.Rules<ApplyContext, Repl
                     for (Receipt receipt : command.receipts()) {
                         held.find(receipt.sequence())
                                 .filter(row -> held.leases(receipt))
-                                .ifPresent(
-                                        row -> held.extend(receipt.sequence(), row, row.dueMillis(), command.reason()));
+                                .ifPresent(row -> held.extend(
+                                        receipt.sequence(),
+                                        row,
+                                        new LeaseChange(row.dueMillis(), row.history(), command.reason())));
                     }
                     return Reply.Done.DONE;
                 });

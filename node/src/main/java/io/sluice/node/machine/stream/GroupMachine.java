@@ -131,7 +131,7 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
                 .isPresent()) {
             return new Reply.Rejected(RejectionCode.ATTRIBUTE_INVALID, wanted.group());
         }
-        return changePipe(key, pipe -> pipe.withSettingsOf(wanted), context);
+        return changePipe(key, pipe -> pipe.withSettingsOf(wanted, command.replacesSecret()), context);
     }
 
     @Override
@@ -144,10 +144,15 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
 
     @Override
     public Reply reportPipe(ConsumerCommand.ReportPipe command, ApplyContext context) {
-        return changePipe(
-                new Keys.TextIn(command.source(), command.group()),
-                pipe -> pipe.withState(pipe.paused(), command.error()),
-                context);
+        return changePipe(new Keys.TextIn(command.source(), command.group()), pipe -> reported(pipe, command), context);
+    }
+
+    /** A late error must not replace the reason for a pause. */
+    private static Pipe reported(Pipe pipe, ConsumerCommand.ReportPipe report) {
+        if (report.endedStep() != 0) {
+            return pipe.afterEndAt(report.endedStep());
+        }
+        return pipe.isPausedAfterEnds() ? pipe : pipe.withState(pipe.paused(), report.error());
     }
 
     private static Reply changePipe(Keys.TextIn key, UnaryOperator<Pipe> change, ApplyContext context) {

@@ -12,12 +12,22 @@ import java.util.List;
  * @param failed failed receives, oldest first; the newest {@link Limits#ATTEMPTS_KEPT_MAX}
  * @param unseen leases that were returned before any handler saw the message. They do not count as receives, but their
  *     numbers are not used again, or a late request with such a receipt would hit the next consumer
+ * @param handlerTimeout whether a pipe holds the message, and its handler has set the visibility timeout
  */
-public record MessageHistory(long endMillis, String holder, List<ReceiveFailure> failed, long unseen) {
+public record MessageHistory(
+        long endMillis, String holder, List<ReceiveFailure> failed, long unseen, boolean handlerTimeout) {
     public static final MessageHistory PLAIN = new MessageHistory(0, "", List.of(), 0);
 
     public MessageHistory {
         failed = List.copyOf(failed);
+    }
+
+    public MessageHistory(long endMillis, String holder, List<ReceiveFailure> failed, long unseen) {
+        this(endMillis, holder, failed, unseen, false);
+    }
+
+    public MessageHistory withHandlerTimeout() {
+        return new MessageHistory(endMillis, holder, failed, unseen, true);
     }
 
     /** History of a message with its own lifetime. */
@@ -37,7 +47,9 @@ public record MessageHistory(long endMillis, String holder, List<ReceiveFailure>
 
     /** Copy with this lease holder; empty for none. */
     public MessageHistory heldBy(String newHolder) {
-        return holder.equals(newHolder) ? this : new MessageHistory(endMillis, newHolder, failed, unseen);
+        return holder.equals(newHolder) && !handlerTimeout
+                ? this
+                : new MessageHistory(endMillis, newHolder, failed, unseen);
     }
 
     /** Copy with this failure added and without a lease holder. Each receive fails at most once. */

@@ -4,6 +4,8 @@ import io.sluice.codegen.Proto;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,6 +17,7 @@ import java.util.Optional;
  * @param secret signs the calls of a handler; in base64
  * @param lastError why the last delivery has failed; empty if it has not
  * @param owner the resource that it works for, which has its target
+ * @param endedSteps the positions at which nodes were working on it when they ended; the newest few
  */
 public record Pipe(
         @Proto("stream") ResourceId source,
@@ -28,10 +31,21 @@ public record Pipe(
         String secret,
         boolean paused,
         String lastError,
-        Optional<PipeOwner> owner) {
+        Optional<PipeOwner> owner,
+        List<Long> endedSteps) {
 
     /** No group of users has such a name. */
     public static final String GROUP_PREFIX = "pipe:";
+
+    private static final int ENDED_STEPS_MAX = 16;
+
+    /** The rules compare it, so a change takes a new format. */
+    private static final String ENDED_TWICE =
+            "paused, because two nodes have ended while they worked on the same batch";
+
+    public Pipe {
+        endedSteps = List.copyOf(endedSteps);
+    }
 
     /** A pipe from a stream to a queue. */
     public Pipe(
@@ -48,7 +62,8 @@ public record Pipe(
                 "",
                 false,
                 "",
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     /** The pipe of a new resource. {@code id} is what its ARN ends with, and {@code name} what its creator calls it. */
@@ -65,7 +80,8 @@ public record Pipe(
                 "",
                 false,
                 "",
-                Optional.of(new PipeOwner(id.kind(), id.name(), 1)));
+                Optional.of(new PipeOwner(id.kind(), id.name(), 1)),
+                List.of());
     }
 
     public Optional<ResourceName> ownerName() {
@@ -99,7 +115,8 @@ public record Pipe(
                 secret,
                 paused,
                 lastError,
-                owner.map(resource -> new PipeOwner(resource.kind(), resource.id(), version)));
+                owner.map(resource -> new PipeOwner(resource.kind(), resource.id(), version)),
+                endedSteps);
     }
 
     public ResourceName sourceResource() {
@@ -119,11 +136,12 @@ public record Pipe(
                 secret,
                 isPaused,
                 error,
-                owner);
+                owner,
+                endedSteps);
     }
 
-    /** This pipe with the target and the filter of another. */
-    public Pipe withSettingsOf(Pipe other) {
+    /** This pipe with the target and the filter of another, and perhaps its secret. */
+    public Pipe withSettingsOf(Pipe other, boolean withSecret) {
         return new Pipe(
                 source,
                 account,
@@ -133,15 +151,50 @@ public record Pipe(
                 other.filterPolicy,
                 fromQueue,
                 other.handler,
+                withSecret ? other.secret : secret,
+                paused,
+                lastError,
+                owner,
+                endedSteps);
+    }
+
+    /** Whether the two differ at most in their pause, their last error and their ended steps. */
+    public boolean hasSettingsOf(Pipe other) {
+        return withState(other.paused, other.lastError)
+                .withEndedSteps(other.endedSteps)
+                .equals(other);
+    }
+
+    /** Notes that a node has ended at a position. The second time pauses the pipe. */
+    public Pipe afterEndAt(long position) {
+        if (endedSteps.contains(position)) {
+            return withState(true, ENDED_TWICE);
+        }
+        List<Long> steps = new ArrayList<>(endedSteps);
+        steps.add(position);
+        return withEndedSteps(steps.subList(Math.max(0, steps.size() - ENDED_STEPS_MAX), steps.size()));
+    }
+
+    /** Whether {@link #afterEndAt} has paused it, and no user. */
+    public boolean isPausedAfterEnds() {
+        return paused && lastError.equals(ENDED_TWICE);
+    }
+
+    private Pipe withEndedSteps(List<Long> steps) {
+        return new Pipe(
+                source,
+                account,
+                sourceName,
+                name,
+                queueName,
+                filterPolicy,
+                fromQueue,
+                handler,
                 secret,
                 paused,
                 lastError,
-                owner);
-    }
-
-    /** Whether the two differ at most in their pause and their last error. */
-    public boolean hasSettingsOf(Pipe other) {
-        return withState(other.paused, other.lastError).equals(other);
+                owner,
+                steps);
     }
 
     public String group() {

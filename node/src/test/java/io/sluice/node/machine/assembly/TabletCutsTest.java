@@ -222,7 +222,8 @@ final class TabletCutsTest {
 
     private static Pipe handlerOfTheQueue() {
         var handler = new PipeHandler(List.of("http://handler"), "", "", 0, 0, 0, 0, 0, "");
-        return new Pipe(QUEUE, "0", "q", "h", "", "", true, Optional.of(handler), "", false, "", Optional.empty());
+        return new Pipe(
+                QUEUE, "0", "q", "h", "", "", true, Optional.of(handler), "", false, "", Optional.empty(), List.of());
     }
 
     private List<Pipe> pipes() {

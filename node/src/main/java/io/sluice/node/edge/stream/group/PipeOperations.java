@@ -33,13 +33,18 @@ import io.sluice.node.model.stream.PipeHandler;
 import io.sluice.node.model.stream.PipeOwner;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Creates, changes, lists and deletes pipes. */
 record PipeOperations(GroupServices services, HandlerAccess shared, PipeResources resources) {
     private static final int FILTER_BYTES_MAX = 4_096;
     private static final int SECRET_BYTES = 32;
+    private static final Pattern SECRET =
+            Pattern.compile("whsec_((?:[A-Za-z0-9+/]{4}){8,21}(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?)");
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final Action READ = Action.of(ResourceKind.STREAM, "GetRecords");
     private static final Action RECEIVE = Action.of(ResourceKind.QUEUE, "ReceiveMessage");
@@ -62,13 +67,25 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
 
     CompletableFuture<UpdatePipeResponse> update(ApiCall call, UpdatePipeRequest request) {
         return permitted(call, request.getStreamName(), request.getSourceQueueName(), request.getPipe())
-                .thenCompose(source -> change(
-                        call,
-                        source,
-                        request.getRequestId(),
-                        ApiOperation.UPDATE_PIPE,
-                        new ConsumerCommand.UpdatePipe(stored(source, request.getPipe()))))
+                .thenCompose(source -> updating(call, source, request.getPipe())
+                        .thenCompose(update ->
+                                change(call, source, request.getRequestId(), ApiOperation.UPDATE_PIPE, update)))
                 .thenApply(done -> UpdatePipeResponse.getDefaultInstance());
+    }
+
+    /** A caller may send back the secret that it has listed, which needs no newer format. */
+    private CompletableFuture<Command> updating(ApiCall call, LocatedResource source, StreamPipe given) {
+        Pipe wanted = stored(source, given);
+        if (given.getSigningSecret().isEmpty()) {
+            return CompletableFuture.completedFuture(new ConsumerCommand.UpdatePipe(wanted, false));
+        }
+        return services.query(call, source, new ConsumerQuery.ListPipes(), ConsumerReply.Pipes.class)
+                .thenApply(all -> new ConsumerCommand.UpdatePipe(
+                        wanted,
+                        all.pipes().stream()
+                                .noneMatch(pipe -> pipe.source().equals(source.id())
+                                        && pipe.name().equals(wanted.name())
+                                        && pipe.secret().equals(wanted.secret()))));
     }
 
     CompletableFuture<SetPipePausedResponse> setPaused(ApiCall call, SetPipePausedRequest request) {
@@ -135,6 +152,7 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
         } catch (InvalidFilterException invalid) {
             throw StreamErrors.invalid(String.valueOf(invalid.getMessage()));
         }
+        var unused = secret(pipe);
         handler(pipe).ifPresent(handler -> new HandlerSettings(handler, source).check(shared.allowedUrl()));
     }
 
@@ -187,8 +205,7 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
     }
 
     private static Pipe stored(LocatedResource source, StreamPipe given) {
-        byte[] secret = new byte[given.hasHandler() ? SECRET_BYTES : 0];
-        RANDOM.nextBytes(secret);
+
         return new Pipe(
                 source.id(),
                 source.name().account(),
@@ -198,10 +215,24 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
                 given.getFilterPolicy(),
                 source.name().kind() == ResourceKind.QUEUE,
                 handler(given),
-                Base64.getEncoder().encodeToString(secret),
+                Base64.getEncoder().encodeToString(secret(given)),
                 given.getPaused(),
                 "",
-                Optional.empty());
+                Optional.empty(),
+                List.of());
+    }
+
+    /** The given key, or a random one. The sizes are those of Standard Webhooks. */
+    private static byte[] secret(StreamPipe pipe) {
+        String given = pipe.getSigningSecret();
+        if (given.isEmpty() || !pipe.hasHandler()) {
+            byte[] secret = new byte[pipe.hasHandler() ? SECRET_BYTES : 0];
+            RANDOM.nextBytes(secret);
+            return secret;
+        }
+        Matcher parts = SECRET.matcher(given);
+        StreamErrors.require(parts.matches(), "A signing secret is whsec_, followed by 24 to 64 bytes in base64.");
+        return Base64.getDecoder().decode(parts.group(1));
     }
 
     private static Optional<PipeHandler> handler(StreamPipe pipe) {

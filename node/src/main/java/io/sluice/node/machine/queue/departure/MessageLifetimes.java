@@ -6,6 +6,7 @@ import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.QueueSettings;
 import io.sluice.node.machine.queue.ledger.Traces;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.queue.DeadLetterInfo;
 import io.sluice.node.model.queue.MessageHistory;
 import io.sluice.node.model.queue.MessageSnapshot;
@@ -104,6 +105,16 @@ public final class MessageLifetimes {
 
     private static Keys.Due key(QueueLedger ledger, long endMillis, long sequence) {
         return new Keys.Due(ledger.queue(), endMillis, sequence);
+    }
+
+    /** The history of a new message. Its lifetime begins when it is due, so that somebody can receive it. */
+    public static MessageHistory ofNew(OptionalLong ttlMillis, long delayMillis, ApplyContext context) {
+        if (ttlMillis.isEmpty()) {
+            return MessageHistory.PLAIN;
+        }
+        long beginMillis =
+                context.nowMillis() + (context.moment().format() >= Format.LIFETIME_AFTER_DELAY ? delayMillis : 0);
+        return MessageHistory.until(beginMillis + ttlMillis.getAsLong());
     }
 
     /** Rejects a time to live that is longer than the queue's retention. */

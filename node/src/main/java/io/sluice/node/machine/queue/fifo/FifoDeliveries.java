@@ -6,6 +6,7 @@ import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.departure.DeadLetters;
 import io.sluice.node.machine.queue.ledger.DeliveryQuota;
+import io.sluice.node.machine.queue.ledger.LeaseChange;
 import io.sluice.node.machine.queue.ledger.ReceiveBatch;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.DeadLetterInfo;
@@ -89,7 +90,10 @@ final class FifoDeliveries {
         ReceiveBatch batch = new ReceiveBatch(rows.size());
         for (int i = 0; i < rows.size(); i++) {
             Receipt receipt = attempt.receipts().get(i);
-            messages.extend(receipt.sequence(), rows.get(i), untilMillis, "");
+            messages.extend(
+                    receipt.sequence(),
+                    rows.get(i),
+                    new LeaseChange(untilMillis, rows.get(i).history(), ""));
             batch.again(
                     receipt.sequence(),
                     receipt.lease(),

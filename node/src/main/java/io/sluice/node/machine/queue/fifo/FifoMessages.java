@@ -1,6 +1,8 @@
 package io.sluice.node.machine.queue.fifo;
 
+import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.departure.MessageLifetimes;
+import io.sluice.node.machine.queue.ledger.LeaseChange;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.model.queue.MessageHistory;
@@ -53,10 +55,9 @@ public final class FifoMessages {
     }
 
     /** Appends a message; returns its sequence. */
-    public long append(Outgoing message) {
-        MessageHistory history = message.ttlMillis().isPresent()
-                ? MessageHistory.until(nowMillis + message.ttlMillis().getAsLong())
-                : MessageHistory.PLAIN;
+    public long append(Outgoing message, ApplyContext context) {
+        MessageHistory history = MessageLifetimes.ofNew(
+                message.ttlMillis(), ledger.base().settings().delayMillis(), context);
         FifoEntryRow received = history.isLimited() ? NEVER_RECEIVED.in(State.FRESH, 0, history) : NEVER_RECEIVED;
         return append(message.groupId(), new MessageRow(nowMillis, message.payload()), received);
     }
@@ -196,13 +197,15 @@ public final class FifoMessages {
      * Changes the end of a message's lease, or returns the message when the end is now. Returning it, or giving a
      * reason for hiding it longer, counts as a failure.
      */
-    void extend(long sequence, FifoEntryRow row, long dueMillis, String reason) {
+    void extend(long sequence, FifoEntryRow row, LeaseChange lease) {
+        long dueMillis = lease.dueMillis();
+        String reason = lease.reason();
         FifoGroup group = groups.of(row.group());
         unlease(sequence, row, group);
         boolean returns = dueMillis <= nowMillis;
         MessageHistory history = returns || !reason.isEmpty()
-                ? row.history().failed(row.failedAt(nowMillis, reason.isEmpty() ? ReceiveFailure.RELEASED : reason))
-                : row.history();
+                ? lease.history().failed(row.failedAt(nowMillis, reason.isEmpty() ? ReceiveFailure.RELEASED : reason))
+                : lease.history();
         if (returns) {
             giveBack(sequence, row, group, history);
         } else {

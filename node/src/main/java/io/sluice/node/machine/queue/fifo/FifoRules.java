@@ -6,6 +6,7 @@ import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.departure.MessageLifetimes;
+import io.sluice.node.machine.queue.ledger.LeaseChange;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.QueueSettings;
 import io.sluice.node.machine.queue.ledger.SendKeys;
@@ -98,7 +99,7 @@ public final class FifoRules {
     }
 
     private static long append(Outgoing message, FifoQueue queue) {
-        long sequence = queue.messages().append(message);
+        long sequence = queue.messages().append(message, queue.context());
         QueueLedger base = queue.ledger().base();
         base.setPrompt(queue.retention().sent(base.prompt(), sequence));
         return sequence;
@@ -131,16 +132,13 @@ public final class FifoRules {
         return new QueueReply.Settled(replies);
     }
 
-    public static Reply changeVisibility(QueueCommand.ChangeVisibility command, FifoQueue queue, long nowMillis) {
+    public static Reply changeVisibility(QueueCommand.ChangeVisibility command, FifoQueue queue) {
         List<Reply> replies = new ArrayList<>(command.changes().size());
         for (QueueCommand.VisibilityChange change : command.changes()) {
             if (command.strict() && !leases(change.receipt(), queue.messages())) {
                 replies.add(new Reply.Rejected(RejectionCode.LEASE_LOST, ""));
-            } else if (command.unseen()) {
-                queue.messages().returnUnseen(change.receipt().sequence());
-                replies.add(Reply.Done.DONE);
             } else {
-                replies.add(hide(change, command.reason(), queue.messages(), nowMillis));
+                replies.add(hide(command, change, queue.messages(), queue.context()));
             }
         }
         return new QueueReply.Settled(replies);
@@ -172,7 +170,10 @@ public final class FifoRules {
     }
 
     private static Reply hide(
-            QueueCommand.VisibilityChange change, String reason, FifoMessages messages, long nowMillis) {
+            QueueCommand.ChangeVisibility command,
+            QueueCommand.VisibilityChange change,
+            FifoMessages messages,
+            ApplyContext context) {
         long sequence = change.receipt().sequence();
         Optional<FifoEntryRow> row = messages.find(sequence);
         if (row.isEmpty()) {
@@ -184,12 +185,17 @@ public final class FifoRules {
         if (!messages.holds(row.get(), change.receipt().lease())) {
             return new Reply.Rejected(RejectionCode.NOT_IN_FLIGHT, "");
         }
-        long dueMillis = nowMillis + change.visibilityMillis();
-        if (dueMillis > row.get().lastReceivedMillis() + Limits.VISIBILITY_MILLIS_MAX) {
+        if (LeaseChange.returnsUnseen(command, change, row.get().history(), context)) {
+            messages.returnUnseen(sequence);
+            return Reply.Done.DONE;
+        }
+        LeaseChange lease =
+                LeaseChange.of(command, change, row.get().dueMillis(), row.get().history(), context);
+        if (lease.dueMillis() > row.get().lastReceivedMillis() + Limits.VISIBILITY_MILLIS_MAX) {
             return new Reply.Rejected(
                     RejectionCode.HIDDEN_TOO_LONG, Long.toString(Limits.VISIBILITY_MILLIS_MAX / 1000));
         }
-        messages.extend(sequence, row.get(), dueMillis, reason);
+        messages.extend(sequence, row.get(), lease);
         return Reply.Done.DONE;
     }
 

@@ -5,6 +5,7 @@ import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.machine.ApplyContext;
 import io.sluice.node.machine.queue.departure.DeadLetters;
+import io.sluice.node.machine.queue.ledger.LeaseChange;
 import io.sluice.node.machine.queue.ledger.Traces;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.DeadLetterInfo;
@@ -130,7 +131,7 @@ public final class GroupChanges {
         for (long sequence : sequences) {
             FifoEntryRow row = queue.messages().get(sequence).orElseThrow();
             if (row.lastReceivedMillis() == first.get().lastReceivedMillis()) {
-                queue.messages().extend(sequence, row, context.nowMillis(), "");
+                queue.messages().extend(sequence, row, new LeaseChange(context.nowMillis(), row.history(), ""));
                 Traces.released(sequence, row.leases(), queue.ledger().base(), context);
                 released++;
             }

@@ -62,7 +62,7 @@ final class ScheduledSends {
         if (named && queue.memory().original(outgoing).isPresent()) {
             return;
         }
-        long sequence = queue.messages().append(outgoing);
+        long sequence = queue.messages().append(outgoing, queue.context());
         ledger.setPrompt(retention.sent(ledger.prompt(), sequence));
         if (named) {
             queue.memory().sent(outgoing, sequence);

@@ -1,6 +1,7 @@
 package io.sluice.node.machine.queue.standard;
 
 import io.sluice.node.machine.queue.departure.MessageLifetimes;
+import io.sluice.node.machine.queue.ledger.LeaseChange;
 import io.sluice.node.machine.queue.ledger.QueueLedger;
 import io.sluice.node.machine.queue.ledger.Retention;
 import io.sluice.node.machine.queue.ledger.Traces;
@@ -115,12 +116,14 @@ public final class HeldMessages implements Retention.Dropper {
      * Changes the end of a message's lease, or returns the message when the end is now. Returning it, or giving a
      * reason for hiding it longer, counts as a failure.
      */
-    public void extend(long sequence, MessageStateRow row, long dueMillis, String reason) {
+    public void extend(long sequence, MessageStateRow row, LeaseChange lease) {
+        long dueMillis = lease.dueMillis();
+        String reason = lease.reason();
         detach(sequence, row);
         boolean returns = dueMillis <= nowMillis;
         MessageHistory history = returns || !reason.isEmpty()
-                ? row.history().failed(row.failedAt(nowMillis, reason.isEmpty() ? ReceiveFailure.RELEASED : reason))
-                : row.history();
+                ? lease.history().failed(row.failedAt(nowMillis, reason.isEmpty() ? ReceiveFailure.RELEASED : reason))
+                : lease.history();
         if (returns) {
             giveBack(sequence, row, history);
         } else {

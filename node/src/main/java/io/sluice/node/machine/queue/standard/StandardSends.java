@@ -97,9 +97,7 @@ public final class StandardSends {
             ledger.setPrompt(retention.sent(ledger.prompt(), sequence));
             return sequence;
         }
-        MessageHistory history = ttlMillis.isPresent()
-                ? MessageHistory.until(context.nowMillis() + ttlMillis.getAsLong())
-                : MessageHistory.PLAIN;
+        MessageHistory history = MessageLifetimes.ofNew(ttlMillis, delayMillis, context);
         long sequence = QueueTables.DELAYED_SPACE | ledger.takeDelayedNumber();
         ledger.stored().insert(context.tx(), sequence, row);
         ledger.setLate(retention.sent(ledger.late(), sequence));
