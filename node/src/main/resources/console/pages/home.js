@@ -3,7 +3,8 @@ import { call } from '../api.js';
 import { chart, useHistory } from '../chart.js';
 import { count, duration, some } from '../format.js';
 import { useLoad } from '../load.js';
-import { badge, card, columns, empty, heading, hint, loaded, resourceLink, table } from '../parts.js';
+import { badge, card, columns, empty, heading, hint, link, loaded, resourceLink, table } from '../parts.js';
+import { href } from '../route.js';
 import { queueLimit } from '../sizes.js';
 
 const KINDS = ['queue', 'topic', 'stream'];
@@ -20,10 +21,13 @@ export function Home() {
           all.map((one) => ({ ...one, ...problem(one) })).toSorted((a, b) => a.tone.localeCompare(b.tone)),
           {
             Problem: (one) => badge(one.tone, one.label),
-            Where: (one) => resourceLink(one.kind, one.name, one.tab),
+            Where: (one) =>
+              one.arn.includes(':firehose:')
+                ? link(href(['firehose']), one.name)
+                : resourceLink(one.kind, one.name, one.tab),
             Details: (one) => one.text,
           },
-          hint('Nothing: no full queues, no dead letters, no failing subscriptions, and no work older than a minute.'),
+          hint('Nothing: no full queues, no dead letters, no failed deliveries, and no work older than a minute.'),
         ),
       ),
     ),
@@ -72,6 +76,13 @@ function problem(one) {
       label: 'Full',
       tab: 'settings',
       text: `At its limit of ${queueLimit(one)?.text}, so sends are refused`,
+    };
+  if (one.failingPipe)
+    return {
+      tone: 'bad',
+      label: 'Pipe fails',
+      tab: one.arn.includes(':sqs:') ? 'pipes' : 'consumers',
+      text: `${one.failingPipe}: ${one.pipeError}`,
     };
   if (one.failingSubscriptions)
     return {

@@ -106,6 +106,9 @@ function Overview({ name: queueUrl, resource }) {
   const delivery = useLoad(() => call('Queue/GetDelivery', { queueUrl }), []);
   const paused = delivery.data?.paused;
   const deadLetters = resource.links.find((link) => link.type === 'dead letters');
+  const unpaused = resource.failingPipe
+    ? [badge('bad', 'pipe fails'), `${resource.failingPipe}: ${resource.pipeError}`]
+    : badge('good', 'delivering');
   const verb = paused ? 'Resume' : 'Pause';
   return [
     columns(
@@ -116,7 +119,7 @@ function Overview({ name: queueUrl, resource }) {
       'Delivery',
       loaded(delivery, () =>
         facts({
-          State: paused ? badge('warn', 'paused') : badge('good', 'delivering'),
+          State: paused ? badge('warn', 'paused') : unpaused,
           'Held back': some(resource.withheld, 'message'),
           'Dead-letter queue': deadLetters ? resourceLink('queue', deadLetters.name, 'dead-letters') : 'none',
           ARN: resource.arn,

@@ -48,6 +48,10 @@ final class Inventory {
         return listing;
     }
 
+    Listing failingDirectPuts(String account) {
+        return new Listing(new RowReader(replicas, region, false).failingDirectPuts(account), false, 0);
+    }
+
     void dropExpired() {
         recent.cleanUp();
     }

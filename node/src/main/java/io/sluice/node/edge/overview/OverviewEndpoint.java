@@ -24,6 +24,7 @@ import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.api.ProposeFailure;
 import io.sluice.node.raft.api.Tablets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -118,7 +119,12 @@ public final class OverviewEndpoint implements ServiceEndpoint, AutoCloseable {
                 request.getOffset() >= 0 && request.getLimit() >= 1 && request.getLimit() <= PAGE_MAX,
                 "offset is at least 0, and limit is 1 to " + PAGE_MAX + ".");
         Inventory.Listing listing = find(call, request.getKind(), request.getName());
-        List<Row> rows = visible(call, listing);
+        List<Row> rows = new ArrayList<>(visible(call, listing));
+        if (request.getKind().equals("stream")
+                && request.getOrder().equals("attention")
+                && request.getName().isEmpty()) {
+            rows.addAll(visible(call, inventory.failingDirectPuts(call.account())));
+        }
         Set<String> deadLetterQueues = rows.stream()
                 .flatMap(row -> row.summary().getLinksList().stream())
                 .filter(link -> request.getKind().equals("queue"))
@@ -176,7 +182,9 @@ public final class OverviewEndpoint implements ServiceEndpoint, AutoCloseable {
             case "links" -> byName.filter(one -> one.getLinksCount() > 0);
             case "attention" ->
                 byName.filter(OverviewEndpoint::needsAttention)
-                        .sorted(Comparator.<ResourceSummary>comparingDouble(one ->
+                        .sorted(Comparator.comparing((ResourceSummary one) ->
+                                        !one.getFailingPipe().isEmpty())
+                                .thenComparingDouble(one ->
                                         one.getDeadLetterQueue() ? one.getInPerSecond() : one.getFailingSubscriptions())
                                 .thenComparing(age)
                                 .reversed());
@@ -189,6 +197,7 @@ public final class OverviewEndpoint implements ServiceEndpoint, AutoCloseable {
     private static boolean needsAttention(ResourceSummary one) {
         return one.getFull()
                 || one.getFailingSubscriptions() > 0
+                || !one.getFailingPipe().isEmpty()
                 || !one.getReadFailure().isEmpty()
                 || (one.getBacklog() > 0 && (one.getDeadLetterQueue() || one.getAgeMillis() >= OLD_MILLIS));
     }

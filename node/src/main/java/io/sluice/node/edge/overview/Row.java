@@ -33,6 +33,7 @@ record Row(LocatedResource resource, String policy, ResourceSummary summary) {
         List<String> toSee = switch (kind) {
             case QUEUE -> List.of("ListQueues", "GetQueueAttributes");
             case TOPIC -> List.of("ListTopics", "GetTopicAttributes");
+            case DELIVERY_STREAM -> List.of("ListDeliveryStreams", "DescribeDeliveryStream");
             default -> List.of("ListStreams", "DescribeStreamSummary");
         };
         ResourceSummary.Builder shown = summary.toBuilder();
@@ -42,7 +43,9 @@ record Row(LocatedResource resource, String policy, ResourceSummary summary) {
             shown.clearLinks().clearFailingSubscriptions();
         }
         if (kind == ResourceKind.QUEUE && !may.test("ListPipes")) {
-            shown.clearLinks()
+            shown.clearFailingPipe()
+                    .clearPipeError()
+                    .clearLinks()
                     .addAllLinks(summary.getLinksList().stream()
                             .filter(link -> !link.getType().equals(PIPE_LINK))
                             .toList());
@@ -50,7 +53,12 @@ record Row(LocatedResource resource, String policy, ResourceSummary summary) {
         if (kind == ResourceKind.STREAM
                 && !Stream.of("ListPipes", "ListConsumerGroups", "DescribeConsumerGroup")
                         .allMatch(may)) {
-            shown.clearLinks().clearBacklog().clearAgeMillis().clearSlowestGroup();
+            shown.clearLinks()
+                    .clearBacklog()
+                    .clearAgeMillis()
+                    .clearSlowestGroup()
+                    .clearFailingPipe()
+                    .clearPipeError();
         }
         return toSee.stream().allMatch(may) ? Optional.of(new Row(resource, policy, shown.build())) : Optional.empty();
     }

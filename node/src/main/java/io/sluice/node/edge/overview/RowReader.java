@@ -233,6 +233,9 @@ final class RowReader {
 
     private void addPipes(LocatedResource source, ResourceSummary.Builder summary) {
         pipes.get().stream().filter(pipe -> pipe.source().equals(source.id())).forEach(pipe -> {
+            if (isFailing(pipe)) {
+                summary.setFailingPipe(pipe.name()).setPipeError(pipe.lastError());
+            }
             ResourceLink.Builder link = toQueue(Row.PIPE_LINK, pipe.queueName())
                     .setFailing(!pipe.lastError().isEmpty());
             pipe.handler()
@@ -253,6 +256,30 @@ final class RowReader {
                     .filter(queue -> !queue.isEmpty())
                     .ifPresent(queue -> link(summary, toQueue(DEAD_LETTERS, queue)));
         });
+    }
+
+    /** Their streams are hidden, so no other row would show them. */
+    List<Row> failingDirectPuts(String account) {
+        return pipes.get().stream()
+                .filter(pipe -> pipe.account().equals(account) && pipe.ownsSource() && isFailing(pipe))
+                .map(pipe -> {
+                    ResourceName name = pipe.ownerName().orElseThrow();
+                    return new Row(
+                            new LocatedResource(name, pipe.source(), TabletId.CATALOG),
+                            "",
+                            ResourceSummary.newBuilder()
+                                    .setName(name.name())
+                                    .setArn(Arn.of(region, name))
+                                    .setFailingPipe(pipe.name())
+                                    .setPipeError(pipe.lastError())
+                                    .build());
+                })
+                .toList();
+    }
+
+    /** Whoever has paused a pipe knows why. */
+    private static boolean isFailing(Pipe pipe) {
+        return !pipe.lastError().isEmpty() && (!pipe.paused() || pipe.isPausedAfterEnds());
     }
 
     private static ResourceLink.Builder toQueue(String type, String name) {
