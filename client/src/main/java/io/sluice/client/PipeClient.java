@@ -35,8 +35,26 @@ public final class PipeClient {
      *
      * @param queue the target; empty if there is a handler
      * @param filterPolicy a filter policy of SNS for a stream's records; empty passes all
+     * @param signingSecret the key of a handler's signatures, {@code whsec_} and base64. If it is empty, as in
+     *     listings, a new pipe gets a random one, and an update keeps the old one
      */
-    public record Definition(String name, String queue, Optional<HttpHandler> handler, String filterPolicy) {
+    public record Definition(
+            String name, String queue, Optional<HttpHandler> handler, String filterPolicy, String signingSecret) {
+        public Definition(String name, String queue, Optional<HttpHandler> handler, String filterPolicy) {
+            this(name, queue, handler, filterPolicy, "");
+        }
+
+        public Definition withSigningSecret(String secret) {
+            return new Definition(name, queue, handler, filterPolicy, secret);
+        }
+
+        /** Without the secret. */
+        @Override
+        public String toString() {
+            return "Definition[name=%s, queue=%s, handler=%s, filterPolicy=%s]"
+                    .formatted(name, queue, handler, filterPolicy);
+        }
+
         public static Definition toHandler(String name, HttpHandler handler) {
             return new Definition(name, "", Optional.of(handler), "");
         }
@@ -148,7 +166,8 @@ public final class PipeClient {
         StreamPipe.Builder wire = StreamPipe.newBuilder()
                 .setPipeName(pipe.name())
                 .setQueueName(PromptCalls.key(pipe.queue()))
-                .setFilterPolicy(pipe.filterPolicy());
+                .setFilterPolicy(pipe.filterPolicy())
+                .setSigningSecret(pipe.signingSecret());
         pipe.handler().ifPresent(handler -> wire.setHandler(handler.wire()));
         return wire.build();
     }

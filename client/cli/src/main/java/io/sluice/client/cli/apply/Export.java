@@ -181,6 +181,11 @@ record Export(SluiceClient client, Omissions omissions) {
             if (info.paused()) {
                 omissions.add(owner, "the pause of its pipe " + pipe.name());
             }
+            omissions.addIf(
+                    pipe.handler().isPresent(),
+                    owner,
+                    "the signing key of its pipe " + pipe.name()
+                            + "; a new pipe gets another, unless you add secretFile");
             Map<String, Object> fields =
                     Fields.of("queue", pipe.queue(), "filter", JsonText.meaning(pipe.filterPolicy()));
             pipe.handler().map(HandlerFields::of).ifPresent(fields::putAll);

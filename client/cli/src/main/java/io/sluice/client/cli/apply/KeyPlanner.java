@@ -3,20 +3,14 @@ package io.sluice.client.cli.apply;
 import io.sluice.client.AccessCredentials;
 import io.sluice.client.AccessKeyClient;
 import io.sluice.client.AccessKeyInfo;
-import io.sluice.client.file.SavedText;
-import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Plans the section {@code keys}. The secret of a key that exists cannot be compared. */
-record KeyPlanner(Plan plan, AccessKeyClient keys, Map<String, String> environment) {
-    private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}]*)}");
+record KeyPlanner(Plan plan, AccessKeyClient keys, Secrets secrets) {
 
     void addAll(YamlValue section) {
         List<AccessKeyInfo> existing = section.members().isEmpty() ? List.of() : keys.list();
@@ -24,11 +18,11 @@ record KeyPlanner(Plan plan, AccessKeyClient keys, Map<String, String> environme
         for (YamlValue key : section.members()) {
             key.allowOnly("id", "secret", "secretFile", "account", "allow", "on");
             YamlValue id = key.member("id");
-            id.require(ids.add(expanded(id)), "another key has it too");
+            id.require(ids.add(secrets.expanded(id)), "another key has it too");
             add(
                     key,
                     existing.stream()
-                            .filter(one -> one.keyId().equals(expanded(id)))
+                            .filter(one -> one.keyId().equals(secrets.expanded(id)))
                             .findFirst());
         }
     }
@@ -37,7 +31,8 @@ record KeyPlanner(Plan plan, AccessKeyClient keys, Map<String, String> environme
         String account = key.member("account").ifGiven(YamlValue::text).orElse("");
         List<String> actions = patterns(key.member("allow"), "sqs:*");
         List<String> resources = patterns(key.member("on"), "*");
-        AccessCredentials credentials = key.blame(() -> new AccessCredentials(expanded(key.member("id")), secret(key)));
+        AccessCredentials credentials =
+                key.blame(() -> new AccessCredentials(secrets.expanded(key.member("id")), secrets.read(key)));
         key.blame(
                 () -> plan.client().definitions().checkAccessKey(account, key.name(), actions, resources, credentials));
         existing.ifPresentOrElse(
@@ -61,26 +56,5 @@ record KeyPlanner(Plan plan, AccessKeyClient keys, Map<String, String> environme
                         .map(String::strip)
                         .toList()
                 : List.of(usual);
-    }
-
-    private String secret(YamlValue key) {
-        YamlValue file = key.member("secretFile");
-        key.require(file.isGiven() != key.member("secret").isGiven(), "needs either secret or secretFile");
-        try {
-            return file.isGiven()
-                    ? SavedText.read(key.file().resolveSibling(file.text())).strip()
-                    : expanded(key.member("secret"));
-        } catch (IOException e) {
-            throw file.wrong(String.valueOf(e.getMessage()));
-        }
-    }
-
-    private String expanded(YamlValue value) {
-        return VARIABLE.matcher(value.text()).replaceAll(variable -> {
-            value.require(variable.group(1).matches("\\w+"), "a variable is written ${NAME}, without a default");
-            String text = environment.getOrDefault(variable.group(1), "");
-            value.require(!text.isEmpty(), "the variable " + variable.group(1) + " is not set");
-            return Matcher.quoteReplacement(text);
-        });
     }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Plans the pipes of queues and streams. They come last, so that no handler is called before all else is set up. */
-record PipePlanner(Plan plan, PipeClient pipes) {
+record PipePlanner(Plan plan, PipeClient pipes, Secrets secrets) {
     private static final List<String> HANDLER_KEYS = List.of(
             "url",
             "format",
@@ -20,7 +20,9 @@ record PipePlanner(Plan plan, PipeClient pipes) {
             "concurrency",
             "timeoutSeconds",
             "maxAttempts",
-            "deadLetterQueue");
+            "deadLetterQueue",
+            "secret",
+            "secretFile");
 
     void addAll(YamlValue file) {
         file.member("queues")
@@ -67,12 +69,18 @@ record PipePlanner(Plan plan, PipeClient pipes) {
                 "a queue cannot replace this pipe's handler, nor a handler its queue; delete it first");
         if (!before.queue().equals(pipe.queue())
                 || !before.handler().equals(pipe.handler())
-                || !JsonText.meaning(before.filterPolicy()).equals(JsonText.meaning(pipe.filterPolicy()))) {
+                || !JsonText.meaning(before.filterPolicy()).equals(JsonText.meaning(pipe.filterPolicy()))
+                || hasOtherSecret(source, pipe)) {
             plan.add(given, "change " + what, () -> pipes.update(source, pipe));
         }
         if (old.get().paused()) {
             plan.warn(given, "is paused, and stays so");
         }
+    }
+
+    private boolean hasOtherSecret(PipeClient.Source source, PipeClient.Definition pipe) {
+        return !pipe.signingSecret().isEmpty()
+                && !pipes.signingSecret(source, pipe.name()).equals(Optional.of(pipe.signingSecret()));
     }
 
     private PipeClient.Definition read(YamlValue given, PipeClient.Source source) {
@@ -84,7 +92,12 @@ record PipePlanner(Plan plan, PipeClient pipes) {
                 .toArray(String[]::new));
         String filter = given.member("filter").textOrJson(YamlValue.Scalars.TYPED);
         return toHandler
-                ? new PipeClient.Definition(given.name(), "", Optional.of(handler(given)), filter)
+                ? new PipeClient.Definition(
+                        given.name(),
+                        "",
+                        Optional.of(handler(given)),
+                        filter,
+                        Secrets.isGiven(given) ? secrets.read(given) : "")
                 : new PipeClient.Definition(given.name(), queue(given.member("queue")), Optional.empty(), filter);
     }
 

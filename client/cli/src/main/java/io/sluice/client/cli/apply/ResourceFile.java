@@ -35,8 +35,9 @@ public final class ResourceFile {
         root.member("streams").members().forEach(new StreamPlanner(plan, client.streams())::add);
         new FirehosePlanner(plan, client.firehose(), root.member("schemas")).addAll(root.member("firehose"));
         new TopicPlanner(plan, client.topics()).addAll(root.member("topics"));
-        new KeyPlanner(plan, client.keys(), System.getenv()).addAll(root.member("keys"));
-        new PipePlanner(plan, client.pipes()).addAll(root);
+        Secrets secrets = new Secrets(System.getenv());
+        new KeyPlanner(plan, client.keys(), secrets).addAll(root.member("keys"));
+        new PipePlanner(plan, client.pipes(), secrets).addAll(root);
         warnings.forEach(warning -> options.err().println("warning: " + warning));
 
         for (Plan.Change change : plan.changes()) {

@@ -2,6 +2,9 @@ package io.sluice.client.cli.stream;
 
 import io.sluice.client.HttpHandler;
 import io.sluice.client.cli.support.Seconds;
+import io.sluice.client.file.SavedText;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -63,6 +66,17 @@ final class HandlerOptions {
             paramLabel = "QUEUE",
             description = "Gets a stream's records after their last attempt.")
     private @Nullable String deadLetterQueue;
+
+    @Option(
+            names = "--secret-file",
+            paramLabel = "FILE",
+            description = "Has the key that signs its calls: whsec_ and base64 (default: a random one).")
+    private @Nullable Path secretFile;
+
+    /** Empty if none is given. */
+    String secret() throws IOException {
+        return secretFile == null ? "" : SavedText.read(secretFile).strip();
+    }
 
     /** Empty if there was no handler and no option is given. */
     Optional<HttpHandler> appliedTo(Optional<HttpHandler> before) {

@@ -104,7 +104,8 @@ public final class PipeCommands implements Runnable {
                 throw new ParameterException(spec.commandLine(), "missing target: give --url, or for a stream a QUEUE");
             }
             return cluster.run((client, out) -> {
-                var definition = new PipeClient.Definition(pipe, queue, handler, BodyText.setting(filter));
+                var definition =
+                        new PipeClient.Definition(pipe, queue, handler, BodyText.setting(filter), options.secret());
                 if (source().stream().isEmpty() && from.equals("oldest")) {
                     client.pipes().create(source(), definition);
                 } else {
@@ -178,7 +179,8 @@ public final class PipeCommands implements Runnable {
                                         pipe,
                                         Objects.requireNonNullElse(queue, old.queue()),
                                         options.appliedTo(old.handler()),
-                                        filter == null ? old.filterPolicy() : BodyText.setting(filter)));
+                                        filter == null ? old.filterPolicy() : BodyText.setting(filter),
+                                        options.secret()));
                 out.print(() -> Map.of("changed", pipe), () -> "changed");
             });
         }
