@@ -137,7 +137,7 @@ final class ApiServers {
         listen(server, edge, shutdown);
         pipes.groups().start();
         pipes.workers().start();
-        shutdown.add("pipes", pipes.workers()::stop);
+        shutdown.add("pipes", () -> pipes.workers().stop(config.stopTimeout().dividedBy(3)));
         List<WireEndpoint.Served> aws = List.of(
                 served(models.named("sqs"), queues),
                 served(models.named("sns"), topics),

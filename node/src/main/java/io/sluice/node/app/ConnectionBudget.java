@@ -1,7 +1,8 @@
 package io.sluice.node.app;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.sluice.node.leader.topic.OutboundConnections;
+import io.sluice.node.cluster.memory.MemoryBudget;
+import io.sluice.node.cluster.memory.OutboundBudget;
 import java.lang.management.ManagementFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,8 +32,8 @@ record ConnectionBudget(long openFilesMax) {
     }
 
     /** For requests to outside endpoints. It comes out of what the clients leave. */
-    OutboundConnections outbound() {
-        return new OutboundConnections((int) Math.min(Integer.MAX_VALUE, openFilesMax / 8));
+    OutboundBudget outbound(MemoryBudget memory) {
+        return OutboundBudget.of(openFilesMax / 8, memory);
     }
 
     /** Half of a low limit, three quarters of a high one. */

@@ -8,6 +8,7 @@ import io.sluice.node.app.meters.JournalMeters;
 import io.sluice.node.app.meters.QueueMeters;
 import io.sluice.node.app.meters.UsageMeters;
 import io.sluice.node.cluster.memory.MemoryBudget;
+import io.sluice.node.cluster.memory.OutboundBudget;
 import io.sluice.node.cluster.routing.CatalogCache;
 import io.sluice.node.cluster.routing.LocalTablets;
 import io.sluice.node.cluster.routing.Router;
@@ -23,7 +24,6 @@ import io.sluice.node.leader.stream.ShardWatch;
 import io.sluice.node.leader.stream.StreamDuties;
 import io.sluice.node.leader.topic.DeliveryMeters;
 import io.sluice.node.leader.topic.Fanout;
-import io.sluice.node.leader.topic.OutboundConnections;
 import io.sluice.node.leader.topic.TopicDuties;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.quota.AccountState;
@@ -66,7 +66,7 @@ final class DutySetup {
             CompletableFuture<Fanout.Factory> fanouts,
             ShardWatch shardWatch,
             MemoryBudget memory,
-            OutboundConnections outbound) {
+            OutboundBudget outbound) {
         ExecutorService delivering = Executors.newFixedThreadPool(
                 Runtime.getRuntime().availableProcessors(), new DefaultThreadFactory("topic-delivery", true));
         shutdown.add("topic-delivery", delivering::shutdownNow);

@@ -1,6 +1,7 @@
 package io.sluice.node.app;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sluice.node.app.config.NodeConfig;
 import io.sluice.node.edge.channel.ChannelEndpoint;
 import io.sluice.node.edge.firehose.FirehoseEndpoint;
@@ -15,16 +16,18 @@ import io.sluice.node.edge.streamqueue.StreamQueueEndpoint;
 import io.sluice.node.edge.wire.shape.AwsModels;
 import io.sluice.node.worker.PipeServices;
 import io.sluice.node.worker.PipeWorkers;
-import io.sluice.node.worker.enqueue.ReferenceSink;
 import io.sluice.node.worker.firehose.DeliveryServices;
-import io.sluice.node.worker.firehose.DeliverySink;
-import io.sluice.node.worker.firehose.DeliveryThreads;
 import io.sluice.node.worker.firehose.Destinations;
 import io.sluice.node.worker.firehose.FirehoseDestinations;
-import io.sluice.node.worker.firehose.bucket.Buckets;
-import io.sluice.node.worker.handler.HandlerCalls;
+import io.sluice.node.worker.firehose.StoreTurns;
 import io.sluice.node.worker.outbound.ProviderClients;
-import io.sluice.node.worker.pipe.ResourceSinks;
+import io.sluice.node.worker.pipe.RunningSteps;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.slf4j.LoggerFactory;
 
 /** Builds the services that run on pipes: consumer groups and handlers, Firehose, channels, and queues on streams. */
 record PipeSetup(
@@ -46,30 +49,34 @@ record PipeSetup(
     static PipeSetup of(Parts parts, MeterRegistry meters, ShutdownSequence shutdown) {
         ReplicationServices.Running running = parts.running();
         String account = parts.access().developmentCaller().account();
-        HandlerCalls calls = new HandlerCalls(parts.providers()::handlers, running.outbound(), running.memory());
-        Buckets buckets = parts.config().firehose().open(account);
-        // With a share of their own, large requests to endpoints that hang leave room for handlers.
-        HandlerCalls posts = new HandlerCalls(parts.providers()::handlers, running.outbound(), running.memory());
-        DeliveryServices deliveries = new DeliveryServices(buckets, new DeliveryThreads(), posts, running.memory());
-        shutdown.add("deliveries", deliveries.threads()::close);
         var destinations = new Destinations(
                 new FirehoseDestinations(
                         parts.access().seal(), parts.config().edge().region()),
-                buckets);
-        var sinks = new ResourceSinks(
-                ReferenceSink::new,
-                context -> new DeliverySink(
-                        deliveries, context, version -> destinations.compile(context.owned(), version)));
+                parts.config().firehose().open(account));
+        ExecutorService writers = Executors.newCachedThreadPool(new DefaultThreadFactory("delivery", true));
+        shutdown.add("deliveries", writers::shutdownNow);
         var handlers = new HandlerAccess(parts.providers()::mayPost, account);
-        GroupEndpoint groups = parts.streams().groups(QueueRouting.POLICIES, handlers, meters);
+        GroupEndpoint groups = parts.streams()
+                .groups(
+                        QueueRouting.POLICIES,
+                        handlers,
+                        meters,
+                        parts.config().raft().electionTimeoutMax());
+        var pipes = new PipeServices(
+                groups.services(),
+                groups.sessions(),
+                parts.queues().consuming(),
+                new DeliveryServices(destinations, new StoreTurns(writers), running.memory()),
+                parts.providers().handlers(),
+                running.outbound(),
+                runningSteps(parts.config().dataDir()),
+                meters,
+                running.members().self(),
+                System::nanoTime);
         PipeResources resources = parts.streams().resources();
         return new PipeSetup(
                 groups,
-                new PipeWorkers(
-                        groups.services(),
-                        new PipeServices(parts.queues().consuming(), calls, meters, sinks),
-                        groups.sessions(),
-                        running.members().self()),
+                new PipeWorkers(pipes),
                 new FirehoseEndpoint(
                         parts.streams(),
                         groups.services(),
@@ -84,5 +91,15 @@ record PipeSetup(
                         parts.queues().routing(),
                         parts.queues().receipts(),
                         parts.models()::kinesis));
+    }
+
+    /** A node must start on a full disk too. It then cannot tell whether a pipe has ended it. */
+    private static RunningSteps runningSteps(Path dataDir) {
+        try {
+            return RunningSteps.open(dataDir.resolve("pipe-steps"));
+        } catch (IOException e) {
+            LoggerFactory.getLogger(PipeSetup.class).warn("cannot note the steps of pipes: {}", e.toString());
+            return new RunningSteps(ByteBuffer.allocate(RunningSteps.BYTES));
+        }
     }
 }

@@ -20,6 +20,7 @@ import io.sluice.node.cluster.ShrinkGuard;
 import io.sluice.node.cluster.StatusPoll;
 import io.sluice.node.cluster.TicklessTimer;
 import io.sluice.node.cluster.memory.MemoryBudget;
+import io.sluice.node.cluster.memory.OutboundBudget;
 import io.sluice.node.cluster.peer.ClockRounds;
 import io.sluice.node.cluster.peer.ClusterClock;
 import io.sluice.node.cluster.peer.FormerMembers;
@@ -58,7 +59,6 @@ import io.sluice.node.leader.stream.ShardWatch;
 import io.sluice.node.leader.stream.tier.TierReader;
 import io.sluice.node.leader.stream.tier.TierReport;
 import io.sluice.node.leader.topic.Fanout;
-import io.sluice.node.leader.topic.OutboundConnections;
 import io.sluice.node.machine.assembly.Machines;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
@@ -132,7 +132,7 @@ final class ReplicationServices {
     private final ShutdownSequence shutdown;
     private final ShardWatch shardWatch = new ShardWatch();
     private final MemoryBudget memory;
-    private final OutboundConnections outbound = ConnectionBudget.ofProcess().outbound();
+    private final OutboundBudget outbound;
     private final TierReport tierReport = new TierReport();
     private final long beganNanos = System.nanoTime();
     private volatile boolean hurried;
@@ -157,6 +157,7 @@ final class ReplicationServices {
             ShutdownSequence shutdown) {
         this.config = config;
         this.memory = MemoryBudget.ofHeapLess(config.tier().location().isEmpty() ? 0 : TierReader.CACHE_BYTES_MAX);
+        this.outbound = ConnectionBudget.ofProcess().outbound(memory);
         this.members = members;
         this.formerMembers = formerMembers;
         this.tls = tls;
@@ -198,7 +199,7 @@ final class ReplicationServices {
             ClusterClock clock,
             ShardWatch shardWatch,
             MemoryBudget memory,
-            OutboundConnections outbound,
+            OutboundBudget outbound,
             CompletableFuture<Fanout.Factory> fanouts,
             PayloadCipher cipher,
             TierReport tierReport,

@@ -1,9 +1,35 @@
 package io.sluice.node.worker;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.node.cluster.memory.OutboundBudget;
 import io.sluice.node.edge.queue.consume.ConsumeServices;
-import io.sluice.node.worker.handler.HandlerCalls;
-import io.sluice.node.worker.pipe.ResourceSinks;
+import io.sluice.node.edge.stream.group.GroupServices;
+import io.sluice.node.edge.stream.group.GroupSessions;
+import io.sluice.node.model.NodeId;
+import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.worker.firehose.DeliveryServices;
+import io.sluice.node.worker.outbound.HttpCalls;
+import io.sluice.node.worker.outbound.HttpClient;
+import io.sluice.node.worker.pipe.RunningSteps;
+import java.util.function.LongSupplier;
 
-/** What pipes need beside consumer groups. */
-public record PipeServices(ConsumeServices queues, HandlerCalls calls, MeterRegistry meters, ResourceSinks sinks) {}
+/**
+ * What all pipes of a node share.
+ *
+ * @param clockNanos monotonic
+ */
+public record PipeServices(
+        GroupServices groups,
+        GroupSessions sessions,
+        ConsumeServices queues,
+        DeliveryServices deliveries,
+        HttpClient http,
+        OutboundBudget outbound,
+        RunningSteps steps,
+        MeterRegistry meters,
+        NodeId node,
+        LongSupplier clockNanos) {
+    HttpCalls newCalls(Pipe pipe) {
+        return new HttpCalls(http, outbound.newShare(), groups.parts().memory(), pipe.account());
+    }
+}

@@ -1,54 +1,31 @@
 package io.sluice.node.worker;
 
 import com.google.common.util.concurrent.MoreExecutors;
-import io.sluice.api.v1.ConsumeStreamResponse;
-import io.sluice.api.v1.ShardRecord;
+import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.ConsumerCommand;
 import io.sluice.node.command.ConsumerQuery;
 import io.sluice.node.command.ConsumerReply;
-import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.group.GroupServices;
-import io.sluice.node.edge.stream.group.GroupSession;
-import io.sluice.node.edge.stream.group.GroupSessions;
-import io.sluice.node.edge.stream.group.HandlerSettings;
-import io.sluice.node.edge.stream.group.SessionPeer;
-import io.sluice.node.model.NodeId;
-import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.OwnedPipe;
 import io.sluice.node.model.stream.Pipe;
-import io.sluice.node.model.stream.PipeHandler;
 import io.sluice.node.model.stream.PipeOwner;
-import io.sluice.node.worker.enqueue.QueueSink;
-import io.sluice.node.worker.handler.HandlerSink;
-import io.sluice.node.worker.handler.KinesisFormat;
-import io.sluice.node.worker.handler.MessageFormat;
-import io.sluice.node.worker.handler.RequestFormat;
-import io.sluice.node.worker.outbound.WebhookSignature;
+import io.sluice.node.worker.pipe.PipeContext;
 import io.sluice.node.worker.pipe.PipeHealth;
 import io.sluice.node.worker.pipe.PipeLoop;
-import io.sluice.node.worker.pipe.PipeShare;
-import io.sluice.node.worker.pipe.PlanSink;
-import io.sluice.node.worker.pipe.RecordFilter;
-import io.sluice.node.worker.pipe.ResourceSinks;
-import io.sluice.node.worker.pipe.Sink;
-import io.sluice.node.worker.source.PlanSource;
-import io.sluice.node.worker.source.QueueSource;
-import io.sluice.node.worker.source.StreamSource;
-import java.time.Duration;
-import java.util.Base64;
+import io.sluice.node.worker.pipe.ShardFollower;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 
 /**
- * This node as a member of a pipe's group, for one version of the pipe's settings. It runs the pipe's loop on the
- * shards that it is given.
+ * This node as a member of a pipe's consumer group, for one version of the pipe's settings. It runs the pipe's loop on
+ * the shards that it is given.
  */
-final class PipeWorker implements SessionPeer {
+final class PipeWorker {
     private final GroupServices services;
     private final PipeServices shared;
     private final Pipe pipe;
@@ -56,37 +33,42 @@ final class PipeWorker implements SessionPeer {
     private final Executor serial;
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
 
-    // Confined to serial, and present once it has joined.
-    private Optional<GroupSession> session = Optional.empty();
+    // Confined to serial. Invariant: it gets a loop at most once, after it has joined, and never once it is draining.
+    private final ShardFollower shards;
     private Optional<PipeLoop<?>> loop = Optional.empty();
     private Optional<OwnedPipe> owned = Optional.empty();
-    private PipeShare share = new PipeShare.OfQueue();
     private boolean paused;
     private boolean draining;
 
-    PipeWorker(GroupServices services, PipeServices shared, Pipe pipe, PipeHealth health) {
-        this.services = services;
+    PipeWorker(PipeServices shared, Pipe pipe, PipeHealth health) {
+        this.services = shared.groups();
         this.shared = shared;
         this.pipe = pipe;
         this.health = health;
         this.paused = pipe.paused();
         this.serial = MoreExecutors.newSequentialExecutor(services.local().readers());
+        this.shards = new ShardFollower(health, () -> serial.execute(this::activate), () -> finish(PipeLoop::abort));
     }
 
     /** This node's catalog may be behind, so the leader is asked whether the joined pipe is still this one. */
-    void start(GroupSessions sessions, NodeId node) {
+    void start() {
         LocatedResource inCatalog = new LocatedResource(pipe.sourceResource(), pipe.source(), TabletId.CATALOG);
-        ConsumerCommand.Join join =
-                sessions.joining(inCatalog, pipe.group(), node.value(), GroupSession.TIMEOUT_MILLIS_MIN);
+        ConsumerCommand.Join join = shared.sessions()
+                .joining(
+                        inCatalog,
+                        pipe.group(),
+                        shared.node().value(),
+                        shared.sessions().nodeTimeoutMillis());
         CompletableFuture<LocatedResource> located = pipe.fromQueue()
                 ? services.listedQueue(pipe.account(), pipe.sourceName())
                 : CompletableFuture.completedFuture(inCatalog);
-        var unused = located.thenCompose(found -> services.execute(join))
+        var unused = located.thenCompose(found -> reportEndedSteps())
+                .thenCompose(reported -> services.execute(join))
                 .thenCompose(joined -> isCurrent(inCatalog))
                 .thenAcceptAsync(
                         current -> {
                             if (!draining && current) {
-                                session = Optional.of(sessions.open(inCatalog, join, this, serial));
+                                shards.follow(shared.sessions().open(inCatalog, join, shards, serial));
                                 run(located.join());
                             }
                         },
@@ -98,6 +80,17 @@ final class PipeWorker implements SessionPeer {
                             }
                         },
                         serial);
+    }
+
+    /** Before it joins, or the same step could end this node again first. */
+    private CompletableFuture<Void> reportEndedSteps() {
+        if (services.routing().format(TabletId.CATALOG) < Format.ENDED_STEPS) {
+            return CompletableFuture.allOf();
+        }
+        return Futures.each(
+                shared.steps().takeEnded(pipe),
+                position ->
+                        services.execute(new ConsumerCommand.ReportPipe(pipe.source(), pipe.group(), "", position)));
     }
 
     /** Also reads the settings of the pipe's resource. */
@@ -157,44 +150,8 @@ final class PipeWorker implements SessionPeer {
 
     /** Aborts the running deliveries, and leaves the group. */
     CompletableFuture<?> stop() {
-        return CompletableFuture.allOf().thenComposeAsync(now -> leave(), serial);
-    }
-
-    private CompletableFuture<Void> leave() {
-        CompletableFuture<?> left = session.isPresent() ? session.get().leave() : CompletableFuture.allOf();
-        ended(GroupSession.unavailable("The node is stopping."));
-        return CompletableFuture.allOf(left, drained);
-    }
-
-    @Override
-    public int recordsMax() {
-        return share.recordsMax();
-    }
-
-    /** Its batches have reservations of their own. */
-    @Override
-    public boolean isReady() {
-        return true;
-    }
-
-    @Override
-    public int readsMax() {
-        return share.readsMax();
-    }
-
-    @Override
-    public void send(ConsumeStreamResponse response) {
-        boolean before = share.mayDeliver();
-        share.accept(response);
-        if (share.mayDeliver() != before) {
-            activate();
-        }
-    }
-
-    @Override
-    public void ended(ApiError reason) {
-        share.ended();
-        finish(PipeLoop::abort);
+        return CompletableFuture.allOf()
+                .thenComposeAsync(now -> CompletableFuture.allOf(shards.leave(), drained), serial);
     }
 
     private void finish(Function<PipeLoop<?>, CompletableFuture<Void>> how) {
@@ -205,70 +162,13 @@ final class PipeWorker implements SessionPeer {
     }
 
     private void activate() {
-        loop.ifPresent(running -> running.setActive(!paused && share.mayDeliver()));
+        loop.ifPresent(running -> running.setActive(!paused && shards.hasShards()));
     }
 
     private void run(LocatedResource source) {
-        loop = Optional.of(newLoop(source));
+        var context = new PipeContext(
+                services, pipe, owned, source, shards, health, shared.steps(), serial, shared.clockNanos());
+        loop = Optional.of(PipeTarget.of(pipe).open(context, shared));
         loop.ifPresent(PipeLoop::start);
-        activate();
-    }
-
-    private PipeLoop<?> newLoop(LocatedResource source) {
-        if (pipe.handler().isPresent()) {
-            return toHandler(source, pipe.handler().get());
-        }
-        LongSupplier groupId = () -> session.orElseThrow().groupId();
-        if (owned.isEmpty()) {
-            return toQueue(new QueueSink(services, pipe, groupId, serial));
-        }
-        var context = new ResourceSinks.Context(services, owned.get(), source, groupId, health, serial);
-        if (pipe.isOf(ResourceKind.STREAM_QUEUE)) {
-            return toQueue(shared.sinks().references().apply(context));
-        }
-        PlanSink sink = shared.sinks().deliveries().apply(context);
-        PlanSource plans = new PlanSource(context, session.orElseThrow(), sink::newBatch);
-        share = plans;
-        return new PipeLoop<>(plans, sink, health, serial);
-    }
-
-    private PipeLoop<?> toQueue(Sink<ShardRecord> sink) {
-        var reading = new StreamSource.Settings(
-                pipe.sourceResource(), QueueSink.RECORDS_MAX, Duration.ZERO, any -> true, 0, "");
-        return ofStream(reading, sink);
-    }
-
-    private PipeLoop<?> toHandler(LocatedResource source, PipeHandler handler) {
-        HandlerSettings settings = new HandlerSettings(handler, source.name());
-        String region = services.parts().region();
-        health.setCallTimeout(settings.timeout());
-        if (pipe.fromQueue()) {
-            var receiving = new QueueSource.Settings(settings.batchSize(), settings.window(), pipe.group());
-            return new PipeLoop<>(
-                    new QueueSource(shared.queues(), source, receiving, health, serial),
-                    sink(settings, new MessageFormat(region, settings)),
-                    health,
-                    serial);
-        }
-        var reading = new StreamSource.Settings(
-                source.name(),
-                settings.batchSize(),
-                settings.window(),
-                RecordFilter.of(pipe)::passesWhole,
-                handler.attemptsMax(),
-                handler.deadLetterQueue());
-        return ofStream(reading, sink(settings, new KinesisFormat(region, source.name())));
-    }
-
-    private PipeLoop<?> ofStream(StreamSource.Settings reading, Sink<ShardRecord> sink) {
-        StreamSource source = new StreamSource(services, () -> session.orElseThrow(), reading, health, serial);
-        share = source;
-        return new PipeLoop<>(source, sink, health, serial);
-    }
-
-    private <T> Sink<T> sink(HandlerSettings settings, RequestFormat<T> format) {
-        WebhookSignature signature = new WebhookSignature(Base64.getDecoder().decode(pipe.secret()));
-        return new HandlerSink<>(
-                shared.calls(), settings, format, signature, services.parts().clockMillis(), serial);
     }
 }

@@ -1,13 +1,12 @@
 package io.sluice.node.worker;
 
+import io.sluice.node.cluster.routing.Futures;
 import io.sluice.node.command.ConsumerCommand;
 import io.sluice.node.command.ConsumerQuery;
 import io.sluice.node.command.ConsumerReply;
 import io.sluice.node.edge.stream.group.GroupServices;
 import io.sluice.node.edge.stream.group.GroupSession;
-import io.sluice.node.edge.stream.group.GroupSessions;
 import io.sluice.node.model.Format;
-import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.Pipe;
@@ -21,7 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,15 +28,12 @@ public final class PipeWorkers {
     private static final Logger LOG = LoggerFactory.getLogger(PipeWorkers.class);
     private static final int TICKS_PER_FOLLOW = 4;
 
-    /** How long a stopping node lets handlers finish, and how long it then takes to give back their messages. */
-    private static final Duration DRAIN_MAX = Duration.ofSeconds(5);
-
+    /** How long a stopping node takes to give back the messages of the calls that it closes. */
     private static final Duration LEAVE_MAX = Duration.ofSeconds(1);
 
     private final GroupServices services;
     private final PipeServices shared;
-    private final GroupSessions sessions;
-    private final NodeId node;
+
     private final Map<Key, Running> running = new ConcurrentHashMap<>();
     private boolean stopped;
     private CompletableFuture<Void> following = CompletableFuture.allOf();
@@ -48,11 +43,9 @@ public final class PipeWorkers {
 
     private record Running(PipeWorker worker, PipeHealth health) {}
 
-    public PipeWorkers(GroupServices services, PipeServices shared, GroupSessions sessions, NodeId node) {
-        this.services = services;
+    public PipeWorkers(PipeServices shared) {
+        this.services = shared.groups();
         this.shared = shared;
-        this.sessions = sessions;
-        this.node = node;
     }
 
     public void start() {
@@ -82,7 +75,10 @@ public final class PipeWorkers {
             return;
         }
         Map<Key, Pipe> pipes = new HashMap<>();
-        listed.get().pipes().forEach(pipe -> pipes.put(new Key(pipe.source(), pipe.name()), pipe));
+        // A paused delivery stream still reads its records, so a pipe that ends nodes gets no worker at all.
+        listed.get().pipes().stream()
+                .filter(pipe -> !pipe.isPausedAfterEnds())
+                .forEach(pipe -> pipes.put(new Key(pipe.source(), pipe.name()), pipe));
         for (Key key : List.copyOf(running.keySet())) {
             if (!pipes.containsKey(key)) {
                 Running deleted = Objects.requireNonNull(running.remove(key));
@@ -97,12 +93,12 @@ public final class PipeWorkers {
         Running before = running.get(key);
         PipeHealth health = before != null
                 ? before.health()
-                : new PipeHealth(pipe, shared.meters(), services.meters().pipeFailures(), System::nanoTime);
+                : new PipeHealth(pipe, shared.meters(), services.meters().pipeFailures(), shared.clockNanos());
         health.setPaused(pipe.paused());
         if (before == null || before.worker().isDrained()) {
-            PipeWorker worker = new PipeWorker(services, shared, pipe, health);
+            PipeWorker worker = new PipeWorker(shared, pipe, health);
             running.put(key, new Running(worker, health));
-            worker.start(sessions, node);
+            worker.start();
         } else if (before.worker().pipe().hasSettingsOf(pipe)) {
             before.worker().setPaused(pipe.paused());
         } else {
@@ -115,20 +111,25 @@ public final class PipeWorkers {
         }
     }
 
-    /** Blocks for some seconds at most. */
-    public void stop() {
-        synchronized (this) {
-            stopped = true;
-        }
-        awaitEach(PipeWorker::drain, DRAIN_MAX);
-        awaitEach(PipeWorker::stop, LEAVE_MAX);
+    /** Lets running calls end for at most so long, and closes the others. Blocks. */
+    public void stop(Duration drainMax) {
+        await(drain(), drainMax);
+        await(leave(), LEAVE_MAX);
     }
 
-    private void awaitEach(Function<PipeWorker, CompletableFuture<?>> step, Duration max) {
-        CompletableFuture.allOf(running.values().stream()
-                        .map(one -> step.apply(one.worker()))
-                        .toArray(CompletableFuture[]::new))
-                .exceptionally(thrown -> null)
+    /** Begins no further batch. Completes when all are settled. */
+    public synchronized CompletableFuture<?> drain() {
+        stopped = true;
+        return Futures.each(running.values(), one -> one.worker().drain());
+    }
+
+    /** Closes the calls that still run, and gives all shards to the other nodes. */
+    public CompletableFuture<?> leave() {
+        return Futures.each(running.values(), one -> one.worker().stop());
+    }
+
+    private static void await(CompletableFuture<?> step, Duration max) {
+        step.exceptionally(thrown -> null)
                 .completeOnTimeout(null, max.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.node.cluster.memory.MemoryBudget;
+import io.sluice.node.cluster.memory.OutboundBudget;
 import io.sluice.node.command.CatalogReply;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.QueueCommand;
@@ -18,7 +19,6 @@ import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.resource.MessageIds;
 import io.sluice.node.edge.resource.Payloads;
 import io.sluice.node.leader.topic.DeliveryMeters;
-import io.sluice.node.leader.topic.OutboundConnections;
 import io.sluice.node.leader.topic.SendingDuty;
 import io.sluice.node.leader.topic.TopicDelivery;
 import io.sluice.node.machine.Effect;
@@ -237,7 +237,7 @@ final class EndpointSimulation {
         sending = new SendingDuty(
                 CompletableFuture.completedFuture(parts),
                 router.tasks::nowMillis,
-                new OutboundConnections(1_000),
+                new OutboundBudget(1_000, 16 << 20),
                 Runnable::run);
     }
 

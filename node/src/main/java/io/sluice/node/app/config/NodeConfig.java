@@ -42,7 +42,7 @@ public record NodeConfig(
         RangeCheck.holds(!dataDir.toString().isBlank(), "dataDir", "must not be empty");
         firehose.requireApartFrom("dataDir", dataDir.toString());
         firehose.requireApartFrom("tier.location", tier.location());
-        RangeCheck.range("stopTimeout", stopTimeout, "1s", "10m");
+        RangeCheck.range("stopTimeout", stopTimeout, "1s", "90m");
         RangeCheck.range("warmUpMax", warmUpMax, "0s", "10m");
         RangeCheck.holds(
                 cluster.member(nodeId).isPresent(),

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /** The calls that AWS's SDKs make under load. Each round has one thread. */
-final class HttpCalls {
+public final class HttpCalls {
     private static final int BATCH = 8;
     private static final String BODY = "warm-up ".repeat(25);
 

@@ -25,6 +25,7 @@ import io.sluice.node.edge.stream.shard.StreamMeters;
 import io.sluice.node.edge.stream.shard.StreamRouting;
 import io.sluice.node.edge.stream.shard.Targets;
 import io.sluice.node.model.ResourceKind;
+import java.time.Duration;
 import java.util.SortedMap;
 
 /** The API of streams. */
@@ -74,10 +75,15 @@ public final class StreamEndpoint implements ServiceEndpoint {
     }
 
     /** The service of consumer groups, which reads through this one. */
-    public GroupEndpoint groups(PolicyCache.Source queuePolicies, HandlerAccess handlers, MeterRegistry meters) {
+    public GroupEndpoint groups(
+            PolicyCache.Source queuePolicies,
+            HandlerAccess handlers,
+            MeterRegistry meters,
+            Duration electionTimeoutMax) {
         ResourceRouting queues = new ResourceRouting(parts.router(), parts.authorizer(queuePolicies));
         return new GroupEndpoint(
-                new GroupServices(parts, routing, local, iterators, reads, queues, GroupMeters.of(meters)),
+                new GroupServices(
+                        parts, routing, local, iterators, reads, queues, GroupMeters.of(meters), electionTimeoutMax),
                 handlers,
                 resources());
     }

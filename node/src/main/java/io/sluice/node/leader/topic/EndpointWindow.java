@@ -35,10 +35,6 @@ final class EndpointWindow {
                 : Math.min(paced, Math.min(window - requests, UNRECORDED_MAX - unrecorded.size()));
     }
 
-    boolean isBusy() {
-        return requests > 0;
-    }
-
     void began(OutboundDelivery delivery, int rate) {
         unrecorded.add(delivery.number());
         requests++;

@@ -3,6 +3,7 @@ package io.sluice.node.leader.topic;
 import com.google.common.collect.Lists;
 import com.google.common.util.concurrent.MoreExecutors;
 import io.sluice.node.cluster.memory.MemoryBudget.Reservation;
+import io.sluice.node.cluster.memory.OutboundBudget;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicQuery;
@@ -19,13 +20,13 @@ import io.sluice.node.model.topic.OutboundDelivery;
 import io.sluice.node.model.topic.SubscriptionVersion;
 import io.sluice.node.model.topic.TopicSettings;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -48,6 +49,9 @@ public final class SendingDuty implements Duty {
     private static final long RETRY_MILLIS = 1_000;
     private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /** An endpoint is slow while its last attempt took this long, whatever the outcome. */
+    private static final int SLOW_MILLIS = 2_000;
+
     /** The requests to outside endpoints have a share of the memory budget like an account. */
     private static final String ACCOUNT = "endpoints";
 
@@ -60,7 +64,7 @@ public final class SendingDuty implements Duty {
     private final CompletableFuture<TopicDelivery.Parts> parts;
     private final LongSupplier logMillis;
     private final Executor serial;
-    private final OutboundConnections connections;
+    private final OutboundBudget budget;
 
     private final Map<Effect.Outbound, Endpoint> endpoints = new LinkedHashMap<>();
 
@@ -69,13 +73,13 @@ public final class SendingDuty implements Duty {
 
     private boolean servingQueued;
 
-    private final Map<String, RequestBudget> budgetsByProtocol = new HashMap<>();
     private final Map<ResourceId, List<AttemptReport>> reports = new TreeMap<>();
     private volatile boolean hadEndpoints;
     private volatile boolean ended;
 
     private static final class Endpoint {
         final Effect.Outbound id;
+        final OutboundBudget.Share share;
         final EndpointWindow window = new EndpointWindow();
 
         @Nullable
@@ -84,8 +88,9 @@ public final class SendingDuty implements Duty {
         long dueMillis;
         boolean slow;
 
-        Endpoint(Effect.Outbound id) {
+        Endpoint(Effect.Outbound id, OutboundBudget.Share share) {
             this.id = id;
+            this.share = share;
         }
     }
 
@@ -94,9 +99,9 @@ public final class SendingDuty implements Duty {
     public SendingDuty(
             CompletableFuture<TopicDelivery.Parts> parts,
             LongSupplier logMillis,
-            OutboundConnections connections,
+            OutboundBudget budget,
             Executor executor) {
-        this.connections = connections;
+        this.budget = budget;
         this.parts = parts;
         this.logMillis = logMillis;
         this.serial = MoreExecutors.newSequentialExecutor(executor);
@@ -107,7 +112,7 @@ public final class SendingDuty implements Duty {
         if (effect instanceof Effect.Outbound id) {
             hadEndpoints = true;
             later(() -> {
-                Endpoint endpoint = endpoints.computeIfAbsent(id, Endpoint::new);
+                Endpoint endpoint = endpoints.computeIfAbsent(id, any -> new Endpoint(id, budget.newShare()));
                 endpoint.dueMillis = 0;
                 serveInTurn(endpoint);
             });
@@ -156,21 +161,13 @@ public final class SendingDuty implements Duty {
         servingQueued = false;
         for (Iterator<Endpoint> waiting = turns.iterator(); waiting.hasNext(); ) {
             Endpoint endpoint = waiting.next();
-            if (endpoint.dueMillis == Long.MAX_VALUE || hasBudget(endpoint)) {
+            if (endpoint.dueMillis == Long.MAX_VALUE
+                    || endpoint.compiled == null
+                    || endpoint.share.room(endpoint.slow) > 0) {
                 waiting.remove();
                 serve(endpoint);
             }
         }
-    }
-
-    private boolean hasBudget(Endpoint endpoint) {
-        Compiled known = endpoint.compiled;
-        return known == null || (budget(known).admits(endpoint.slow) && connections.available(endpoint.slow) > 0);
-    }
-
-    private RequestBudget budget(Compiled compiled) {
-        return budgetsByProtocol.computeIfAbsent(
-                compiled.subscription().subscriber().protocol(), any -> new RequestBudget());
     }
 
     private void serve(Endpoint endpoint) {
@@ -206,11 +203,13 @@ public final class SendingDuty implements Duty {
         }
         endpoint.dueMillis = due.nextMillis();
         for (int i = 0; i < due.deliveries().size(); i++) {
-            if (!connections.tryAcquire(endpoint.slow)) {
+            Optional<OutboundBudget.Request> request =
+                    endpoint.share.tryBegin(due.deliveries().get(i).bytes(), endpoint.slow);
+            if (request.isEmpty()) {
                 endpoint.dueMillis = 0;
                 return;
             }
-            send(endpoint, known, due.deliveries().get(i), due.messages().get(i), nowMillis);
+            send(endpoint, known, due.deliveries().get(i), due.messages().get(i), request.get());
         }
     }
 
@@ -218,33 +217,34 @@ public final class SendingDuty implements Duty {
         if (compiled.sender().isPaused()) {
             return 0;
         }
-        int room = endpoint.window.room(compiled.sender().rate(), nowMillis, TICK_MILLIS);
-        if (budget(compiled).isCongested()) {
-            room = Math.min(room, endpoint.window.isBusy() ? 0 : 1);
-        }
+        int room = Math.min(
+                endpoint.window.room(compiled.sender().rate(), nowMillis, TICK_MILLIS),
+                endpoint.share.room(endpoint.slow));
         return room > 0 && parts.join().memory().open(ACCOUNT).hasRoomFor(COPIES * Limits.JOURNAL_READ_BYTES_MAX)
                 ? room
                 : 0;
     }
 
     private void send(
-            Endpoint endpoint, Compiled compiled, OutboundDelivery delivery, JournalBatch message, long nowMillis) {
-        RequestBudget.Request request = budget(compiled).new Request(delivery.bytes(), endpoint.slow);
+            Endpoint endpoint,
+            Compiled compiled,
+            OutboundDelivery delivery,
+            JournalBatch message,
+            OutboundBudget.Request request) {
         Reservation memory = parts.join().memory().open(ACCOUNT);
         memory.countAnyway(COPIES * delivery.bytes());
         Runnable written = () -> {
             memory.close();
-            later(request::written);
+            request.written();
         };
         endpoint.window.began(delivery, compiled.sender().rate());
         var unused = CompletableFuture.allOf()
-                .thenCompose(now -> compiled.sender().send(delivery, message, nowMillis, written))
+                .thenCompose(now -> compiled.sender().send(delivery, message, logMillis.getAsLong(), written))
                 .whenComplete((sent, thrown) -> {
                     memory.close();
-                    connections.release();
+                    request.ended();
                 })
                 .whenComplete((sent, thrown) -> later(() -> {
-                    request.ended();
                     endpoint.window.ended(
                             delivery, thrown == null && sent.attempt().outcome().isSuccess());
                     if (thrown != null) {
@@ -256,7 +256,7 @@ public final class SendingDuty implements Duty {
                         endpoint.dueMillis = logMillis.getAsLong() + RETRY_MILLIS;
                         return;
                     }
-                    endpoint.slow = sent.attempt().durationMillis() >= RequestBudget.SLOW_MILLIS;
+                    endpoint.slow = sent.attempt().durationMillis() >= SLOW_MILLIS;
                     if (delivery.kind() == DeliveryKind.NOTIFICATION) {
                         parts.join().meters().count(sent);
                     }

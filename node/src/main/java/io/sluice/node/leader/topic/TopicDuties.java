@@ -1,6 +1,7 @@
 package io.sluice.node.leader.topic;
 
 import io.sluice.node.cluster.memory.MemoryBudget;
+import io.sluice.node.cluster.memory.OutboundBudget;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.leader.Duty;
@@ -24,7 +25,7 @@ public record TopicDuties(
         Executor executor,
         DeliveryMeters meters,
         MemoryBudget memory,
-        OutboundConnections connections)
+        OutboundBudget connections)
         implements KindDuties {
     @Override
     public List<Duty> create(LeaderContext context, OutboxDispatcher outbox) {

@@ -6,17 +6,19 @@ import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.group.GroupServices;
 import io.sluice.node.edge.stream.group.RecordMessages;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
+import io.sluice.node.model.DeliveryBatch;
 import io.sluice.node.model.Format;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.worker.pipe.Outcome;
+import io.sluice.node.worker.pipe.PipeContext;
 import io.sluice.node.worker.pipe.RecordFilter;
+import io.sluice.node.worker.pipe.RunningSteps;
 import io.sluice.node.worker.pipe.Sink;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 
 /**
  * Sends the records of a stream to a queue. The queue keeps a cursor for each shard and skips what it has, so a batch
@@ -30,7 +32,7 @@ public final class QueueSink implements Sink<ShardRecord> {
 
     private final GroupServices services;
     private final Pipe pipe;
-    private final LongSupplier groupId;
+    private final PipeContext context;
     private final RecordFilter filter;
     private final Executor serial;
     private int delivering;
@@ -38,12 +40,12 @@ public final class QueueSink implements Sink<ShardRecord> {
     /** While the queue fails, one page a second is read for it. */
     private OptionalLong failedNanos = OptionalLong.empty();
 
-    public QueueSink(GroupServices services, Pipe pipe, LongSupplier groupId, Executor serial) {
-        this.services = services;
-        this.pipe = pipe;
-        this.groupId = groupId;
+    public QueueSink(PipeContext context) {
+        this.context = context;
+        this.services = context.services();
+        this.pipe = context.pipe();
         this.filter = RecordFilter.of(pipe);
-        this.serial = serial;
+        this.serial = context.serial();
     }
 
     @Override
@@ -51,13 +53,13 @@ public final class QueueSink implements Sink<ShardRecord> {
         if (failedNanos.isEmpty()) {
             return DELIVERIES_MAX - delivering;
         }
-        return delivering == 0 && System.nanoTime() - failedNanos.getAsLong() > RETRY_NANOS ? 1 : 0;
+        return delivering == 0 && context.nowNanos() - failedNanos.getAsLong() > RETRY_NANOS ? 1 : 0;
     }
 
     @Override
     public CompletableFuture<Outcome> deliver(List<ShardRecord> records, Runnable sent) {
         Pipe.Cursor cursor = new Pipe.Cursor(
-                groupId.getAsLong(), SequenceNumber.of(records.get(0)).shard());
+                context.shards().groupId(), SequenceNumber.of(records.get(0)).shard());
         CompletableFuture<LocatedResource> found = services.listedQueue(pipe.account(), pipe.queueName());
         CompletableFuture<LocatedResource> target =
                 failedNanos.isPresent() ? found.thenCompose(services::withRoom) : found;
@@ -69,19 +71,27 @@ public final class QueueSink implements Sink<ShardRecord> {
 
     private void ended(boolean delivered) {
         delivering--;
-        failedNanos = delivered ? OptionalLong.empty() : OptionalLong.of(System.nanoTime());
+        failedNanos = delivered ? OptionalLong.empty() : OptionalLong.of(context.nowNanos());
     }
 
     private CompletableFuture<Void> append(LocatedResource queue, Pipe.Cursor cursor, List<ShardRecord> records) {
         RecordMessages messages = new RecordMessages(
                 pipe.sourceResource(), pipe.queueName(), services.parts().cipher());
         boolean unpacks = services.queues().format(queue.tablet()) >= Format.SIXTH;
-        return appendRest(queue, cursor, new PipedRecords(records, messages, filter::passes, unpacks));
+        long position = RunningSteps.position(
+                cursor.shard(), SequenceNumber.of(records.get(0)).number());
+        return appendRest(queue, cursor, position, new PipedRecords(records, messages, filter::passes, unpacks));
     }
 
-    private CompletableFuture<Void> appendRest(LocatedResource queue, Pipe.Cursor cursor, PipedRecords records) {
-        CompletableFuture<Void> step = Futures.inOrder(
-                records.next(pipe.source(), queue.id(), cursor), batch -> services.deliver(queue, batch));
-        return records.hasMore() ? step.thenComposeAsync(done -> appendRest(queue, cursor, records), serial) : step;
+    private CompletableFuture<Void> appendRest(
+            LocatedResource queue, Pipe.Cursor cursor, long position, PipedRecords records) {
+        List<DeliveryBatch> batches;
+        try (RunningSteps.Step unused = context.beginStep(position)) {
+            batches = records.next(pipe.source(), queue.id(), cursor);
+        }
+        CompletableFuture<Void> step = Futures.inOrder(batches, batch -> services.deliver(queue, batch));
+        return records.hasMore()
+                ? step.thenComposeAsync(done -> appendRest(queue, cursor, position, records), serial)
+                : step;
     }
 }

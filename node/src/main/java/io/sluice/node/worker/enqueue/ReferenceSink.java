@@ -21,7 +21,7 @@ import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.StreamDefinition;
 import io.sluice.node.worker.pipe.Outcome;
-import io.sluice.node.worker.pipe.ResourceSinks;
+import io.sluice.node.worker.pipe.PipeContext;
 import io.sluice.node.worker.pipe.Sink;
 import java.time.Duration;
 import java.util.List;
@@ -46,7 +46,7 @@ public final class ReferenceSink implements Sink<ShardRecord> {
     /** References outlive their records, also when the stream's retention has just grown. */
     private static final Duration RETENTION_MARGIN = Duration.ofDays(7);
 
-    private final ResourceSinks.Context context;
+    private final PipeContext context;
     private final GroupServices services;
     private final ResourceName id;
     private CompletableFuture<?> depthCheck = CompletableFuture.allOf();
@@ -55,7 +55,7 @@ public final class ReferenceSink implements Sink<ShardRecord> {
     private long ticks;
     private volatile long retentionSeconds;
 
-    public ReferenceSink(ResourceSinks.Context context) {
+    public ReferenceSink(PipeContext context) {
         this.context = context;
         this.services = context.services();
         this.id = context.owned().id();
@@ -71,7 +71,7 @@ public final class ReferenceSink implements Sink<ShardRecord> {
         List<RecordReference> references =
                 records.stream().map(RecordReference::to).toList();
         Pipe.Cursor cursor =
-                new Pipe.Cursor(context.groupId().getAsLong(), references.get(0).shard());
+                new Pipe.Cursor(context.shards().groupId(), references.get(0).shard());
         sent.run();
         delivering++;
         return BackingQueue.RECORDS
@@ -89,7 +89,7 @@ public final class ReferenceSink implements Sink<ShardRecord> {
 
     private CompletableFuture<Void> append(
             LocatedResource queue, Pipe.Cursor cursor, List<RecordReference> references) {
-        DeliveryBatches batches = new DeliveryBatches(context.stream().id());
+        DeliveryBatches batches = new DeliveryBatches(context.source().id());
         batches.add(
                 queue.id(),
                 cursor.number(),
@@ -110,7 +110,7 @@ public final class ReferenceSink implements Sink<ShardRecord> {
         if (ticks++ % TICKS_PER_RETENTION_CHECK == 0) {
             var unused = services.routing()
                     .maps()
-                    .get(context.stream(), services.step().deadlineNanos())
+                    .get(context.source(), services.step().deadlineNanos())
                     .thenCompose(map -> followRetention(map.definition()));
         }
     }

@@ -2,13 +2,12 @@ package io.sluice.node.worker.firehose;
 
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.model.stream.BatchPlan;
-import io.sluice.node.worker.firehose.bucket.Buckets;
-import io.sluice.node.worker.handler.HandlerCalls;
 import java.time.Duration;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** What all deliveries of a node share. */
-public record DeliveryServices(Buckets buckets, DeliveryThreads threads, HandlerCalls calls, MemoryBudget memory) {
+public record DeliveryServices(Destinations destinations, StoreTurns turns, MemoryBudget memory) {
     /** The records, their encoding, and its copy in one array. */
     private static final int COPIES = 3;
 
@@ -20,18 +19,14 @@ public record DeliveryServices(Buckets buckets, DeliveryThreads threads, Handler
         return Math.min(BATCH_BYTES_MAX, memory.limitBytes() / 5 / COPIES);
     }
 
-    /** All deliveries count as one account, and so leave room for calls. Blocks. */
-    MemoryBudget.Reservation reserve(BatchPlan plan) {
+    /** All deliveries count as one account, and so leave room for calls. */
+    <T> CompletableFuture<T> withMemoryFor(
+            BatchPlan plan, Function<MemoryBudget.Reservation, CompletableFuture<T>> work) {
         MemoryBudget.Reservation reservation = memory.open("deliveries");
-        try {
-            // A node with a larger heap may have made the plan, and reading needs memory too.
-            reservation
-                    .growTo(Math.min(COPIES * plan.bytes(), memory.limitBytes() / 2), MEMORY_WAIT)
-                    .join();
-            return reservation;
-        } catch (CompletionException e) {
-            reservation.close();
-            throw e;
-        }
+        // A node with a larger heap may have made the plan, and reading needs memory too.
+        return reservation
+                .growTo(Math.min(COPIES * plan.bytes(), memory.limitBytes() / 2), MEMORY_WAIT)
+                .thenCompose(reserved -> work.apply(reservation))
+                .whenComplete((done, thrown) -> reservation.close());
     }
 }

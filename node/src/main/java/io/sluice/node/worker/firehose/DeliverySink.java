@@ -5,18 +5,19 @@ import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.model.stream.PipeResource;
-import io.sluice.node.worker.outbound.HandlerClient;
+import io.sluice.node.worker.outbound.HttpCalls;
+import io.sluice.node.worker.outbound.HttpResult;
 import io.sluice.node.worker.pipe.Outcome;
+import io.sluice.node.worker.pipe.PipeContext;
 import io.sluice.node.worker.pipe.PlanSink;
-import io.sluice.node.worker.pipe.ResourceSinks;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 
 /** Delivers the plans of one pipe on this node, one at a time. Confined to the pipe's executor. */
 public final class DeliverySink implements PlanSink {
@@ -30,21 +31,23 @@ public final class DeliverySink implements PlanSink {
     private static final Outcome ABORTED = Outcome.postponed(1, "", 0);
 
     private final DeliveryServices shared;
-    private final ResourceSinks.Context context;
+    private final PipeContext context;
+    private final HttpCalls calls;
     private final Map<Long, Destination> versions = new HashMap<>();
     private final Destination current;
     private final EndpointRetries retries = new EndpointRetries();
     private CompletableFuture<Outcome> running = CompletableFuture.completedFuture(ABORTED);
     private long slowNanos;
+    private OptionalLong abortNanos = OptionalLong.empty();
 
-    public DeliverySink(
-            DeliveryServices shared,
-            ResourceSinks.Context context,
-            Function<PipeResource.Version, Destination> compile) {
+    public DeliverySink(PipeContext context, DeliveryServices shared, HttpCalls calls) {
+        this.calls = calls;
         this.shared = shared;
         this.context = context;
         PipeResource resource = context.owned().resource();
-        resource.versions().forEach(one -> versions.put(one.version(), compile.apply(one)));
+        resource.versions()
+                .forEach(
+                        one -> versions.put(one.version(), shared.destinations().compile(context.owned(), one)));
         this.current = Objects.requireNonNull(versions.get(resource.current().version()));
     }
 
@@ -80,7 +83,7 @@ public final class DeliverySink implements PlanSink {
                     }
                 });
         running = result;
-        slowNanos = System.nanoTime() + SLOW_NANOS;
+        slowNanos = context.nowNanos() + SLOW_NANOS;
         return result;
     }
 
@@ -98,11 +101,11 @@ public final class DeliverySink implements PlanSink {
 
     private CompletableFuture<Outcome> post(PlanAttempt attempt, Lease lease, HttpTarget target, boolean backUp) {
         CompletableFuture<?> backup = backUp ? attempt.write(Optional.empty()) : CompletableFuture.allOf();
-        Optional<String> failure = retries.reasonToSkipCall(lease, target.retryFor(), System.nanoTime());
+        Optional<String> failure = retries.reasonToSkipCall(lease, target.retryFor(), context.nowNanos());
         if (failure.isPresent()) {
             return backup.thenCompose(done -> attempt.write(failure));
         }
-        return backup.thenCompose(done -> attempt.post(target))
+        return backup.thenCompose(done -> attempt.post(target, calls))
                 .thenComposeAsync(posted -> answered(attempt, lease, target, posted), context.serial());
     }
 
@@ -113,12 +116,12 @@ public final class DeliverySink implements PlanSink {
             retries.succeeded(lease);
             return CompletableFuture.completedFuture(posted.ifTaken());
         }
-        HandlerClient.Response response = posted.response().orElseThrow();
-        if (response.end() == HandlerClient.End.ABANDONED) {
+        HttpResult response = posted.response().orElseThrow();
+        if (response.end() == HttpResult.End.ABANDONED) {
             throw MemoryBudget.exhausted();
         }
-        long nowNanos = System.nanoTime();
-        if (response.end() == HandlerClient.End.COMPLETE) {
+        long nowNanos = context.nowNanos();
+        if (response.end() == HttpResult.End.COMPLETE) {
             retries.refused(lease, nowNanos);
         } else {
             retries.gotNoResponse(lease, failure.get(), attempt.calledNanos(), nowNanos);
@@ -131,15 +134,20 @@ public final class DeliverySink implements PlanSink {
 
     @Override
     public void tick() {
-        if (!running.isDone() && System.nanoTime() - slowNanos > 0) {
-            slowNanos = System.nanoTime() + SLOW_NANOS;
+        if (abortNanos.isPresent() && context.nowNanos() - abortNanos.getAsLong() > 0) {
+            abort();
+        }
+        if (!running.isDone() && context.nowNanos() - slowNanos > 0) {
+            slowNanos = context.nowNanos() + SLOW_NANOS;
             context.health().failed("a batch has waited for its destination for more than a minute");
         }
     }
 
     @Override
     public void drain() {
-        var unused = running.completeOnTimeout(ABORTED, DRAIN_SECONDS, TimeUnit.SECONDS);
+        if (abortNanos.isEmpty()) {
+            abortNanos = OptionalLong.of(context.nowNanos() + TimeUnit.SECONDS.toNanos(DRAIN_SECONDS));
+        }
     }
 
     @Override

@@ -12,7 +12,7 @@ import io.sluice.node.worker.firehose.format.HiveSchema;
 
 /** Compiles the stored settings of delivery streams and channels. Settings are valid if they compile. */
 public record Destinations(FirehoseDestinations deliveryStreams, Buckets buckets) implements DestinationRules {
-    public Destination compile(OwnedPipe owned, PipeResource.Version version) {
+    Destination compile(OwnedPipe owned, PipeResource.Version version) {
         return owned.pipe().isOf(ResourceKind.CHANNEL)
                 ? ChannelDestinations.compile(version)
                 : deliveryStreams.compile(owned, version);

@@ -4,11 +4,10 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.protobuf.ByteString;
 import io.sluice.node.edge.resource.JsonObjects;
-import io.sluice.node.edge.stream.group.HandlerSettings;
 import io.sluice.node.model.stream.BatchPlan;
 import io.sluice.node.worker.firehose.format.PlainFormat;
 import io.sluice.node.worker.firehose.format.UserRecord;
-import io.sluice.node.worker.outbound.HandlerClient;
+import io.sluice.node.worker.outbound.HttpResult;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -65,18 +64,14 @@ public record HttpTarget(
     }
 
     /** Empty only for a complete 200 that repeats the request's id. */
-    Optional<String> failure(BatchPlan plan, HandlerClient.Response response) {
-        String origin = HandlerSettings.origin(url.toString());
-        if (response.end() != HandlerClient.End.COMPLETE) {
-            return Optional.of(origin + " " + response.problem());
-        }
-        if (response.status() != 200) {
-            return Optional.of(origin + " answered " + response.status());
+    Optional<String> failure(BatchPlan plan, HttpResult response) {
+        if (response.end() != HttpResult.End.COMPLETE || response.status() != 200) {
+            return Optional.of(response.describe(url));
         }
         boolean confirmed = JsonObjects.parseValue(response.body())
                 .path("requestId")
                 .asText()
                 .equals(plan.id());
-        return confirmed ? Optional.empty() : Optional.of(origin + " answered 200 without the requestId");
+        return confirmed ? Optional.empty() : Optional.of(response.describe(url) + " without the requestId");
     }
 }

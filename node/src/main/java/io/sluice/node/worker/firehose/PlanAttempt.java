@@ -9,38 +9,47 @@ import io.sluice.node.edge.stream.group.RecordRanges;
 import io.sluice.node.model.stream.BatchPlan;
 import io.sluice.node.worker.firehose.bucket.Bucket;
 import io.sluice.node.worker.firehose.format.UserRecord;
-import io.sluice.node.worker.outbound.HandlerClient;
+import io.sluice.node.worker.outbound.HttpCalls;
+import io.sluice.node.worker.outbound.HttpClient;
+import io.sluice.node.worker.outbound.HttpResult;
 import io.sluice.node.worker.pipe.Outcome;
+import io.sluice.node.worker.pipe.PipeContext;
 import io.sluice.node.worker.pipe.PlanSink;
-import io.sluice.node.worker.pipe.ResourceSinks;
+import io.sluice.node.worker.pipe.RunningSteps;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One attempt at a plan. Each step reads the records anew on a thread of {@link DeliveryThreads}. */
+/** One attempt at a plan. Each step reads the records anew in its store's turn. */
 final class PlanAttempt {
     private static final Logger LOG = LoggerFactory.getLogger(PlanAttempt.class);
 
     private final DeliveryServices shared;
-    private final ResourceSinks.Context context;
+    private final PipeContext context;
     private final Destination destination;
     private final PlanSink.PlannedBatch batch;
     private final CompletableFuture<?> ended;
     private volatile long expired;
     private volatile long calledNanos;
 
+    private interface Computation<T> {
+        T run() throws IOException;
+    }
+
     /** The call of an endpoint; none if all records had expired. */
-    record Posted(Outcome ifTaken, Optional<CompletableFuture<HandlerClient.Response>> call) {
+    record Posted(Outcome ifTaken, Optional<CompletableFuture<HttpResult>> call) {
         private CompletableFuture<Posted> answered() {
             return Futures.each(call.stream().toList(), running -> running).thenApply(done -> this);
         }
 
-        Optional<HandlerClient.Response> response() {
+        Optional<HttpResult> response() {
             return call.map(CompletableFuture::join);
         }
     }
@@ -48,7 +57,7 @@ final class PlanAttempt {
     /** Once {@code ended} is done, no further object is written. */
     PlanAttempt(
             DeliveryServices shared,
-            ResourceSinks.Context context,
+            PipeContext context,
             Destination destination,
             PlanSink.PlannedBatch batch,
             CompletableFuture<?> ended) {
@@ -73,34 +82,45 @@ final class PlanAttempt {
 
     /** Writes the objects; with a failure of the endpoint, all records go under the error prefix. */
     CompletableFuture<Outcome> write(Optional<String> failure) {
-        return shared.threads()
-                .submit(shared.buckets().storeOf(destination.objects().bucket()), ended, () -> writeNow(failure));
+        String store =
+                shared.destinations().buckets().storeOf(destination.objects().bucket());
+        return withRecords(store, (objects, memory) -> writeNow(objects, failure, memory));
     }
 
-    CompletableFuture<Posted> post(HttpTarget target) {
-        return shared.threads()
-                .submit("(endpoints)", ended, () -> postNow(target))
+    CompletableFuture<Posted> post(HttpTarget target, HttpCalls calls) {
+        return withRecords("(endpoints)", (objects, memory) -> postNow(objects, target, calls))
                 .thenCompose(Posted::answered);
     }
 
-    private Outcome writeNow(Optional<String> failure) throws IOException {
-        try (MemoryBudget.Reservation memory = shared.reserve(plan())) {
-            BatchObjects objects = read();
-            failure.ifPresent(objects::rejectAll);
-            for (var next = objects.next(); next.isPresent(); next = objects.next()) {
-                if (!objects.holdsRecords()) {
-                    memory.shrinkTo(next.get().content().size());
-                }
-                put(next.get());
+    private <T> CompletableFuture<T> withRecords(
+            String store, BiFunction<BatchObjects, MemoryBudget.Reservation, T> work) {
+        return shared.turns()
+                .submit(
+                        store,
+                        ended,
+                        () -> shared.withMemoryFor(
+                                plan(),
+                                memory -> read().thenApplyAsync(
+                                                pages -> work.apply(sort(pages), memory),
+                                                shared.turns().threads())));
+    }
+
+    private Outcome writeNow(BatchObjects objects, Optional<String> failure, MemoryBudget.Reservation memory) {
+        failure.ifPresent(objects::rejectAll);
+        for (var next = compute(objects::next); next.isPresent(); next = compute(objects::next)) {
+            if (!objects.holdsRecords()) {
+                memory.shrinkTo(next.get().content().size());
             }
-            return objects.outcome();
+            put(next.get());
         }
+        return objects.outcome();
     }
 
     /** An object that exists stays: it may have records that have expired since. */
     private void put(BatchObjects.Encoded object) {
         requireRunning();
-        Bucket bucket = shared.buckets().require(context.owned().id().account(), object.bucket());
+        Bucket bucket =
+                shared.destinations().buckets().require(context.owned().id().account(), object.bucket());
         try {
             if (!((batch.repeated() || expired > 0) && bucket.has(object.key()))) {
                 bucket.put(object.key(), object.content().array());
@@ -115,45 +135,49 @@ final class PlanAttempt {
     }
 
     /** Returns when the call has begun. It keeps no record, and its request only until that is written. */
-    private Posted postNow(HttpTarget target) throws IOException {
-        try (MemoryBudget.Reservation memory = shared.reserve(plan())) {
-            BatchObjects objects = read();
-            List<UserRecord> records = objects.takeRecords();
-            Outcome ifTaken = objects.outcome();
-            if (records.isEmpty()) {
-                return new Posted(ifTaken, Optional.empty());
-            }
-            byte[] body = target.body(
-                    plan(), records, context.services().parts().clockMillis().getAsLong());
-            return new Posted(ifTaken, Optional.of(call(target, body)));
+    private Posted postNow(BatchObjects objects, HttpTarget target, HttpCalls calls) {
+        List<UserRecord> records = objects.takeRecords();
+        Outcome ifTaken = objects.outcome();
+        if (records.isEmpty()) {
+            return new Posted(ifTaken, Optional.empty());
         }
-    }
-
-    private CompletableFuture<HandlerClient.Response> call(HttpTarget target, byte[] body) {
+        byte[] body = compute(() -> target.body(plan(), records, context.nowMillis()));
         requireRunning();
-        calledNanos = System.nanoTime();
-        String account = context.owned().id().account();
-        HandlerClient.Call call = shared.calls()
-                .post(account, target.url(), target.headersOf(plan()), body, HttpTarget.TIMEOUT)
+        calledNanos = context.nowNanos();
+        HttpClient.Call call = calls.post(target.url(), target.headersOf(plan()), body, HttpTarget.TIMEOUT)
                 .orElseThrow(MemoryBudget::exhausted);
-        MemoryBudget.Reservation request = shared.memory().open(account);
+        MemoryBudget.Reservation request = shared.memory().open(calls.account());
         request.countAnyway(body.length);
         var unusedWritten = call.written().thenRun(request::close);
         var unused = ended.whenComplete((outcome, thrown) -> call.abort());
-        return call.response();
+        return new Posted(ifTaken, Optional.of(call.result()));
     }
 
-    private BatchObjects read() {
+    private CompletableFuture<List<List<ShardRecord>>> read() {
         requireRunning();
         List<List<ShardRecord>> pages = new ArrayList<>();
-        new RecordRanges(context.services(), context.stream())
+        return new RecordRanges(context.services(), context.source())
                 .read(batch.shard(), plan().first(), plan().end(), pages::add)
-                .join();
-        BatchObjects objects = new BatchObjects(destination, plan());
-        pages.forEach(objects::add);
-        pages.clear();
-        expired = objects.expired();
-        return objects;
+                .thenApply(done -> pages);
+    }
+
+    /** Empties the list, so that each record is held once. */
+    private BatchObjects sort(List<List<ShardRecord>> pages) {
+        return compute(() -> {
+            BatchObjects objects = new BatchObjects(destination, plan());
+            pages.forEach(objects::add);
+            pages.clear();
+            expired = objects.expired();
+            return objects;
+        });
+    }
+
+    private <T> T compute(Computation<T> work) {
+        try (RunningSteps.Step unused = context.beginStep(RunningSteps.position(batch.shard(), plan().first()))) {
+            return work.run();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void requireRunning() {

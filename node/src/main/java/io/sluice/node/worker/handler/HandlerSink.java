@@ -1,110 +1,141 @@
 package io.sluice.node.worker.handler;
 
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
 import io.sluice.node.edge.resource.JsonObjects;
 import io.sluice.node.edge.stream.group.HandlerSettings;
 import io.sluice.node.worker.handler.RequestFormat.ItemKey;
-import io.sluice.node.worker.outbound.HandlerClient;
+import io.sluice.node.worker.outbound.HttpCalls;
+import io.sluice.node.worker.outbound.HttpClient;
+import io.sluice.node.worker.outbound.HttpResult;
 import io.sluice.node.worker.outbound.WebhookSignature;
 import io.sluice.node.worker.pipe.Outcome;
+import io.sluice.node.worker.pipe.PipeContext;
 import io.sluice.node.worker.pipe.Sink;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Base64;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
+import java.util.concurrent.TimeUnit;
 
-/** Posts batches to the URLs of a handler, and counts its calls. Confined to {@code serial}. */
+/**
+ * Posts batches to the URLs of a handler, and decides whose fault a failure is. An item uses up an attempt only if it
+ * fails alone, or the handler names it. Confined to the pipe's executor.
+ */
 public final class HandlerSink<T> implements Sink<T> {
-    private static final Duration HOLD_MAX = Duration.ofMinutes(5);
+    private static final long HOLD_MILLIS_MIN = 1_000;
+    private static final long HOLD_MILLIS_MAX = TimeUnit.MINUTES.toMillis(5);
 
-    private final HandlerCalls calls;
+    /** With this status a handler says that an item is bad, and that the handler itself is well. */
+    private static final int UNPROCESSABLE = 422;
+
+    private final PipeContext context;
+    private final HttpCalls calls;
     private final HandlerSettings settings;
     private final RequestFormat<T> format;
     private final WebhookSignature signature;
-    private final LongSupplier clockMillis;
-    private final Executor serial;
     private final List<HandlerUrl> urls = new ArrayList<>();
-    private final RefusedItems refused = new RefusedItems();
-    private final Set<HandlerClient.Call> running = new HashSet<>();
+    private final FailedItems failed = new FailedItems();
+    private final Set<HttpClient.Call> running = new LinkedHashSet<>();
 
-    public HandlerSink(
-            HandlerCalls calls,
-            HandlerSettings settings,
-            RequestFormat<T> format,
-            WebhookSignature signature,
-            LongSupplier clockMillis,
-            Executor serial) {
+    /** Twice what the last batch could send, so that little is read in vain while a bad item is searched for. */
+    private int itemsMax;
+
+    /** Whether the node had no room for a call since the last tick. */
+    private boolean resting;
+
+    /** A call whose response is awaited. It refers to no payload, because a call can take half an hour. */
+    private record Posted(HandlerUrl url, HandlerUrl.Call call, List<ItemKey> items) {
+        String first() {
+            return items.get(0).id();
+        }
+    }
+
+    public HandlerSink(PipeContext context, HttpCalls calls, HandlerSettings settings, RequestFormat<T> format) {
+        this.context = context;
         this.calls = calls;
         this.settings = settings;
         this.format = format;
-        this.signature = signature;
-        this.clockMillis = clockMillis;
-        this.serial = serial;
+        this.signature =
+                new WebhookSignature(Base64.getDecoder().decode(context.pipe().secret()));
+        this.itemsMax = settings.batchSize();
         settings.given().urls().forEach(url -> urls.add(new HandlerUrl(URI.create(url), settings.concurrency())));
     }
 
     @Override
     public int room() {
-        long nowNanos = System.nanoTime();
+        long nowNanos = context.nowNanos();
         int room = 0;
         for (HandlerUrl url : urls) {
             room += url.room(nowNanos);
         }
-        return Math.min(room, calls.room(running.size()));
+        return resting ? 0 : Math.min(room, calls.room());
+    }
+
+    @Override
+    public int itemsMax() {
+        return itemsMax;
+    }
+
+    @Override
+    public void tick() {
+        resting = false;
     }
 
     @Override
     public CompletableFuture<Outcome> deliver(List<T> items, Runnable sent) {
         List<ItemKey> keys = items.stream().map(format::key).toList();
+        int sendable = failed.sendable(keys);
+        itemsMax = Math.min(settings.batchSize(), 2 * (sendable < keys.size() ? sendable : itemsMax));
         RequestFormat.Request request;
         try {
-            request = format.encode(items.subList(0, refused.sendable(keys)));
+            request = format.encode(items.subList(0, sendable));
         } catch (RequestFormat.UnfitItem unfit) {
             return CompletableFuture.completedFuture(
                     Outcome.failed(1, String.valueOf(unfit.getMessage()), "").paddedTo(keys.size()));
         }
+        return post(request, keys.subList(0, request.items()), sent)
+                .thenApply(outcome -> outcome.paddedTo(keys.size()));
+    }
+
+    private CompletableFuture<Outcome> post(RequestFormat.Request request, List<ItemKey> items, Runnable sent) {
         HandlerUrl url = nextUrl();
-        Optional<HandlerClient.Call> begun = calls.post(
-                settings.source().account(),
-                url.url(),
-                signed(request, keys.get(0)),
-                request.body(),
-                settings.timeout());
-        url.begin();
+        Map<String, String> headers = new LinkedHashMap<>(request.headers());
+        headers.putAll(signature.headers(idOf(items), context.nowMillis(), request.body()));
+        Optional<HttpClient.Call> begun = calls.post(url.url(), headers, request.body(), settings.timeout());
         if (begun.isEmpty()) {
-            var unused = url.refused(System.nanoTime(), 0);
+            resting = true;
             return CompletableFuture.completedFuture(
-                    Outcome.returned(keys.size(), "other calls hold the node's memory or connections"));
+                    Outcome.returned(items.size(), "other calls hold the node's memory or connections"));
         }
-        HandlerClient.Call call = begun.get();
+        HttpClient.Call call = begun.get();
+        Posted posted = new Posted(url, url.begin(context.nowNanos()), items);
         running.add(call);
         var unused = call.written().thenRun(sent);
-        // Nothing below may refer to the items or the request: a call can take half an hour.
-        List<ItemKey> posted = keys.subList(0, request.items());
-        return call.response()
+        return call.result()
                 .thenApplyAsync(
-                        response -> {
+                        result -> {
                             running.remove(call);
-                            return outcome(url, response, posted).paddedTo(keys.size());
+                            return outcome(posted, result);
                         },
-                        serial);
+                        context.serial());
     }
 
     @Override
     public void abort() {
-        running.forEach(HandlerClient.Call::abort);
+        List.copyOf(running).forEach(HttpClient.Call::abort);
     }
 
     /** The URLs take turns. One has room, because the loop has asked. */
     private HandlerUrl nextUrl() {
-        long nowNanos = System.nanoTime();
+        long nowNanos = context.nowNanos();
         HandlerUrl url =
                 urls.stream().filter(one -> one.room(nowNanos) > 0).findFirst().orElseThrow();
         urls.remove(url);
@@ -112,49 +143,109 @@ public final class HandlerSink<T> implements Sink<T> {
         return url;
     }
 
-    private Map<String, String> signed(RequestFormat.Request request, ItemKey first) {
-        Map<String, String> headers = new LinkedHashMap<>(request.headers());
-        headers.putAll(signature.headers(first.id(), clockMillis.getAsLong(), request.body()));
-        return headers;
+    /** A handler may skip an id that it has processed, so other items get another id. */
+    private static String idOf(List<ItemKey> items) {
+        if (items.size() == 1) {
+            return items.get(0).id();
+        }
+        Hasher all = Hashing.sha256().newHasher();
+        items.forEach(item -> all.putUnencodedChars(item.id()).putChar(' '));
+        return "batch-" + all.hash().toString().substring(0, 32);
     }
 
-    private Outcome outcome(HandlerUrl url, HandlerClient.Response response, List<ItemKey> items) {
-        long nowNanos = System.nanoTime();
-        if (response.end() == HandlerClient.End.NOT_SENT) {
-            var unused = url.refused(nowNanos, 0);
-            return Outcome.returned(items.size(), error(url, response));
+    private Outcome outcome(Posted posted, HttpResult result) {
+        long nowNanos = context.nowNanos();
+        int count = posted.items().size();
+        if (result.end() == HttpResult.End.ABANDONED) {
+            posted.call().end();
+            resting = true;
+            // Without a problem, this node has closed the call.
+            return Outcome.cutOff(
+                    count,
+                    result.problem(),
+                    result.problem().isEmpty()
+                            ? Math.max(
+                                    0,
+                                    settings.timeout().toMillis()
+                                            - posted.call().millisUntil(nowNanos))
+                            : 0);
         }
-        Optional<Duration> refusedFor =
-                isOverloaded(response) ? refused.refused(items.get(0).id(), nowNanos) : Optional.empty();
-        if (refusedFor.isPresent()) {
-            // They stay away for longer than the URL pauses, so that other items get the next call.
-            Duration unavailable = url.refused(nowNanos, response.retryAfterMillis());
-            long holdMillis = Math.max(unavailable.toMillis(), refusedFor.get().toMillis()) + 1_000;
-            return Outcome.postponed(items.size(), error(url, response), Math.min(HOLD_MAX.toMillis(), holdMillis));
+        if (result.end() == HttpResult.End.COMPLETE && result.status() / 100 == 2) {
+            return answered(
+                    posted,
+                    result,
+                    format.isLambda() ? LambdaResponses.read(result, posted.items()) : Outcome.delivered(count));
         }
-        if (response.end() == HandlerClient.End.ABANDONED) {
-            var unused = url.refused(nowNanos, 0);
-            return Outcome.returned(items.size(), response.problem());
+        String error = result.describe(posted.url().url());
+        if (result.end() == HttpResult.End.NOT_SENT) {
+            posted.call().slowDown(nowNanos);
+            return Outcome.returned(count, error);
         }
-        if (response.end() == HandlerClient.End.BROKEN || response.status() / 100 != 2) {
-            url.failed(nowNanos, urls.stream().anyMatch(other -> !other.equals(url) && other.isHealthy()));
-            return Outcome.failed(items.size(), error(url, response), response.body());
+        return (isOverloaded(result) ? failed.refused(posted.first(), nowNanos) : Optional.<Duration>empty())
+                .map(time -> refused(posted, result, time))
+                .orElseGet(() -> answered(posted, result, Outcome.failed(count, error, result.body())));
+    }
+
+    /** The items stay away for longer each time, so that others get the next calls. */
+    private Outcome refused(Posted posted, HttpResult result, Duration refusedFor) {
+        posted.call().refused(posted.first(), context.nowNanos());
+        if (result.retryAfterMillis() > 0) {
+            posted.url().pause(result.retryAfterMillis(), context.nowNanos());
         }
-        url.taken(nowNanos);
-        refused.taken(items.get(0).id());
-        return format.isLambda() ? LambdaResponses.read(response, items) : Outcome.delivered(items.size());
+        long holdMillis = Math.max(result.retryAfterMillis(), refusedFor.toMillis()) + HOLD_MILLIS_MIN;
+        return Outcome.postponed(
+                posted.items().size(), result.describe(posted.url().url()), Math.min(HOLD_MILLIS_MAX, holdMillis));
+    }
+
+    private Outcome answered(Posted posted, HttpResult result, Outcome outcome) {
+        if (outcome.count(Outcome.Result.DELIVERED) == 0) {
+            return whollyFailed(posted, result, outcome);
+        }
+        posted.call().succeeded().forEach(failed::markBad);
+        for (int i = 0; i < posted.items().size(); i++) {
+            String id = posted.items().get(i).id();
+            switch (outcome.results().get(i)) {
+                case DELIVERED -> failed.delivered(id);
+                case FAILED -> failed.markBad(id);
+                case RETURNED, POSTPONED -> {}
+            }
+        }
+        return outcome;
+    }
+
+    /** A known bad item says nothing about the URL, or the last attempts of many would stop the pipe. */
+    private Outcome whollyFailed(Posted posted, HttpResult result, Outcome outcome) {
+        long nowNanos = context.nowNanos();
+        int count = posted.items().size();
+        boolean alone = outcome.count(Outcome.Result.FAILED) == 1;
+        if (result.status() == UNPROCESSABLE || posted.items().stream().anyMatch(item -> failed.isBad(item.id()))) {
+            posted.call().end();
+        } else {
+            posted.call().failed(posted.first(), alone, nowNanos);
+        }
+        if (posted.url().isFailing() && urls.stream().anyMatch(other -> !other.isFailing())) {
+            return Outcome.returned(count, outcome.error());
+        }
+        if (!alone || count == 1) {
+            failed.halve(posted.items());
+        }
+        if (alone) {
+            return outcome;
+        }
+        // After a timeout the handler may still work on them.
+        return result.end() == HttpResult.End.BROKEN
+                ? Outcome.postponed(
+                        count,
+                        outcome.error(),
+                        Math.min(HOLD_MILLIS_MAX, posted.call().millisUntil(nowNanos)))
+                : Outcome.returned(count, outcome.error());
     }
 
     /** A proxy answers 502 for a handler that is down. Lambda's emulator does for one that has exited, and says so. */
-    private static boolean isOverloaded(HandlerClient.Response response) {
-        return response.status() == 429
-                || response.status() == 503
-                || (response.status() == 502
-                        && !JsonObjects.parseValue(response.body()).has("errorType"));
-    }
-
-    private static String error(HandlerUrl url, HandlerClient.Response response) {
-        return HandlerSettings.origin(url.url().toString()) + " "
-                + (response.end() == HandlerClient.End.COMPLETE ? "answered " + response.status() : response.problem());
+    private static boolean isOverloaded(HttpResult result) {
+        return result.status() == 429
+                || result.status() == 503
+                || (result.status() == 502
+                        && !JsonObjects.parseValue(result.body()).has("errorType"));
     }
 }

@@ -1,95 +1,156 @@
 package io.sluice.node.worker.handler;
 
+import com.google.common.collect.Maps;
+import io.sluice.node.model.Backoff;
 import java.net.URI;
-import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How many calls one URL takes. After it was unreachable or has throttled, it pauses and then takes a single call,
- * until one gets through. Not thread-safe.
+ * How many calls one URL gets. Its limit follows its results. Once calls for three different items have failed in a
+ * row, no failed call is replaced, and the URL gets only single trial calls, with a growing pause between them. Each
+ * success adds a call again, so the limit doubles with each round of calls. Not thread-safe.
  */
 final class HandlerUrl {
-    private static final int FAILURES_MAX = 3;
-    private static final long PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
-    private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
-    private static final long ASKED_PAUSE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
+    /** So many different items may fail in a row by their own fault. */
+    private static final int FAILURES_TOLERATED = 2;
+
+    /** It grows slowly: a few bad messages look like an outage too, and need their attempts. */
+    private static final Backoff TRIAL_PAUSE = new Backoff(100, 20_000, 12);
+
+    /** Failures that end within so many trial calls were no outage. */
+    private static final int TRIALS_OF_A_BAD_RUN = 8;
+
+    /** After an overload, the limit stays for so many rounds of calls. */
+    private static final int ROUNDS_WITHOUT_GROWTH = 4;
+
+    private static final long ASKED_PAUSE_MILLIS_MAX = TimeUnit.MINUTES.toMillis(5);
 
     private final URI url;
     private final int concurrency;
-    private int calls;
-    private boolean unavailable;
-    private boolean probing;
-    private int failuresInARow;
-    private long unavailableSinceNanos;
-    private long pausedUntilNanos;
+
+    /** The first items of the calls that have failed since the last success, and whether each has failed alone. */
+    private final Map<String, Boolean> failures = new LinkedHashMap<>();
+
+    // Invariants: 0 <= limit <= concurrency, and running <= concurrency. The limit is 0 only while it is failing.
+    private int limit;
+    private int running;
+    private boolean failing;
+    private int successesUntilGrowth;
+    private int failedTrials;
+    private Optional<Call> trial = Optional.empty();
+    private long nextTrialNanos;
+
+    /** From Retry-After. It holds even if an earlier call succeeds meanwhile. */
+    private OptionalLong pausedUntilNanos = OptionalLong.empty();
 
     HandlerUrl(URI url, int concurrency) {
         this.url = url;
         this.concurrency = concurrency;
+        this.limit = concurrency;
     }
 
     URI url() {
         return url;
     }
 
+    boolean isFailing() {
+        return failing;
+    }
+
     int room(long nowNanos) {
-        if (!unavailable) {
-            return concurrency - calls;
+        if (pausedUntilNanos.isPresent() && nowNanos - pausedUntilNanos.getAsLong() < 0) {
+            return 0;
         }
-        return !probing && calls < concurrency && !isPaused(nowNanos) ? 1 : 0;
-    }
-
-    void begin() {
-        calls++;
-        probing = unavailable;
-    }
-
-    /** Whether its last call has not failed. */
-    boolean isHealthy() {
-        return !unavailable && failuresInARow == 0;
-    }
-
-    /** Ends a call that has not failed as a whole. */
-    void taken(long nowNanos) {
-        answered(nowNanos);
-        failuresInARow = 0;
-    }
-
-    /** Ends a failed call. A URL that fails quickly would get most batches, so it pauses while another one works. */
-    void failed(long nowNanos, boolean anotherWorks) {
-        if (++failuresInARow >= FAILURES_MAX && anotherWorks) {
-            var unused = refused(nowNanos, 0);
-        } else {
-            answered(nowNanos);
+        if (!failing) {
+            return Math.max(0, limit - running);
         }
+        return trial.isEmpty() && running < concurrency && nowNanos - nextTrialNanos >= 0 ? 1 : 0;
     }
 
-    /** A call that ends during a pause began before it, and does not end it. */
-    private void answered(long nowNanos) {
-        end();
-        unavailable = isPaused(nowNanos);
-    }
-
-    private void end() {
-        calls--;
-        probing = false;
-    }
-
-    private boolean isPaused(long nowNanos) {
-        return unavailable && nowNanos - pausedUntilNanos < 0;
-    }
-
-    /** Ends a call that was not taken. Pauses double. Returns for how long it will have been unavailable by then. */
-    Duration refused(long nowNanos, long retryAfterMillis) {
-        end();
-        long leftNanos = isPaused(nowNanos) ? pausedUntilNanos - nowNanos : 0;
-        if (!unavailable) {
-            unavailable = true;
-            unavailableSinceNanos = nowNanos;
+    Call begin(long nowNanos) {
+        running++;
+        Call call = new Call(nowNanos);
+        if (failing) {
+            trial = Optional.of(call);
         }
-        long pauseNanos = Math.max(PAUSE_NANOS_MIN, Math.min(PAUSE_NANOS_MAX, nowNanos - unavailableSinceNanos));
-        long askedNanos = Math.min(ASKED_PAUSE_NANOS_MAX, TimeUnit.MILLISECONDS.toNanos(retryAfterMillis));
-        pausedUntilNanos = nowNanos + Math.max(leftNanos, Math.max(pauseNanos, askedNanos));
-        return Duration.ofNanos(pausedUntilNanos - unavailableSinceNanos);
+        return call;
+    }
+
+    void pause(long millis, long nowNanos) {
+        pausedUntilNanos =
+                OptionalLong.of(nowNanos + TimeUnit.MILLISECONDS.toNanos(Math.min(ASKED_PAUSE_MILLIS_MAX, millis)));
+    }
+
+    /** A running call. One of its methods ends it. */
+    final class Call {
+        private final long beganNanos;
+
+        private Call(long beganNanos) {
+            this.beganNanos = beganNanos;
+        }
+
+        long millisUntil(long nowNanos) {
+            return TimeUnit.NANOSECONDS.toMillis(nowNanos - beganNanos);
+        }
+
+        /** Its result says nothing about the URL. */
+        void end() {
+            running--;
+            trial = trial.filter(other -> !other.equals(this));
+        }
+
+        /** Returns the items that have failed alone just before, and so by their own fault. */
+        List<String> succeeded() {
+            List<String> bad = failures.isEmpty() || failedTrials > TRIALS_OF_A_BAD_RUN
+                    ? List.of()
+                    : List.copyOf(Maps.filterValues(failures, alone -> alone).keySet());
+            if (successesUntilGrowth > 0) {
+                successesUntilGrowth--;
+            } else {
+                limit = Math.min(concurrency, Math.max(limit, running) + 1);
+            }
+            failing = false;
+            failedTrials = 0;
+            failures.clear();
+            end();
+            return bad;
+        }
+
+        void failed(String firstItem, boolean alone, long nowNanos) {
+            if (failures.size() < FAILURES_TOLERATED + concurrency + TRIALS_OF_A_BAD_RUN) {
+                failures.merge(firstItem, alone, Boolean::logicalOr);
+            }
+            if (failing || failures.size() > FAILURES_TOLERATED) {
+                slowDown(nowNanos);
+            } else {
+                end();
+            }
+        }
+
+        /** The handler has said that it is busy, so the calls that it has are what it takes. */
+        void refused(String firstItem, long nowNanos) {
+            failed(firstItem, false, nowNanos);
+            if (failing) {
+                successesUntilGrowth = ROUNDS_WITHOUT_GROWTH * limit;
+            }
+        }
+
+        /** For a failure that no item can have caused. A slow one leaves the handler as much time again. */
+        void slowDown(long nowNanos) {
+            failedTrials += trial.filter(this::equals).isPresent() ? 1 : 0;
+            end();
+            failing = true;
+            limit = Math.min(limit, running);
+            successesUntilGrowth = 0;
+            long pauseMillis = Math.max(
+                    TRIAL_PAUSE.millisAfter(failedTrials + 1),
+                    Math.min(TRIAL_PAUSE.maxMillis(), millisUntil(nowNanos)));
+            nextTrialNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(pauseMillis);
+        }
     }
 }

@@ -1,9 +1,15 @@
 package io.sluice.node.worker.handler;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.sluice.node.edge.resource.JsonObjects;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.sluice.node.worker.handler.RequestFormat.ItemKey;
-import io.sluice.node.worker.outbound.HandlerClient;
+import io.sluice.node.worker.outbound.HttpResult;
 import io.sluice.node.worker.pipe.Outcome;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -13,14 +19,19 @@ import java.util.stream.Collectors;
 
 /** Finds the failures in a response with a status of 2xx. Lambda and its emulator both answer 200 to an exception. */
 final class LambdaResponses {
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
+
     private LambdaResponses() {}
 
     /** {@code batchItemFailures} always count: on AWS, forgetting to switch them on deletes the failed messages. */
-    static Outcome read(HandlerClient.Response response, List<ItemKey> items) {
+    static Outcome read(HttpResult response, List<ItemKey> items) {
         String body = response.body();
-        JsonNode json = JsonObjects.parseValue(body);
-        if (response.functionError() || json.has("errorType") || json.has("errorMessage")) {
-            String thrown = json.has("errorMessage")
+        JsonNode json = parse(body);
+        if (response.functionError() || names(json, "errorType") || names(json, "errorMessage")) {
+            String thrown = names(json, "errorMessage")
                     ? (json.path("errorType").asText() + " "
                             + json.path("errorMessage").asText())
                     : body;
@@ -42,18 +53,34 @@ final class LambdaResponses {
         return new Outcome(results(items, failed), "the handler listed it in batchItemFailures", "", 0);
     }
 
+    /** Python writes NaN and Infinity, and Lambda passes them on. */
+    private static JsonNode parse(String body) {
+        try {
+            return JSON.readTree(body);
+        } catch (JsonProcessingException | NumberFormatException e) {
+            return MissingNode.getInstance();
+        }
+    }
+
+    /** Results often have a field for errors that is null or empty. */
+    private static boolean names(JsonNode json, String field) {
+        JsonNode value = json.path(field);
+        return value.isContainerNode()
+                ? !value.isEmpty()
+                : !value.asText("").isEmpty() && !value.equals(BooleanNode.FALSE);
+    }
+
+    /** Libraries list all ordered items that follow a failure, also of other message groups, without trying them. */
     private static List<Outcome.Result> results(List<ItemKey> items, Set<String> failed) {
         List<Outcome.Result> results = new ArrayList<>(items.size());
         Set<String> stopped = new HashSet<>();
         for (ItemKey item : items) {
-            String key = item.order();
-            if (stopped.contains(key)) {
-                // Libraries list all that follow a failure, without having tried them.
+            if (stopped.contains(item.order())) {
                 results.add(Outcome.Result.RETURNED);
             } else if (failed.contains(item.id())) {
-                results.add(Outcome.Result.FAILED);
-                if (!key.isEmpty()) {
-                    stopped.add(key);
+                results.add(stopped.isEmpty() ? Outcome.Result.FAILED : Outcome.Result.RETURNED);
+                if (!item.order().isEmpty()) {
+                    stopped.add(item.order());
                 }
             } else {
                 results.add(Outcome.Result.DELIVERED);

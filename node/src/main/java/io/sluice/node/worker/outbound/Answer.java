@@ -26,6 +26,20 @@ public record Answer(Verdict verdict, int status, String text, long pauseMillis)
         return new Answer(verdict, status, text, 0);
     }
 
+    /** The status decides, even if the body never ends. */
+    static Answer of(HttpResult result) {
+        int status = result.status();
+        if (status == 0 && result.cause().isPresent()) {
+            return failed(result.cause().orElseThrow());
+        }
+        Verdict verdict = switch (status / 100) {
+            case 2 -> Verdict.DELIVERED;
+            case 3, 4 -> status == 429 ? Verdict.TEMPORARY : Verdict.REFUSED;
+            default -> Verdict.TEMPORARY;
+        };
+        return new Answer(verdict, status, result.body(), result.retryAfterMillis());
+    }
+
     public static Answer refused(String reason) {
         return of(Verdict.REFUSED, 0, reason);
     }

@@ -7,58 +7,55 @@ import com.linecorp.armeria.client.ClientRequestContext;
 import com.linecorp.armeria.client.Clients;
 import com.linecorp.armeria.client.ResponseTimeoutMode;
 import com.linecorp.armeria.client.WebClient;
-import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpHeaderNames;
 import com.linecorp.armeria.common.HttpMethod;
-import com.linecorp.armeria.common.HttpObject;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.RequestHeaders;
 import com.linecorp.armeria.common.RequestHeadersBuilder;
-import com.linecorp.armeria.common.ResponseHeaders;
 import com.linecorp.armeria.common.util.SafeCloseable;
+import com.linecorp.armeria.common.util.TimeoutMode;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.sluice.node.edge.resource.Urls;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.InflaterInputStream;
-import org.reactivestreams.Subscriber;
-import org.reactivestreams.Subscription;
+import java.util.function.LongPredicate;
 
-/** Posts over HTTP. Follows no redirect, uses no proxy, and reads only the beginning of an answer. */
-public final class HttpPoster implements AutoCloseable {
+/** Posts over HTTP. Follows no redirect, uses no proxy, and reads only the beginning of a response. */
+public final class HttpPoster implements HttpClient, AutoCloseable {
+    static final int BODY_BYTES_MAX = 1 << 20;
+
     private static final int ANSWER_BYTES_MAX = 4096;
-    private static final int RETRY_AFTER_SECONDS_MAX = 3600;
+
+    /** A balancer of connections, such as a Kubernetes service, gives only new ones to a new replica. */
+    private static final Duration CONNECTION_AGE_MAX = Duration.ofSeconds(30);
 
     /** Below the five seconds after which common servers close an idle connection. */
     private static final long IDLE_MILLIS = 4_000;
 
     private final ClientFactory factory;
     private final WebClient client;
+    private final Duration answerTimeout;
 
     HttpPoster(ClientFactoryBuilder builder, ProviderConfig config) {
         config.trust().ifPresent(trust -> builder.tlsCustomizer(tls -> tls.trustManager(trust)));
         this.factory =
                 builder.useHttp2Preface(true).connectTimeout(config.timeout()).build();
+        this.answerTimeout = config.timeout();
         this.client = WebClient.builder()
                 .factory(factory)
                 .responseTimeout(config.timeout())
                 .responseTimeoutMode(ResponseTimeoutMode.FROM_START)
-                .writeTimeout(config.timeout())
                 .maxResponseLength(0)
                 .build();
     }
@@ -72,6 +69,7 @@ public final class HttpPoster implements AutoCloseable {
         }
         return builder.preferHttp1(true)
                 .idleTimeoutMillis(IDLE_MILLIS)
+                .maxConnectionAge(CONNECTION_AGE_MAX)
                 .option(
                         ClientFactoryOptions.CHANNEL_PIPELINE_CUSTOMIZER,
                         pipeline -> pipeline.addLast(new ChannelOutboundHandlerAdapter() {
@@ -95,16 +93,30 @@ public final class HttpPoster implements AutoCloseable {
 
     /** Runs {@code written} when the body has left this process. */
     CompletableFuture<Answer> post(URI url, Map<String, String> headers, byte[] body, Runnable written) {
-        Reader reader = new Reader();
-        execute(url, headers, body, context -> {
-                    var unused = context.log().whenRequestComplete().thenRun(written);
-                })
-                .subscribe(reader);
-        return reader.answer;
+        Call call = call(url, headers, body, new ResponseReader(ANSWER_BYTES_MAX, answerTimeout, any -> true));
+        var unused = call.written().thenRun(written);
+        return call.result().thenApply(Answer::of);
+    }
+
+    @Override
+    public Call call(URI url, Map<String, String> headers, byte[] body, Duration timeout, LongPredicate memory) {
+        return call(url, headers, body, new ResponseReader(BODY_BYTES_MAX, timeout, memory));
+    }
+
+    private Call call(URI url, Map<String, String> headers, byte[] body, ResponseReader reader) {
+        CompletableFuture<Void> written = new CompletableFuture<>();
+        HttpResponse response = execute(url, headers, body, context -> {
+            var unused = context.log().whenRequestComplete().thenRun(() -> written.complete(null));
+            context.setWriteTimeout(reader.timeout());
+            context.setResponseTimeout(TimeoutMode.SET_FROM_START, reader.timeout());
+        });
+        response.subscribe(reader);
+        return new Call(reader.result(), CompletableFuture.anyOf(written, reader.result()), response::abort);
     }
 
     /** Begins a request. {@code customizer} gets its context first. */
-    HttpResponse execute(URI url, Map<String, String> headers, byte[] body, Consumer<ClientRequestContext> customizer) {
+    private HttpResponse execute(
+            URI url, Map<String, String> headers, byte[] body, Consumer<ClientRequestContext> customizer) {
         String path = (url.getRawPath().isEmpty() ? "/" : url.getRawPath())
                 + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery());
         try (SafeCloseable customizing = Clients.withContextCustomizer(context -> prepare(context, path, customizer))) {
@@ -132,75 +144,5 @@ public final class HttpPoster implements AutoCloseable {
     @Override
     public void close() {
         var unused = factory.closeAsync();
-    }
-
-    /** The status decides, even if the body never ends. */
-    private static final class Reader implements Subscriber<HttpObject> {
-        final CompletableFuture<Answer> answer = new CompletableFuture<>();
-        private final ByteArrayOutputStream body = new ByteArrayOutputStream();
-        private Runnable cancel = () -> {};
-        private int status;
-        private String encoding = "";
-        private long pauseMillis;
-
-        @Override
-        public void onSubscribe(Subscription subscription) {
-            cancel = subscription::cancel;
-            subscription.request(Long.MAX_VALUE);
-        }
-
-        @Override
-        public void onNext(HttpObject part) {
-            if (part instanceof ResponseHeaders headers && !headers.status().isInformational()) {
-                status = headers.status().code();
-                pauseMillis = retryAfterMillis(headers);
-                encoding = headers.get("content-encoding", "");
-            } else if (part instanceof HttpData data) {
-                body.write(data.array(), 0, Math.min(data.length(), ANSWER_BYTES_MAX - body.size()));
-                if (body.size() == ANSWER_BYTES_MAX) {
-                    cancel.run();
-                    onComplete();
-                }
-            }
-        }
-
-        @Override
-        public void onError(Throwable thrown) {
-            if (status == 0) {
-                answer.complete(Answer.failed(thrown));
-            } else {
-                onComplete();
-            }
-        }
-
-        @Override
-        public void onComplete() {
-            Answer.Verdict verdict = switch (status / 100) {
-                case 2 -> Answer.Verdict.DELIVERED;
-                case 3, 4 -> status == 429 ? Answer.Verdict.TEMPORARY : Answer.Verdict.REFUSED;
-                default -> Answer.Verdict.TEMPORARY;
-            };
-            answer.complete(new Answer(verdict, status, text(), pauseMillis));
-        }
-
-        private String text() {
-            if (!encoding.matches("gzip|deflate")) {
-                return body.toString(StandardCharsets.UTF_8);
-            }
-            InputStream packed = new ByteArrayInputStream(body.toByteArray());
-            try (InputStream in =
-                    encoding.equals("gzip") ? new GZIPInputStream(packed) : new InflaterInputStream(packed)) {
-                return new String(in.readNBytes(ANSWER_BYTES_MAX), StandardCharsets.UTF_8);
-            } catch (IOException e) {
-                return "(unreadable " + encoding + ")";
-            }
-        }
-    }
-
-    /** The header has seconds or a date. */
-    static long retryAfterMillis(ResponseHeaders headers) {
-        Long date = headers.getTimeMillis("retry-after");
-        long millis = date == null ? 1000L * headers.getInt("retry-after", 0) : date - System.currentTimeMillis();
-        return Math.max(0, Math.min(1000L * RETRY_AFTER_SECONDS_MAX, millis));
     }
 }

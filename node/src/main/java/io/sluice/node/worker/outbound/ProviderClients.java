@@ -40,7 +40,7 @@ public final class ProviderClients implements Providers, AutoCloseable {
     private final List<HttpPoster> opened = new CopyOnWriteArrayList<>();
     private final Supplier<HttpPoster> toEndpoints;
     private final Supplier<HttpPoster> toProviders;
-    private final Supplier<HandlerClient> toHandlers;
+    private final Supplier<HttpPoster> toHandlers;
     private final Optional<Mailer> mailer;
     private final Optional<SmppClient> smpp;
     private final PushClient push;
@@ -53,8 +53,8 @@ public final class ProviderClients implements Providers, AutoCloseable {
         this.config = config;
         this.guard = guard;
         this.toEndpoints = Suppliers.memoize(() -> open(HttpPoster.guardedBy(guard)));
-        this.toHandlers = Suppliers.memoize(
-                () -> new HandlerClient(open(HttpPoster.guardedBy(guard).idleTimeout(HANDLER_IDLE))));
+        this.toHandlers =
+                Suppliers.memoize(() -> open(HttpPoster.guardedBy(guard).idleTimeout(HANDLER_IDLE)));
         this.toProviders = Suppliers.memoize(() -> open(keptOpen()));
         this.mailer = config.smtp().map(server -> new Mailer(server, config));
         this.smpp = config.sms()
@@ -67,8 +67,8 @@ public final class ProviderClients implements Providers, AutoCloseable {
         return ClientFactory.builder().idleTimeout(IDLE).pingInterval(PING);
     }
 
-    public HandlerClient handlers() {
-        return toHandlers.get();
+    public HttpClient handlers() {
+        return (url, headers, body, timeout, memory) -> toHandlers.get().call(url, headers, body, timeout, memory);
     }
 
     @Override

@@ -1,6 +1,6 @@
 /**
  * The only clients that connect to the outside: HTTP endpoints, mail servers, SMS gateways, FCM and APNs. They know
- * nothing of topics. Each makes one attempt, and reports every failure as an {@link io.sluice.node.worker.outbound.Answer}.
+ * nothing of topics. Each makes one attempt, and reports every failure as a result.
  */
 @NullMarked
 package io.sluice.node.worker.outbound;

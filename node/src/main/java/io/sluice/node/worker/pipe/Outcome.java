@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
  * @param results one for each item
  * @param error what went wrong, without any text of the handler; empty if nothing did
  * @param response the beginning of the handler's response to a failed call
- * @param holdMillis how long the postponed items should stay away, so that others get their turn
+ * @param holdMillis how long postponed items should stay away, so that others get their turn; for returned ones, how
+ *     long the handler may still work on them
  */
 public record Outcome(List<Result> results, String error, String response, long holdMillis) {
     private static final int REASON_CHARS_MAX = 256;
@@ -38,6 +39,11 @@ public record Outcome(List<Result> results, String error, String response, long 
 
     public static Outcome returned(int items, String error) {
         return new Outcome(Collections.nCopies(items, Result.RETURNED), error, "", 0);
+    }
+
+    /** For a call that this node has closed. */
+    public static Outcome cutOff(int items, String error, long millisLeft) {
+        return new Outcome(Collections.nCopies(items, Result.RETURNED), error, "", millisLeft);
     }
 
     public static Outcome postponed(int items, String error, long holdMillis) {

@@ -39,6 +39,11 @@ public final class PipeHealth implements AutoCloseable {
     private boolean paused;
     private Optional<String> unreported = Optional.empty();
     private long reportDueNanos;
+    private String reported = "";
+
+    /** Whether the stored error may be that of a former owner of one of this node's shards. */
+    private boolean mayHaveInherited;
+
     private Optional<Blocked> blocked = Optional.empty();
 
     /** A shard that makes no progress, while others may. */
@@ -113,17 +118,30 @@ public final class PipeHealth implements AutoCloseable {
         blocked = longest;
     }
 
+    synchronized void gotShard() {
+        mayHaveInherited = true;
+    }
+
     public void expired(long records) {
         expired.increment((double) records);
     }
 
-    /** The error to store in the catalog now, which has {@code stored}. An empty text clears that. */
+    /**
+     * The error to store in the catalog now, which has {@code stored}. An empty text clears that. A node does not clear
+     * another's error, and repeats its own while a shard is blocked, so an error stays as long as any shard is.
+     */
     public synchronized Optional<String> report(String stored) {
         long nowNanos = clockNanos.getAsLong();
         if (nowNanos - reportDueNanos < 0) {
             return Optional.empty();
         }
-        Optional<String> report = unreported.filter(error -> !error.equals(stored));
+        Optional<String> report = unreported
+                .or(() -> blocked.map(Blocked::error).filter(any -> stored.isEmpty()))
+                .filter(error -> !error.equals(stored))
+                .filter(error -> !error.isEmpty() || mayHaveInherited || stored.equals(reported));
+        mayHaveInherited &= unreported.isEmpty();
+        // An error that is stored already is this node's too.
+        reported = unreported.filter(stored::equals).or(() -> report).orElse(reported);
         unreported = Optional.empty();
         if (report.isPresent()) {
             reportDueNanos = nowNanos + REPORT_NANOS;

@@ -7,12 +7,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Hands batches from a source to a sink while that has room. Confined to {@code serial}. */
+/**
+ * Hands batches from a source to a sink while that has room. Invariant: each batch that it takes is settled once, and
+ * the source is closed only after the last. Confined to the pipe's executor.
+ */
 public final class PipeLoop<T> {
     private static final long RETRY_MILLIS = 1_000;
 
     private final Source<T> source;
     private final Sink<T> sink;
+    private final PipeContext context;
     private final PipeHealth health;
     private final Executor serial;
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
@@ -22,11 +26,12 @@ public final class PipeLoop<T> {
     private boolean closed;
 
     /** It takes nothing before {@link #setActive}. */
-    public PipeLoop(Source<T> source, Sink<T> sink, PipeHealth health, Executor serial) {
+    public PipeLoop(Source<T> source, Sink<T> sink, PipeContext context) {
         this.source = source;
         this.sink = sink;
-        this.health = health;
-        this.serial = serial;
+        this.context = context;
+        this.health = context.health();
+        this.serial = context.serial();
     }
 
     public void start() {
@@ -41,6 +46,7 @@ public final class PipeLoop<T> {
     /** Also notices room that no event announces: the end of a pause, or memory that others have freed. */
     public void tick() {
         if (!closed) {
+            context.shards().tick();
             source.tick();
             sink.tick();
             proceed();
@@ -69,7 +75,7 @@ public final class PipeLoop<T> {
         for (Optional<Source.Batch<T>> batch = next(); batch.isPresent(); batch = next()) {
             deliver(batch.get());
         }
-        source.want(room());
+        source.want(room(), sink.itemsMax());
         if (draining && unsettled == 0) {
             closed = true;
             var unused = source.close().thenRun(() -> drained.complete(null));
@@ -89,11 +95,17 @@ public final class PipeLoop<T> {
         List<T> items = batch.takeItems();
         int count = items.size();
         var unused = CompletableFuture.completedFuture(items)
-                .thenCompose(taken -> sink.deliver(taken, () -> serial.execute(batch::freeMemory)))
+                .thenCompose(taken -> handOver(batch, taken))
                 .exceptionally(thrown ->
                         Outcome.postponed(count, Failures.error(thrown).text(), RETRY_MILLIS))
                 .thenComposeAsync(outcome -> settle(batch, outcome), serial)
                 .whenCompleteAsync((done, thrown) -> settled(thrown), serial);
+    }
+
+    private CompletableFuture<Outcome> handOver(Source.Batch<T> batch, List<T> items) {
+        try (RunningSteps.Step unused = context.beginStep(batch.position())) {
+            return sink.deliver(items, () -> serial.execute(batch::freeMemory));
+        }
     }
 
     /** The sink is free again, so the next batch need not wait for the settlement. */

@@ -1,27 +1,20 @@
 package io.sluice.node.worker.pipe;
 
+import io.sluice.node.model.Backoff;
 import java.util.Optional;
 
-/** The records of one shard that a pipe could not deliver: which, how often, and since when. */
+/** The first record of a shard that a pipe could not deliver: how often, and since when. */
 public final class ShardRetries {
-    public static final long PAUSE_MILLIS_MIN = 1_000;
-    private static final long PAUSE_MILLIS_MAX = 30_000;
+    private static final Backoff BACKOFF = Backoff.doubling(1_000, 30_000);
 
-    private long failedFirst;
-    private long failedLast;
+    private long failedNumber;
     private int attempts;
     private Optional<PipeHealth.Blocked> blocked = Optional.empty();
 
-    /** Counts an attempt for the records with these numbers. Those of earlier records no longer count. */
-    public void failed(long first, long last) {
-        attempts = first == failedFirst ? attempts + 1 : 1;
-        failedFirst = first;
-        failedLast = last;
-    }
-
-    /** Failed records are repeated without newer ones, which have all their attempts. */
-    public boolean hasFailed(long number) {
-        return number <= failedLast;
+    /** Counts an attempt for a record. Those of earlier records no longer count. */
+    public void failed(long number) {
+        attempts = number == failedNumber ? attempts + 1 : 1;
+        failedNumber = number;
     }
 
     public int attempts() {
@@ -29,22 +22,20 @@ public final class ShardRetries {
     }
 
     public long pauseMillis() {
-        return Math.min(PAUSE_MILLIS_MAX, PAUSE_MILLIS_MIN << Math.min(attempts - 1, 5));
+        return BACKOFF.millisAfter(attempts);
     }
 
-    /** @param progressed whether earlier records of the batch were delivered */
-    public void block(String error, boolean progressed) {
-        long sinceNanos = blocked.filter(before -> !progressed)
-                .map(PipeHealth.Blocked::sinceNanos)
-                .orElseGet(System::nanoTime);
-        blocked = Optional.of(new PipeHealth.Blocked(sinceNanos, error));
+    /** The shard stays blocked since its first failure. */
+    public void block(String error, long nowNanos) {
+        blocked = Optional.of(new PipeHealth.Blocked(
+                blocked.map(PipeHealth.Blocked::sinceNanos).orElse(nowNanos), error));
     }
 
     public void unblock() {
         blocked = Optional.empty();
     }
 
-    public Optional<PipeHealth.Blocked> blocked() {
+    Optional<PipeHealth.Blocked> blocked() {
         return blocked;
     }
 }

@@ -8,6 +8,11 @@ public interface Sink<T> {
     /** How many further batches it takes now. */
     int room();
 
+    /** How many items the next batches should have at most. */
+    default int itemsMax() {
+        return Integer.MAX_VALUE;
+    }
+
     /**
      * A failed future means that the sink is unavailable, and is no failure of the items.
      *

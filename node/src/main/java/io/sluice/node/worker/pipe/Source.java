@@ -11,6 +11,9 @@ import java.util.concurrent.CompletableFuture;
 public interface Source<T> {
     /** Items that a sink takes together. */
     interface Batch<T> {
+        /** See {@link RunningSteps#position}. */
+        long position();
+
         /** Hands over its items, at least one, and forgets their payloads. Called once. */
         List<T> takeItems();
 
@@ -25,13 +28,15 @@ public interface Source<T> {
     void start(Runnable changed);
 
     /** Prepares so many batches, and gives back those that are ready beyond them. */
-    void want(int batches);
+    void want(int batches, int itemsMax);
 
     Optional<Batch<T>> next();
 
     /** Called four times a second. */
-    void tick();
+    default void tick() {}
 
     /** Gives back what it still holds. Never fails. */
-    CompletableFuture<?> close();
+    default CompletableFuture<?> close() {
+        return CompletableFuture.allOf();
+    }
 }

@@ -7,6 +7,7 @@ import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.edge.stream.group.GroupServices;
 import io.sluice.node.model.RequestId;
+import io.sluice.node.worker.pipe.PipeContext;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -19,16 +20,19 @@ final class DeliveredRecords {
     /** Longer than the rules keep a delivered record. */
     private static final int ROUNDS = 65;
 
+    private final PipeContext context;
     private final GroupServices services;
     private final LocatedResource stream;
     private final Map<Integer, Long> checkpoints = new HashMap<>();
     private CompletableFuture<Void> running = CompletableFuture.allOf();
-    private long lastNanos = System.nanoTime();
+    private long lastNanos;
     private int roundsLeft;
 
-    DeliveredRecords(GroupServices services, LocatedResource stream) {
-        this.services = services;
-        this.stream = stream;
+    DeliveredRecords(PipeContext context) {
+        this.context = context;
+        this.services = context.services();
+        this.stream = context.source();
+        this.lastNanos = context.nowNanos();
     }
 
     /** Notes a checkpoint that the catalog has stored. */
@@ -43,9 +47,9 @@ final class DeliveredRecords {
     }
 
     void tick() {
-        if (roundsLeft > 0 && running.isDone() && System.nanoTime() - lastNanos > INTERVAL_NANOS) {
+        if (roundsLeft > 0 && running.isDone() && context.nowNanos() - lastNanos > INTERVAL_NANOS) {
             roundsLeft--;
-            lastNanos = System.nanoTime();
+            lastNanos = context.nowNanos();
             running = Futures.each(
                     checkpoints.entrySet(),
                     one -> trim(new StreamCommand.TrimDelivered(stream.id(), one.getKey(), one.getValue()), 0));

@@ -10,17 +10,17 @@ import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.queue.Receipt;
 import io.sluice.node.worker.pipe.Outcome;
+import io.sluice.node.worker.pipe.PipeContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * The messages that a pipe has received from a queue: extends their leases, and settles them. Confined to {@code
- * serial}.
+ * The messages that a pipe has received from a queue: extends their leases, and settles them. Confined to the pipe's
+ * executor.
  */
 final class PipeLeases {
     /** After a node's death its messages stay hidden for at most this long. */
@@ -30,7 +30,7 @@ final class PipeLeases {
 
     private final ConsumeServices shared;
     private final LocatedResource queue;
-    private final Executor serial;
+    private final PipeContext context;
     private final UnsettledMessages held = new UnsettledMessages(LEASE_SECONDS);
 
     /** Messages without their payloads that are returned later. */
@@ -38,10 +38,10 @@ final class PipeLeases {
 
     private record Postponed(List<Receipt> receipts, long dueNanos) {}
 
-    PipeLeases(ConsumeServices shared, LocatedResource queue, Executor serial) {
+    PipeLeases(PipeContext context, ConsumeServices shared) {
+        this.context = context;
         this.shared = shared;
-        this.queue = queue;
-        this.serial = serial;
+        this.queue = context.source();
     }
 
     /** How many more it can hold. */
@@ -50,7 +50,7 @@ final class PipeLeases {
     }
 
     void add(List<Receipt> receipts) {
-        long nowNanos = System.nanoTime();
+        long nowNanos = context.nowNanos();
         receipts.forEach(receipt -> held.add(receipt, nowNanos));
     }
 
@@ -60,7 +60,7 @@ final class PipeLeases {
     }
 
     void tick() {
-        long nowNanos = System.nanoTime();
+        long nowNanos = context.nowNanos();
         for (Postponed due :
                 postponed.stream().filter(one -> nowNanos - one.dueNanos() >= 0).toList()) {
             var unused = giveBack(due.receipts());
@@ -77,19 +77,36 @@ final class PipeLeases {
         List<Receipt> later = having(Outcome.Result.POSTPONED, receipts, outcome);
         if (!later.isEmpty()) {
             postponed.add(
-                    new Postponed(later, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(outcome.holdMillis())));
+                    new Postponed(later, context.nowNanos() + TimeUnit.MILLISECONDS.toNanos(outcome.holdMillis())));
         }
         held.settle(delivered);
         return CompletableFuture.allOf(
                 send(delivered, some -> new QueueCommand.Delete(queue.id(), some)),
                 fail(having(Outcome.Result.FAILED, receipts, outcome), outcome),
-                giveBack(having(Outcome.Result.RETURNED, receipts, outcome)));
+                giveBack(
+                        having(Outcome.Result.RETURNED, receipts, outcome),
+                        later.isEmpty() ? outcome.holdMillis() : 0));
+    }
+
+    /**
+     * The handler may go on with a call that was closed. If it may also have an earlier call of the same message, that
+     * message stays hidden until this call would have timed out. Otherwise each restart would add a call.
+     */
+    private CompletableFuture<Void> giveBack(List<Receipt> receipts, long busyMillis) {
+        long hiddenMillis = shared.hidesUnseen(queue) ? busyMillis : 0;
+        held.settle(receipts);
+        return send(
+                receipts,
+                some -> shared.unseen(
+                        queue,
+                        some.stream()
+                                .map(receipt -> new VisibilityChange(receipt, receipt.lease() > 1 ? hiddenMillis : 0))
+                                .toList()));
     }
 
     /** Makes messages visible at once, and uses up no attempt. */
     CompletableFuture<Void> giveBack(List<Receipt> receipts) {
-        held.settle(receipts);
-        return send(receipts, some -> shared.unseen(queue, VisibilityChange.releasing(some)));
+        return giveBack(receipts, 0);
     }
 
     CompletableFuture<Void> giveBackAll() {
@@ -104,7 +121,8 @@ final class PipeLeases {
         held.settle(receipts);
         return shared.visibilityMillis(queue)
                 .exceptionally(unknown -> TimeUnit.SECONDS.toMillis(LEASE_SECONDS))
-                .thenComposeAsync(millis -> send(receipts, some -> hiding(some, millis, outcome.reason())), serial);
+                .thenComposeAsync(
+                        millis -> send(receipts, some -> hiding(some, millis, outcome.reason())), context.serial());
     }
 
     private QueueCommand hiding(List<Receipt> receipts, long millis, String reason) {

@@ -1,32 +1,22 @@
 package io.sluice.node.worker.source;
 
-import io.sluice.api.v1.ConsumeStreamResponse;
-import io.sluice.api.v1.Lease;
-import io.sluice.api.v1.ShardCheckpoint;
-import io.sluice.api.v1.ShardRecord;
 import io.sluice.api.v1.ShardRecords;
-import io.sluice.node.edge.stream.group.GroupSession;
 import io.sluice.node.edge.stream.group.RecordRanges;
 import io.sluice.node.edge.stream.read.ReadOperations;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
-import io.sluice.node.edge.stream.shard.ShardIds;
 import io.sluice.node.model.stream.BatchPlan;
 import io.sluice.node.model.stream.ShardPosition;
 import io.sluice.node.worker.pipe.ExpiredRecords;
 import io.sluice.node.worker.pipe.Outcome;
-import io.sluice.node.worker.pipe.PipeHealth;
-import io.sluice.node.worker.pipe.PipeShare;
+import io.sluice.node.worker.pipe.PipeContext;
 import io.sluice.node.worker.pipe.PlanSink;
 import io.sluice.node.worker.pipe.PlanSink.PlannedBatch;
-import io.sluice.node.worker.pipe.ResourceSinks;
-import io.sluice.node.worker.pipe.ShardRetries;
+import io.sluice.node.worker.pipe.RunningSteps;
+import io.sluice.node.worker.pipe.ShardFollower;
 import io.sluice.node.worker.pipe.Source;
 import java.util.ArrayDeque;
-import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -38,24 +28,22 @@ import java.util.function.Supplier;
  * batch, has it delivered, and checkpoints. Nothing is written before its plan is logged, and the next owner repeats an
  * open plan, so each record is in exactly one batch. Confined to the pipe's executor.
  */
-public final class PlanSource implements Source<PlannedBatch>, PipeShare {
+public final class PlanSource implements Source<PlannedBatch> {
     private static final int READS_MAX = 2;
     private static final long RETENTION_MILLIS_MIN = TimeUnit.DAYS.toMillis(1);
     private static final long EXPIRY_CHECK_MILLIS = 10_000;
 
-    private final ResourceSinks.Context context;
-    private final GroupSession session;
+    private final PipeContext context;
     private final Supplier<PlanSink.BatchCounter> counters;
     private final DeliveredRecords delivered;
     private final RecordRanges ranges;
-    private final Map<Lease, Shard> shards = new HashMap<>();
 
     /** The shards whose batch has ended, in their turn. Only the first one gets a plan. */
-    private final Deque<Shard> due = new ArrayDeque<>();
+    private final Deque<PlanReader> due = new ArrayDeque<>();
 
     private Runnable changed = () -> {};
 
-    private enum Step {
+    private enum State {
         /** It has polled, and there may be nothing to read. */
         WAITING,
         /** It has polled, and knows of further records. */
@@ -64,29 +52,30 @@ public final class PlanSource implements Source<PlannedBatch>, PipeShare {
         CAUGHT_UP,
         DUE,
         PLANNING,
+        /** Until its checkpoint is stored. */
         DELIVERING,
         /** Its plan has failed, and is tried again after a pause. */
-        FAILED,
-        CHECKPOINTING
+        FAILED
     }
 
-    public PlanSource(ResourceSinks.Context context, GroupSession session, Supplier<PlanSink.BatchCounter> counters) {
+    public PlanSource(PipeContext context, Supplier<PlanSink.BatchCounter> counters) {
         this.context = context;
-        this.session = session;
         this.counters = counters;
-        this.ranges = new RecordRanges(context.services(), context.stream());
-        this.delivered = new DeliveredRecords(context.services(), context.stream());
+        this.ranges = new RecordRanges(context.services(), context.source());
+        this.delivered = new DeliveredRecords(context);
     }
 
     @Override
     public void start(Runnable given) {
         changed = given;
+        context.shards().readWith(PlanReader::new);
+        context.shards().limitReads(READS_MAX, ReadOperations.RECORDS_MAX);
     }
 
     @Override
-    public void want(int batches) {
-        Shard first = due.peek();
-        if (batches > 0 && first != null && first.step == Step.DUE && first.plan.isEmpty()) {
+    public void want(int batches, int itemsMax) {
+        PlanReader first = due.peek();
+        if (batches > 0 && first != null && first.state == State.DUE && first.plan.isEmpty()) {
             first.logPlan();
         }
     }
@@ -98,245 +87,154 @@ public final class PlanSource implements Source<PlannedBatch>, PipeShare {
 
     @Override
     public void tick() {
-        shards.values().forEach(Shard::tick);
-        context.health()
-                .setBlocked(shards.values().stream()
-                        .flatMap(shard -> shard.retries.blocked().stream())
-                        .min(Comparator.comparingLong(PipeHealth.Blocked::sinceNanos)));
-        if (context.owned().pipe().ownsSource()) {
+        if (context.pipe().ownsSource()) {
             delivered.tick();
         }
     }
 
-    @Override
-    public CompletableFuture<?> close() {
-        context.health().setBlocked(Optional.empty());
-        return CompletableFuture.allOf();
-    }
-
-    @Override
-    public boolean mayDeliver() {
-        return true;
-    }
-
-    @Override
-    public int readsMax() {
-        return READS_MAX;
-    }
-
-    @Override
-    public int recordsMax() {
-        return ReadOperations.RECORDS_MAX;
-    }
-
-    @Override
-    public void ended() {
-        List.copyOf(shards.values()).forEach(Shard::forget);
-    }
-
-    @Override
-    public void accept(ConsumeStreamResponse response) {
-        switch (response.getStepCase()) {
-            case ASSIGNED ->
-                shards.computeIfAbsent(response.getAssigned(), Shard::new).begin();
-            case RECORDS ->
-                find(response.getRecords().getLease()).ifPresent(shard -> shard.count(response.getRecords()));
-            case REVOKING -> find(response.getRevoking()).ifPresent(Shard::revoke);
-            case LOST -> find(response.getLost()).ifPresent(Shard::forget);
-            case CHECKPOINTED ->
-                find(response.getCheckpointed().getCheckpoint().getLease())
-                        .ifPresent(response.getCheckpointed().getFenced() ? Shard::forget : Shard::checkpointed);
-            case STALLED -> {
-                context.health().failed(response.getStalled().getReason());
-                find(response.getStalled().getLease()).ifPresent(Shard::stalled);
-            }
-            case HEARTBEAT, STEP_NOT_SET -> {}
-        }
-    }
-
-    private Optional<Shard> find(Lease lease) {
-        return Optional.ofNullable(shards.get(lease));
-    }
-
-    private final class Shard implements Batch<PlannedBatch> {
-        private final Lease lease;
-        private final int index;
-        private final ShardRetries retries = new ShardRetries();
+    /**
+     * Invariants: {@code batch} begins at the shard's checkpoint, and grows only in the first three states. A present
+     * {@code plan} is in the log, and stays until its checkpoint is. The reader is in {@code due} exactly while it is
+     * {@code DUE} or {@code PLANNING}.
+     */
+    private final class PlanReader implements ShardFollower.Reader, Batch<PlannedBatch> {
+        private final ShardFollower.Shard shard;
         private final ExpiredRecords expired;
-        private Step step = Step.WAITING;
-        private PlanSink.BatchCounter counter = counters.get();
-        private Optional<BatchPlan> plan = Optional.empty();
-        private CompletableFuture<Void> settled = CompletableFuture.allOf();
+        private State state = State.WAITING;
+        private OpenBatch batch;
+        private Optional<BatchPlan> plan;
 
-        /** The batch has the records from {@code first} to before {@code end}. Both are 0 before the oldest record. */
-        private long first;
-
-        private long end;
-        private long oldestMillis;
-
-        /** How far the oldest record's log time was ahead of the clock, as it is after clocks were set back. */
-        private long aheadMillis;
-
-        private long expiryCheckedMillis;
-        private long retryNanos;
+        /** Whether some objects of the plan may exist. */
         private boolean repeated;
-        private boolean revoked;
 
-        Shard(Lease lease) {
-            this.lease = lease;
-            this.index = ShardIds.parse(lease.getShardId()).orElseThrow();
+        private long retryNanos;
+        private long expiryCheckedMillis;
+
+        PlanReader(ShardFollower.Shard shard) {
+            this.shard = shard;
+            this.plan = shard.inheritedPlan();
+            this.repeated = plan.isPresent();
+            this.batch = new OpenBatch(shard.next(), counters.get());
             this.expired = new ExpiredRecords(
                     context.health()::expired,
-                    () -> ranges.wasComplete(index, context.owned().resource().createdMillis()));
+                    () -> ranges.wasComplete(
+                            shard.index(), context.owned().resource().createdMillis()));
         }
 
-        void begin() {
-            plan = session.inheritedPlan(lease);
+        @Override
+        public void begin() {
+            expired.deliveredBefore(first());
             if (plan.isPresent()) {
-                repeated = true;
-                first = plan.get().first();
-                end = plan.get().end();
-                oldestMillis = plan.get().oldestMillis();
-                expired.deliveredBefore(first);
                 endBatch();
             } else {
-                end = session.next(lease);
-                beginBatch();
+                poll(State.WAITING);
             }
         }
 
-        private void beginBatch() {
-            expired.deliveredBefore(end);
-            first = end;
-            plan = Optional.empty();
-            repeated = false;
-            counter = counters.get();
-            poll(Step.WAITING);
+        private long first() {
+            return plan.map(BatchPlan::first).orElse(batch.first());
         }
 
-        private void poll(Step next) {
-            step = next;
-            session.poll(lease);
+        private void poll(State next) {
+            state = next;
+            shard.poll();
         }
 
         private boolean isPolling() {
-            return step == Step.WAITING || step == Step.CATCHING_UP;
+            return state == State.WAITING || state == State.CATCHING_UP;
         }
 
-        /** The next record is unreadable. Those before it must be delivered before an operator resets past it. */
-        void stalled() {
-            if (isPolling() && first < end) {
+        /** The records before an unreadable one must be delivered before an operator resets past it. */
+        @Override
+        public void stalled() {
+            if (isPolling() && !batch.isEmpty()) {
                 endBatch();
             }
         }
 
         /** A poll can outlast the batch for which it was made. Its page is then read again for the next. */
-        void count(ShardRecords page) {
+        @Override
+        public void read(ShardRecords page) {
             if (!isPolling()) {
-                session.rewind(lease, end);
+                shard.rewind(batch.end());
                 return;
             }
-            if (first == end && page.getRecordsCount() == 0) {
-                endShard();
+            if (batch.isEmpty() && page.getRecordsCount() == 0) {
+                countExpired();
+                var unused = shard.checkpoint("", true);
                 return;
             }
-            int counted = add(RecordRanges.withoutGap(page.getRecordsList()));
-            session.rewind(lease, end);
+            int counted = count(page);
+            shard.rewind(batch.end());
             if (counted < page.getRecordsCount() || page.getEndOfShard()) {
                 endBatch();
             } else if (page.getRecordsBehindLatest() > 0) {
-                poll(Step.CATCHING_UP);
+                poll(State.CATCHING_UP);
             } else {
-                step = Step.CAUGHT_UP;
+                state = State.CAUGHT_UP;
             }
         }
 
-        /** Returns how many of these consecutive records belong to the batch. */
-        private int add(List<ShardRecord> records) {
-            if (records.isEmpty()) {
-                return 0;
+        private int count(ShardRecords page) {
+            if (batch.isEmpty()) {
+                expired.goneBefore(SequenceNumber.of(page.getRecords(0)).number());
             }
-            long number = RecordRanges.number(records.get(0));
-            if (first == end) {
-                expired.goneBefore(number);
-                first = number;
-                end = number;
-                oldestMillis = records.get(0).getApproximateArrivalTimestamp();
-                aheadMillis = Math.max(
-                        0,
-                        oldestMillis - context.services().parts().clockMillis().getAsLong());
+            try (RunningSteps.Step unused = context.beginStep(position())) {
+                return batch.add(RecordRanges.withoutGap(page.getRecordsList()), context.nowMillis());
             }
-            int counted = number == end
-                    ? (int) records.stream().takeWhile(counter::add).count()
-                    : 0;
-            end += counted;
-            return counted;
         }
 
-        void tick() {
-            long nowMillis = context.services().parts().clockMillis().getAsLong();
-            if (first < end
-                    && nowMillis - oldestMillis > RETENTION_MILLIS_MIN
+        @Override
+        public void tick() {
+            long nowMillis = context.nowMillis();
+            long oldestMillis =
+                    plan.map(BatchPlan::oldestMillis).orElse(batch.isEmpty() ? nowMillis : batch.oldestMillis());
+            if (nowMillis - oldestMillis > RETENTION_MILLIS_MIN
                     && nowMillis - expiryCheckedMillis > EXPIRY_CHECK_MILLIS) {
                 expiryCheckedMillis = nowMillis;
                 countExpired();
             }
-            boolean idle = step == Step.WAITING || step == Step.CAUGHT_UP;
-            if ((idle && first < end && nowMillis + aheadMillis >= counter.dueMillis())
-                    || (step == Step.FAILED && System.nanoTime() - retryNanos > 0)) {
+            boolean idle = state == State.WAITING || state == State.CAUGHT_UP;
+            if ((idle && batch.isDue(nowMillis)) || (state == State.FAILED && context.nowNanos() - retryNanos > 0)) {
                 endBatch();
-            } else if (step == Step.CAUGHT_UP) {
-                poll(Step.WAITING);
+            } else if (state == State.CAUGHT_UP) {
+                poll(State.WAITING);
             }
         }
 
         private void endBatch() {
-            step = Step.DUE;
+            state = State.DUE;
             due.add(this);
             changed.run();
         }
 
         /** During an outage, so that the alert comes then, and before a closed shard is forgotten. */
         private void countExpired() {
-            var unused =
-                    ranges.lag(new ShardPosition(index, first)).thenAccept(left -> expired.goneBefore(left.first()));
+            var unused = ranges.lag(new ShardPosition(shard.index(), first()))
+                    .thenAccept(left -> expired.goneBefore(left.first()));
         }
 
-        private void endShard() {
-            countExpired();
-            forget();
-            session.checkpoint(
-                    ShardCheckpoint.newBuilder()
-                            .setLease(lease)
-                            .setEndOfShard(true)
-                            .build(),
-                    CompletableFuture::allOf);
-        }
-
-        /** A refusal means that the shard or this worker is about to be replaced. */
         void logPlan() {
-            step = Step.PLANNING;
-            BatchPlan next = new BatchPlan(
-                    first,
-                    end,
-                    counter.bytes(),
-                    oldestMillis,
+            state = State.PLANNING;
+            BatchPlan next = batch.plan(
                     context.owned().resource().current().version(),
                     UUID.randomUUID().toString());
-            session.plan(lease, next, accepted -> {
-                if (accepted) {
-                    plan = Optional.of(next);
-                } else {
-                    forget();
-                }
+            shard.logPlan(next, () -> {
+                plan = Optional.of(next);
                 changed.run();
             });
         }
 
         @Override
+        public long position() {
+            return RunningSteps.position(shard.index(), first());
+        }
+
+        @Override
         public List<PlannedBatch> takeItems() {
-            step = Step.DELIVERING;
-            return List.of(new PlannedBatch(index, lease, plan.orElseThrow(), repeated, expired));
+            state = State.DELIVERING;
+            shard.setDelivering(true);
+            return List.of(new PlannedBatch(shard.index(), shard.lease(), plan.orElseThrow(), repeated, expired));
         }
 
         @Override
@@ -344,67 +242,46 @@ public final class PlanSource implements Source<PlannedBatch>, PipeShare {
 
         @Override
         public CompletableFuture<?> settle(Outcome outcome) {
-            if (!shards.containsKey(lease)) {
-                return settled;
-            }
+            long end = plan.orElseThrow().end();
             if (outcome.results().contains(Outcome.Result.POSTPONED)) {
-                failed(outcome.error());
-            } else {
-                checkpoint();
+                failed(end, outcome.error());
+                return CompletableFuture.allOf();
             }
-            return settled;
+            shard.retries().unblock();
+            shard.rewind(end); // the session has not sent the records of an inherited plan
+            return shard.checkpoint(new SequenceNumber(context.source().id(), shard.index(), end - 1).text(), false)
+                    .thenRun(() -> beginBatchAt(end));
         }
 
-        private void failed(String error) {
-            step = Step.FAILED;
+        private void failed(long end, String error) {
+            state = State.FAILED;
             repeated = true;
-            retries.failed(end, end);
-            retryNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(retries.pauseMillis());
+            shard.retries().failed(end);
+            retryNanos = context.nowNanos()
+                    + TimeUnit.MILLISECONDS.toNanos(shard.retries().pauseMillis());
             if (!error.isEmpty()) {
-                retries.block(error, false);
+                shard.retries().block(error, context.nowNanos());
             }
-            if (revoked) {
-                revoke();
-            }
+            shard.setDelivering(false);
         }
 
-        private void checkpoint() {
-            step = Step.CHECKPOINTING;
-            retries.unblock();
-            settled = new CompletableFuture<>();
-            session.rewind(lease, end); // the session has not sent the records of an inherited plan
-            String last = new SequenceNumber(context.stream().id(), index, end - 1).text();
-            session.checkpoint(
-                    ShardCheckpoint.newBuilder()
-                            .setLease(lease)
-                            .setSequenceNumber(last)
-                            .build(),
-                    CompletableFuture::allOf);
-        }
-
-        void checkpointed() {
-            delivered.checkpointed(index, end);
-            settled.complete(null);
-            beginBatch();
-            if (revoked) {
-                revoke();
+        /** A shard that is no longer held may lack the checkpoint, so its records must stay. */
+        private void beginBatchAt(long next) {
+            if (shard.isHeld()) {
+                delivered.checkpointed(shard.index(), next);
+                plan = Optional.empty();
+                repeated = false;
+                batch = new OpenBatch(next, counters.get());
+                shard.rewind(next);
+                shard.setDelivering(false);
+                begin();
             }
         }
 
-        /** A running delivery may end first, so that an HTTP endpoint does not get its batch twice. */
-        void revoke() {
-            revoked = true;
-            if (step != Step.DELIVERING && step != Step.CHECKPOINTING) {
-                forget();
-                session.release(lease);
-            }
-        }
-
-        void forget() {
-            shards.remove(lease);
-            delivered.forget(index);
+        @Override
+        public void forget() {
+            delivered.forget(shard.index());
             due.remove(this);
-            settled.complete(null);
         }
     }
 }

@@ -18,13 +18,14 @@ import io.sluice.node.model.queue.Receipt;
 import io.sluice.node.model.queue.WaitMode;
 import io.sluice.node.raft.propose.Batch;
 import io.sluice.node.worker.pipe.Outcome;
+import io.sluice.node.worker.pipe.PipeContext;
 import io.sluice.node.worker.pipe.PipeHealth;
+import io.sluice.node.worker.pipe.RunningSteps;
 import io.sluice.node.worker.pipe.Source;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A queue as the source of a pipe. Without a window each receive is one batch, so the messages that a FIFO queue hands
- * out together stay in one call. Confined to {@code serial}.
+ * out together stay in one call. Confined to the pipe's executor.
  */
 public final class QueueSource implements Source<Message> {
     private static final long POLL_WAIT_MILLIS = 20_000;
@@ -54,6 +55,7 @@ public final class QueueSource implements Source<Message> {
 
     private static final long REPLY_BYTES_PER_MESSAGE = 2 << 10;
 
+    private final PipeContext context;
     private final ConsumeServices shared;
     private final LocatedResource queue;
     private final Settings settings;
@@ -61,27 +63,28 @@ public final class QueueSource implements Source<Message> {
     private final Executor serial;
     private final MessageView view;
     private final PipeLeases leases;
-    private final Set<RetriedCommand> polls = new HashSet<>();
+    private final Set<RetriedCommand> polls = new LinkedHashSet<>();
     private final Deque<Received> ready = new ArrayDeque<>();
     private Runnable changed = () -> {};
     private Optional<Received> filling = Optional.empty();
     private int wanted;
+    private int batchSize = 1;
     private boolean backlog;
     private boolean resting;
     private boolean closed;
 
-    /** @param consumer the name in the traces of messages */
-    public record Settings(int batchSize, Duration window, String consumer) {}
+    /** @param window how long a batch may wait to fill */
+    public record Settings(int batchSize, Duration window) {}
 
-    public QueueSource(
-            ConsumeServices shared, LocatedResource queue, Settings settings, PipeHealth health, Executor serial) {
+    public QueueSource(PipeContext context, ConsumeServices shared, Settings settings) {
+        this.context = context;
         this.shared = shared;
-        this.queue = queue;
+        this.queue = context.source();
         this.settings = settings;
-        this.health = health;
-        this.serial = serial;
+        this.health = context.health();
+        this.serial = context.serial();
         this.view = shared.viewOfAll();
-        this.leases = new PipeLeases(shared, queue, serial);
+        this.leases = new PipeLeases(context, shared);
     }
 
     @Override
@@ -90,8 +93,9 @@ public final class QueueSource implements Source<Message> {
     }
 
     @Override
-    public void want(int batches) {
+    public void want(int batches, int itemsMax) {
         wanted = batches;
+        batchSize = Math.min(settings.batchSize(), itemsMax);
         if (batches == 0) {
             filling.ifPresent(ready::add);
             filling = Optional.empty();
@@ -122,14 +126,14 @@ public final class QueueSource implements Source<Message> {
     @Override
     public CompletableFuture<?> close() {
         closed = true;
-        want(0);
+        want(0, batchSize);
         List.copyOf(polls).forEach(RetriedCommand::cancel);
         return leases.giveBackAll();
     }
 
     private void poll() {
-        int count = settings.batchSize()
-                - filling.map(batch -> batch.receipts.size()).orElse(0);
+        int count = Math.max(
+                1, batchSize - filling.map(batch -> batch.receipts.size()).orElse(0));
         MemoryBudget.Reservation memory = shared.memoryFor(queue);
         if (leases.room() < (polls.size() + 1) * count
                 || shared.receipts().unready() != null
@@ -143,7 +147,7 @@ public final class QueueSource implements Source<Message> {
                 OptionalLong.of(TimeUnit.SECONDS.toMillis(PipeLeases.LEASE_SECONDS)),
                 WaitMode.LONG,
                 "",
-                settings.consumer());
+                context.pipe().group());
         long waitMillis = filling.map(Received::millisLeft).orElse(POLL_WAIT_MILLIS);
         RetriedCommand poll =
                 shared.send(queue, receive, OptionalLong.of(Math.max(1, Math.min(POLL_WAIT_MILLIS, waitMillis))));
@@ -204,14 +208,14 @@ public final class QueueSource implements Source<Message> {
                 health.failed(Failures.error(thrown).text());
             }
         } else {
-            backlog = messages.size() == settings.batchSize() || queue.isFifo();
+            backlog = messages.size() >= batchSize || queue.isFifo();
             Received batch = filling.orElseGet(Received::new);
             batch.add(messages, memory);
             filling = Optional.of(batch);
         }
         finishIfDue();
         if (closed) {
-            want(0);
+            want(0, batchSize);
         }
         changed.run();
     }
@@ -228,7 +232,7 @@ public final class QueueSource implements Source<Message> {
     }
 
     private final class Received implements Batch<Message> {
-        private final long dueNanos = System.nanoTime() + settings.window().toNanos();
+        private final long dueNanos = context.nowNanos() + settings.window().toNanos();
         private final List<Message> messages = new ArrayList<>();
         private final List<Receipt> receipts = new ArrayList<>();
         private final List<MemoryBudget.Reservation> memory = new ArrayList<>();
@@ -247,15 +251,20 @@ public final class QueueSource implements Source<Message> {
         }
 
         long millisLeft() {
-            return TimeUnit.NANOSECONDS.toMillis(dueNanos - System.nanoTime());
+            return TimeUnit.NANOSECONDS.toMillis(dueNanos - context.nowNanos());
         }
 
         boolean isDue() {
-            return messages.size() >= settings.batchSize() || bytes >= FULL_BYTES || millisLeft() <= 0;
+            return messages.size() >= batchSize || bytes >= FULL_BYTES || millisLeft() <= 0;
         }
 
         void giveBack() {
             var unused = settle(Outcome.returned(receipts.size(), ""));
+        }
+
+        @Override
+        public long position() {
+            return RunningSteps.position(0, receipts.get(0).sequence());
         }
 
         @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.node.cluster.memory.MemoryBudget;
+import io.sluice.node.cluster.memory.OutboundBudget;
 import io.sluice.node.command.Query;
 import io.sluice.node.command.Reply;
 import io.sluice.node.command.TopicQuery;
@@ -52,7 +53,7 @@ final class SendingDutyTest {
     private int messageBytes = 1_024;
     private boolean takesBodies;
 
-    private final OutboundConnections connections = new OutboundConnections(8_000);
+    private final OutboundBudget connections = new OutboundBudget(1_000, 16 << 20);
     private final SendingDuty duty = new SendingDuty(
             CompletableFuture.completedFuture(new TopicDelivery.Parts(
                     new TabletId(1),
@@ -100,8 +101,8 @@ final class SendingDutyTest {
 
     @Test
     void hangingEndpointsGetOnlyTheConnectionsThatOtherTabletsLeave() {
-        while (connections.available(false) > 10) {
-            connections.tryAcquire(false);
+        while (connections.freeConnections() > 10) {
+            connections.newShare().tryBegin(0, false);
         }
         firstDead = 1;
         wake(100);
@@ -109,7 +110,7 @@ final class SendingDutyTest {
 
         duty.end();
         hanging.forEach(request -> request.complete(TIMED_OUT));
-        assertThat(connections.available(false)).isEqualTo(10);
+        assertThat(connections.freeConnections()).isEqualTo(10);
     }
 
     @Test

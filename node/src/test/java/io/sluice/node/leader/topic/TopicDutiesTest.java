@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.node.cluster.memory.MemoryBudget;
+import io.sluice.node.cluster.memory.OutboundBudget;
 import io.sluice.node.command.TopicCommand;
 import io.sluice.node.command.TopicReply;
 import io.sluice.node.edge.queue.FakeRouter;
@@ -54,7 +55,7 @@ final class TopicDutiesTest {
                 tasks::add,
                 DeliveryMeters.of(new SimpleMeterRegistry()),
                 MemoryBudget.ofHeap(),
-                new OutboundConnections(1));
+                new OutboundBudget(1, 1 << 20));
         for (Duty duty : OneTablet.duties(duties, context)) {
             duty.notice(new Effect.Undelivered(TOPIC));
         }

@@ -7,9 +7,10 @@ import io.sluice.node.edge.stream.group.HandlerSettings;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.stream.PipeHandler;
-import io.sluice.node.worker.outbound.HandlerClient;
+import io.sluice.node.worker.outbound.HttpResult;
 import io.sluice.node.worker.pipe.Outcome;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,9 @@ final class LambdaResponsesTest {
             q      | ''                                                                 | DDDD
             q      | null                                                               | DDDD
             q      | "done"                                                             | DDDD
+            q      | {"errorMessage": null, "errorType": ""}                            | DDDD
+            q      | {"mean": NaN, "max": -Infinity}                                    | DDDD
+            q.fifo | {"batchItemFailures": [{"itemIdentifier": "b"}, {"itemIdentifier": "d"}]} | DFDR
             q      | {"batchItemFailures": null}                                        | DDDD
             q      | {"batchItemFailures": []}                                          | DDDD
             q      | {"batchItemFailures": [{"itemIdentifier": "a"}]}                   | FDDD
@@ -71,7 +75,7 @@ final class LambdaResponsesTest {
         var settings = new HandlerSettings(
                 new PipeHandler(List.of(), "lambda", "", 0, 0, 0, 0, 0, ""),
                 new ResourceName(ResourceKind.QUEUE, "000000000000", queue));
-        var response = new HandlerClient.Response(HandlerClient.End.COMPLETE, 200, body, "", functionError, 0);
+        var response = new HttpResult(HttpResult.End.COMPLETE, 200, body, "", functionError, 0, Optional.empty());
         return LambdaResponses.read(
                 response,
                 BATCH.stream()

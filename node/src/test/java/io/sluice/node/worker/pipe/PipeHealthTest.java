@@ -62,6 +62,24 @@ final class PipeHealthTest {
         assertThat(health.report("down")).contains("");
     }
 
+    @Test
+    void aSuccessClearsTheErrorOfAFormerOwnerButNotThatOfAnotherNode() {
+        health.record(Outcome.delivered(1));
+        assertThat(health.report("of another node")).isEmpty();
+
+        health.gotShard();
+        health.record(Outcome.delivered(1));
+        assertThat(health.report("of a former owner")).contains("");
+    }
+
+    @Test
+    void theErrorOfABlockedShardIsReportedAgainWhenItWasCleared() {
+        health.setBlocked(Optional.of(new PipeHealth.Blocked(0, "no mount")));
+
+        assertThat(health.report("no mount")).isEmpty();
+        assertThat(health.report("")).contains("no mount");
+    }
+
     private double stuckSeconds() {
         return registry.get("sluice.pipe.stuck.seconds").gauge().value();
     }

@@ -13,25 +13,22 @@ final class ShardRetriesTest {
     void thePauseDoublesUpToHalfAMinuteAndStartsAgainForALaterRecord() {
         List<Long> pauses = new ArrayList<>();
         for (int attempt = 0; attempt < 7; attempt++) {
-            retries.failed(5, 9);
+            retries.failed(5);
             pauses.add(retries.pauseMillis() / 1_000);
         }
         assertThat(pauses).containsExactly(1L, 2L, 4L, 8L, 16L, 30L, 30L);
-        assertThat(retries.hasFailed(9)).isTrue();
-        assertThat(retries.hasFailed(10)).isFalse();
 
-        retries.failed(6, 9);
+        retries.failed(6);
 
         assertThat(retries.attempts()).isEqualTo(1);
     }
 
     @Test
     void aShardStaysBlockedSinceItsFirstFailure() {
-        retries.block("down", false);
-        long sinceNanos = retries.blocked().orElseThrow().sinceNanos();
+        retries.block("down", 1);
 
-        retries.block("answered 500", false);
+        retries.block("answered 500", 2);
 
-        assertThat(retries.blocked()).contains(new PipeHealth.Blocked(sinceNanos, "answered 500"));
+        assertThat(retries.blocked()).contains(new PipeHealth.Blocked(1, "answered 500"));
     }
 }

@@ -138,6 +138,10 @@ public final class ConsumeServices {
         return router.format(queue.tablet()) >= Format.UNSEEN_MESSAGES;
     }
 
+    public boolean hidesUnseen(LocatedResource queue) {
+        return router.format(queue.tablet()) >= Format.HANDLER_TIMEOUTS;
+    }
+
     /** The command that returns messages which no handler saw; before their format it counts their receives. */
     public QueueCommand unseen(LocatedResource queue, List<VisibilityChange> changes) {
         return new QueueCommand.ChangeVisibility(queue.id(), changes, true, UNSEEN, returnsUnseen(queue));

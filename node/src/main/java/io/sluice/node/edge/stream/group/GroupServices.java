@@ -35,6 +35,7 @@ import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.ShardPlacement;
 import io.sluice.node.model.stream.ShardPosition;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,9 +51,12 @@ public record GroupServices(
         IteratorOperations iterators,
         ReadOperations reads,
         ResourceRouting queues,
-        GroupMeters meters) {
+        GroupMeters meters,
+        Duration electionTimeoutMax) {
     /** Shards that one call asks about at once. */
     private static final int LOOKUPS_MAX = 100;
+
+    private static final long ELECTION_MILLIS_MIN = 2_000;
 
     private static final Action CONSUME = Action.of(ResourceKind.STREAM, "ConsumeStream");
 
@@ -73,6 +77,11 @@ public record GroupServices(
                         Lists.partition(shards, LOOKUPS_MAX),
                         chunk -> Futures.map(chunk, ask).thenAccept(all::addAll))
                 .thenApply(done -> all);
+    }
+
+    /** How long the catalog may be without a leader: a follower's timeout, and a second round after a split vote. */
+    long electionMillis() {
+        return Math.max(ELECTION_MILLIS_MIN, 2 * electionTimeoutMax.toMillis());
     }
 
     /** One step of a member, with a deadline of its own. */

@@ -17,7 +17,7 @@ import io.sluice.node.model.TabletId;
 import io.sluice.node.model.stream.BatchPlan;
 import io.sluice.node.model.stream.LeaseState;
 import io.sluice.node.model.stream.ShardLease;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -37,9 +37,6 @@ public final class GroupSession {
 
     private static final long HAND_OVER_MILLIS = 10_000;
 
-    /** A session outlasts an election, but not a node that is cut off. */
-    private static final long ELECTION_MILLIS = 2_000;
-
     private final GroupServices services;
     private final ShardReleases releases;
     private final LocatedResource stream;
@@ -47,7 +44,7 @@ public final class GroupSession {
     private final SessionPeer peer;
     private final Executor serial;
     private final ShardPolls polls;
-    private final Map<Lease, OwnedShard> shards = new HashMap<>();
+    private final Map<Lease, OwnedShard> shards = new LinkedHashMap<>();
     private long groupId;
     private long version;
     private long ageMillis;
@@ -191,7 +188,8 @@ public final class GroupSession {
     void tick() {
         serial.execute(() -> {
             ageMillis += TICK_MILLIS;
-            if (ageMillis - confirmedMillis > join.member().timeoutMillis() + ELECTION_MILLIS) {
+            // A session outlasts an election, but not a node that is cut off.
+            if (ageMillis - confirmedMillis > join.member().timeoutMillis() + services.electionMillis()) {
                 end(unavailable("This node cannot reach the leader of the catalog."));
             }
             for (OwnedShard shard : shards.values()) {

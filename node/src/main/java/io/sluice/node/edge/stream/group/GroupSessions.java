@@ -6,16 +6,16 @@ import io.sluice.node.edge.call.ApiOperation;
 import io.sluice.node.edge.resource.LocatedResource;
 import io.sluice.node.model.stream.GroupMember;
 import java.util.List;
-import java.util.Set;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 
 /** The members that this node serves. One heartbeat speaks for all, and its answer tells whose group has changed. */
 public final class GroupSessions {
     private final GroupServices services;
     private final ShardReleases releases;
-    private final Set<GroupSession> open = ConcurrentHashMap.newKeySet();
+    private final Queue<GroupSession> open = new ConcurrentLinkedQueue<>();
     private CompletableFuture<Void> heartbeat = CompletableFuture.allOf();
 
     GroupSessions(GroupServices services) {
@@ -26,6 +26,11 @@ public final class GroupSessions {
     public ConsumerCommand.Join joining(LocatedResource stream, String group, String name, int timeoutMillis) {
         long id = services.parts().ids().fresh(ApiOperation.CONSUME_STREAM).number(0) & Long.MAX_VALUE;
         return new ConsumerCommand.Join(stream.id(), group, new GroupMember(id, name, timeoutMillis));
+    }
+
+    /** The timeout of a node as a member. A pause that causes no election does not move its pipes either. */
+    public int nodeTimeoutMillis() {
+        return (int) Math.max(GroupSession.TIMEOUT_MILLIS_MIN, services.electionMillis());
     }
 
     /** Serves a member that has joined. Call it on {@code serial}. */

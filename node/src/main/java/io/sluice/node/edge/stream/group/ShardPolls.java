@@ -97,7 +97,10 @@ final class ShardPolls {
                             if (thrown != null) {
                                 reportIfUnreadable(shard, thrown);
                                 // A stream that is gone ends the session by its group.
-                                addAfter(change.completeOnTimeout(null, RETRY_MILLIS, TimeUnit.MILLISECONDS), shard);
+                                var unusedRetry = services.parts()
+                                        .timer()
+                                        .schedule(() -> change.complete(null), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+                                addAfter(change, shard);
                             } else if (!shard.takesRecords() || send(shard, read)) {
                                 change.complete(null);
                             } else {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Responses as they come from a socket. A tilde is a line break. */
-final class HandlerClientTest {
+final class ResponseReaderTest {
     private static final Duration PATIENT = Duration.ofSeconds(30);
 
     private final ProviderConfig config = NoProviders.CONFIG;
@@ -26,7 +26,7 @@ final class HandlerClientTest {
             new HttpPoster(HttpPoster.guardedBy(new AddressGuard(List.of("127.0.0.1"))), config);
     private final ServerSocket server = new ServerSocket(0, 1, InetAddresses.forString("127.0.0.1"));
 
-    HandlerClientTest() throws IOException {}
+    ResponseReaderTest() throws IOException {}
 
     @AfterEach
     void close() throws IOException {
@@ -48,18 +48,18 @@ final class HandlerClientTest {
         "no HTTP~~, BROKEN",
         "'', BROKEN"
     })
-    void onlyACompleteResponseCounts(String response, HandlerClient.End end) throws IOException {
-        HandlerClient.Call call = post(PATIENT, bytes -> true);
+    void onlyACompleteResponseCounts(String response, HttpResult.End end) throws IOException {
+        HttpClient.Call call = post(PATIENT, bytes -> true);
         answer(response).close();
 
-        assertThat(call.response().join().end()).isEqualTo(end);
+        assertThat(call.result().join().end()).isEqualTo(end);
     }
 
     @Test
     void aResponseThatStopsComingTimesOut() throws IOException {
-        HandlerClient.Call call = post(Duration.ofSeconds(3), bytes -> true);
+        HttpClient.Call call = post(Duration.ofSeconds(3), bytes -> true);
         try (Socket open = answer("HTTP/1.1 200 OK~content-length: 9~~{}")) {
-            assertThat(call.response().join().problem()).isEqualTo("did not answer within 3 s");
+            assertThat(call.result().join().problem()).isEqualTo("did not answer within 3 s");
             assertThat(open.getInputStream().read()).isEqualTo(-1);
         }
     }
@@ -69,38 +69,38 @@ final class HandlerClientTest {
         try (HttpPoster soonIdle = new HttpPoster(
                 HttpPoster.guardedBy(new AddressGuard(List.of("127.0.0.1"))).idleTimeoutMillis(100), config)) {
             URI url = URI.create("http://127.0.0.1:" + server.getLocalPort());
-            HandlerClient.Call call = new HandlerClient(soonIdle)
-                    .post(url, Map.of(), new byte[4 << 20], Duration.ofSeconds(8), bytes -> true);
+            HttpClient.Call call =
+                    soonIdle.call(url, Map.of(), new byte[4 << 20], Duration.ofSeconds(8), bytes -> true);
 
-            assertThat(call.response().join().problem()).isEqualTo("did not answer within 8 s");
+            assertThat(call.result().join().problem()).isEqualTo("did not answer within 8 s");
         }
     }
 
     @Test
     void aResponseAboveTheLimitIsBroken() throws IOException {
-        HandlerClient.Call call = post(PATIENT, bytes -> true);
-        try (Socket open = answer("HTTP/1.0 200 OK~~" + " ".repeat(HandlerClient.BODY_BYTES_MAX))) {
+        HttpClient.Call call = post(PATIENT, bytes -> true);
+        try (Socket open = answer("HTTP/1.0 200 OK~~" + " ".repeat(HttpPoster.BODY_BYTES_MAX))) {
             open.getOutputStream().write(' ');
 
-            assertThat(call.response().join().problem()).contains("more than 1 MiB");
+            assertThat(call.result().join().problem()).contains("more than 1024 KiB");
         }
     }
 
     @Test
     void aNodeWithoutMemoryDoesNotBlameTheHandler() throws IOException {
-        HandlerClient.Call call = post(PATIENT, bytes -> false);
+        HttpClient.Call call = post(PATIENT, bytes -> false);
         answer("HTTP/1.1 200 OK~content-length: 2~~{}").close();
 
-        assertThat(call.response().join().end()).isEqualTo(HandlerClient.End.ABANDONED);
+        assertThat(call.result().join().end()).isEqualTo(HttpResult.End.ABANDONED);
     }
 
     @Test
     void anAbortClosesTheConnection() throws IOException {
-        HandlerClient.Call call = post(PATIENT, bytes -> true);
+        HttpClient.Call call = post(PATIENT, bytes -> true);
         try (Socket open = answer("")) {
             call.abort();
 
-            assertThat(call.response().join().end()).isEqualTo(HandlerClient.End.ABANDONED);
+            assertThat(call.result().join().end()).isEqualTo(HttpResult.End.ABANDONED);
             assertThat(open.getInputStream().read()).isEqualTo(-1);
         }
     }
@@ -109,12 +109,12 @@ final class HandlerClientTest {
     void aClosedPortHasSeenNothing() throws IOException {
         server.close();
 
-        assertThat(post(PATIENT, bytes -> true).response().join().end()).isEqualTo(HandlerClient.End.NOT_SENT);
+        assertThat(post(PATIENT, bytes -> true).result().join().end()).isEqualTo(HttpResult.End.NOT_SENT);
     }
 
-    private HandlerClient.Call post(Duration timeout, LongPredicate memory) {
+    private HttpClient.Call post(Duration timeout, LongPredicate memory) {
         URI url = URI.create("http://127.0.0.1:" + server.getLocalPort());
-        return new HandlerClient(poster).post(url, Map.of(), new byte[] {0}, timeout, memory);
+        return poster.call(url, Map.of(), new byte[] {0}, timeout, memory);
     }
 
     private Socket answer(String response) throws IOException {

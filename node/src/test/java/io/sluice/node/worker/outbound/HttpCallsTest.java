@@ -1,14 +1,10 @@
-package io.sluice.node.worker.handler;
+package io.sluice.node.worker.outbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.net.InetAddresses;
 import io.sluice.node.cluster.memory.MemoryBudget;
-import io.sluice.node.leader.topic.OutboundConnections;
-import io.sluice.node.worker.outbound.AddressGuard;
-import io.sluice.node.worker.outbound.HandlerClient;
-import io.sluice.node.worker.outbound.NoProviders;
-import io.sluice.node.worker.outbound.ProviderClients;
+import io.sluice.node.cluster.memory.OutboundBudget;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -17,23 +13,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-final class HandlerCallsTest {
+final class HttpCallsTest {
     @Test
     void aServerThatDoesNotReadKeepsBackOnlyTheLargeRequestsOfOtherPipes() throws IOException {
         try (ServerSocket busy = new ServerSocket(0, 10, InetAddresses.forString("127.0.0.1"));
                 ProviderClients clients =
                         new ProviderClients(NoProviders.CONFIG, new AddressGuard(List.of("127.0.0.1")))) {
-            HandlerCalls calls =
-                    new HandlerCalls(clients::handlers, new OutboundConnections(100), new MemoryBudget(64 << 20));
+            MemoryBudget memory = new MemoryBudget(64 << 20);
+            OutboundBudget budget = OutboundBudget.of(100, memory);
+            Supplier<HttpCalls> newPipe = () -> new HttpCalls(clients.handlers(), budget.newShare(), memory, "0");
             URI url = URI.create("http://127.0.0.1:" + busy.getLocalPort());
-            IntFunction<Optional<HandlerClient.Call>> post =
-                    bytes -> calls.post("0", url, Map.of(), new byte[bytes], Duration.ofMinutes(1));
+            IntFunction<Optional<HttpClient.Call>> post =
+                    bytes -> newPipe.get().post(url, Map.of(), new byte[bytes], Duration.ofMinutes(1));
+            HttpCalls hanging = newPipe.get();
 
-            HandlerClient.Call unread = post.apply(32 << 20).orElseThrow();
+            HttpClient.Call unread = hanging.post(url, Map.of(), new byte[32 << 20], Duration.ofMinutes(1))
+                    .orElseThrow();
 
-            assertThat(List.of(calls.room(0), calls.room(1))).containsExactly(1, 0);
+            assertThat(newPipe.get().room()).isPositive();
+            assertThat(hanging.room()).isZero();
             assertThat(post.apply(1 << 20)).isEmpty();
             post.apply(1 << 10).orElseThrow().abort();
             unread.abort();

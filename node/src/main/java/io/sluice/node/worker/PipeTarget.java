@@ -1,0 +1,92 @@
+package io.sluice.node.worker;
+
+import io.sluice.node.edge.stream.group.HandlerSettings;
+import io.sluice.node.model.ResourceKind;
+import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.worker.enqueue.QueueSink;
+import io.sluice.node.worker.enqueue.ReferenceSink;
+import io.sluice.node.worker.firehose.DeliverySink;
+import io.sluice.node.worker.handler.HandlerSink;
+import io.sluice.node.worker.handler.KinesisFormat;
+import io.sluice.node.worker.handler.MessageFormat;
+import io.sluice.node.worker.outbound.HttpCalls;
+import io.sluice.node.worker.pipe.PipeContext;
+import io.sluice.node.worker.pipe.PipeLoop;
+import io.sluice.node.worker.pipe.PlanSink;
+import io.sluice.node.worker.pipe.RecordFilter;
+import io.sluice.node.worker.source.PlanSource;
+import io.sluice.node.worker.source.QueueSource;
+import io.sluice.node.worker.source.StreamSource;
+
+/** Where a pipe delivers to. Each kind opens its sink, and the source that suits it. */
+sealed interface PipeTarget {
+    PipeLoop<?> open(PipeContext context, PipeServices shared);
+
+    static PipeTarget of(Pipe pipe) {
+        if (pipe.handler().isPresent()) {
+            return new Handler(new HandlerSettings(pipe.handler().get(), pipe.sourceResource()));
+        }
+        if (pipe.owner().isEmpty()) {
+            return new Queue();
+        }
+        return pipe.isOf(ResourceKind.STREAM_QUEUE) ? new QueueOnStream() : new Destination();
+    }
+
+    /** A queue that gets the records of a stream as messages. */
+    record Queue() implements PipeTarget {
+        @Override
+        public PipeLoop<?> open(PipeContext context, PipeServices shared) {
+            return new PipeLoop<>(
+                    new StreamSource(context, StreamSource.Settings.plain(QueueSink.RECORDS_MAX)),
+                    new QueueSink(context),
+                    context);
+        }
+    }
+
+    /** The hidden queue of a queue on a stream, which gets references to the records. */
+    record QueueOnStream() implements PipeTarget {
+        @Override
+        public PipeLoop<?> open(PipeContext context, PipeServices shared) {
+            return new PipeLoop<>(
+                    new StreamSource(context, StreamSource.Settings.plain(QueueSink.RECORDS_MAX)),
+                    new ReferenceSink(context),
+                    context);
+        }
+    }
+
+    /** The bucket or HTTP endpoint of a delivery stream or a channel. */
+    record Destination() implements PipeTarget {
+        @Override
+        public PipeLoop<?> open(PipeContext context, PipeServices shared) {
+            PlanSink sink = new DeliverySink(context, shared.deliveries(), shared.newCalls(context.pipe()));
+            return new PipeLoop<>(new PlanSource(context, sink::newBatch), sink, context);
+        }
+    }
+
+    /** The URLs of a handler, which gets messages or records. */
+    record Handler(HandlerSettings settings) implements PipeTarget {
+        @Override
+        public PipeLoop<?> open(PipeContext context, PipeServices shared) {
+            String region = context.services().parts().region();
+            HttpCalls calls = shared.newCalls(context.pipe());
+            context.health().setCallTimeout(settings.timeout());
+            if (context.pipe().fromQueue()) {
+                var receiving = new QueueSource.Settings(settings.batchSize(), settings.window());
+                return new PipeLoop<>(
+                        new QueueSource(context, shared.queues(), receiving),
+                        new HandlerSink<>(context, calls, settings, new MessageFormat(region, settings)),
+                        context);
+            }
+            var reading = new StreamSource.Settings(
+                    settings.batchSize(),
+                    settings.window(),
+                    RecordFilter.of(context.pipe())::passesWhole,
+                    settings.given().attemptsMax(),
+                    settings.given().deadLetterQueue());
+            return new PipeLoop<>(
+                    new StreamSource(context, reading),
+                    new HandlerSink<>(context, calls, settings, new KinesisFormat(region, settings.source())),
+                    context);
+        }
+    }
+}

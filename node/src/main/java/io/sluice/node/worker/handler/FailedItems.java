@@ -1,0 +1,91 @@
+package io.sluice.node.worker.handler;
+
+import com.google.common.hash.Hashing;
+import io.sluice.node.worker.handler.RequestFormat.ItemKey;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** What a pipe remembers of the messages or records whose calls have failed. Not thread-safe. */
+final class FailedItems {
+    private static final int KEPT_MAX = 10_000;
+
+    /** An item that is refused for so long is itself the cause, and no overload. */
+    private static final Duration GRACE = Duration.ofMinutes(15);
+
+    /** The most that the time between two refusals counts: the pipe may have been paused, or the handler away. */
+    private static final Duration GAP_MAX = Duration.ofMinutes(5);
+
+    /** By a hash of the id; those that have failed last come last. */
+    private final Map<Long, Item> items = new LinkedHashMap<>();
+
+    private static final class Item {
+        private int batchMax = Integer.MAX_VALUE;
+        private boolean bad;
+        private long refusedForNanos;
+        private OptionalLong lastRefusedNanos = OptionalLong.empty();
+    }
+
+    /** How many of the first items of a batch may be sent together; at least one. */
+    int sendable(List<ItemKey> batch) {
+        if (items.isEmpty()) {
+            return batch.size();
+        }
+        int max = batch.size();
+        for (int count = 0; count < max; count++) {
+            int own = find(batch.get(count).id()).map(item -> item.batchMax).orElse(max);
+            max = Math.min(max, Math.max(count, own));
+        }
+        return max;
+    }
+
+    /** The items of a batch that has failed as a whole are sent in batches of half its size, until one fails alone. */
+    void halve(List<ItemKey> batch) {
+        batch.forEach(key -> note(key.id()).batchMax = (batch.size() + 1) / 2);
+    }
+
+    /** The handler has failed this item, and taken another right after. */
+    void markBad(String id) {
+        note(id).bad = true;
+    }
+
+    boolean isBad(String id) {
+        return find(id).filter(item -> item.bad).isPresent();
+    }
+
+    /** Has the item sent alone. Returns for how long it has been refused; empty if that is too long for an overload. */
+    Optional<Duration> refused(String id, long nowNanos) {
+        Item item = note(id);
+        item.batchMax = 1;
+        item.refusedForNanos += Math.min(GAP_MAX.toNanos(), nowNanos - item.lastRefusedNanos.orElse(nowNanos));
+        item.lastRefusedNanos = OptionalLong.of(nowNanos);
+        return Optional.of(Duration.ofNanos(item.refusedForNanos)).filter(time -> time.compareTo(GRACE) < 0);
+    }
+
+    void delivered(String id) {
+        if (!items.isEmpty()) {
+            items.remove(hash(id));
+        }
+    }
+
+    private Optional<Item> find(String id) {
+        return Optional.ofNullable(items.get(hash(id)));
+    }
+
+    private Item note(String id) {
+        Item item = Objects.requireNonNullElseGet(items.remove(hash(id)), Item::new);
+        items.put(hash(id), item);
+        if (items.size() > KEPT_MAX) {
+            items.remove(items.keySet().iterator().next());
+        }
+        return item;
+    }
+
+    private static long hash(String id) {
+        return Hashing.farmHashFingerprint64().hashUnencodedChars(id).asLong();
+    }
+}
