@@ -3,6 +3,7 @@ package io.sluice.node.sim;
 import io.sluice.node.model.Invariant;
 import java.util.Comparator;
 import java.util.PriorityQueue;
+import java.util.function.BooleanSupplier;
 
 /** The only executor and the only clock of a simulation: what is due first runs first, of equals the elder. */
 final class DeterministicTasks {
@@ -26,6 +27,21 @@ final class DeterministicTasks {
 
     void after(long delayMillis, Runnable action) {
         tasks.add(new Task(nowMillis + delayMillis, order++, action));
+    }
+
+    /** For simulations with timers, which never run out of tasks. Returns false if the time has run out first. */
+    boolean runUntil(BooleanSupplier done, long millisMax) {
+        long endMillis = nowMillis + millisMax;
+        while (!done.getAsBoolean()) {
+            if (tasks.isEmpty() || tasks.element().dueMillis() > endMillis) {
+                nowMillis = endMillis;
+                return false;
+            }
+            Task task = tasks.remove();
+            nowMillis = task.dueMillis();
+            task.action().run();
+        }
+        return true;
     }
 
     /** Runs until nothing is left to do. */

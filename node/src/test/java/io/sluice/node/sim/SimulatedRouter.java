@@ -89,21 +89,30 @@ final class SimulatedRouter implements Router, ReplyChecker {
 
     /** Repeats each actor's step among crashes and elections, then heals and lets the last steps end. */
     void underFaults(int millis, List<Supplier<CompletableFuture<?>>> actors) {
-        faulty = true;
-        for (SimulatedCluster tablet : tablets) {
-            Nemesis nemesis = new Nemesis(tasks, random, history, tablet);
-            nemesis.skewMillisMax = 300; // A jump of minutes would end the window of request ids.
-            nemesis.begin();
-            tasks.after(millis, () -> {
-                faulty = false;
-                nemesis.end();
-                nemesis.snapshots.forEach(kept -> kept.store().close());
-            });
-        }
+        tasks.after(millis, beginFaults());
         actors.forEach(this::repeat);
         tasks.run();
         started.forEach(this::await);
         started.clear();
+    }
+
+    /** Lets replicas crash and leaders change, until the result is run. */
+    Runnable beginFaults() {
+        faulty = true;
+        List<Nemesis> all = tablets.stream()
+                .map(tablet -> new Nemesis(tasks, random, history, tablet))
+                .toList();
+        for (Nemesis nemesis : all) {
+            nemesis.skewMillisMax = 300; // A jump of minutes would end the window of request ids.
+            nemesis.begin();
+        }
+        return () -> {
+            faulty = false;
+            for (Nemesis nemesis : all) {
+                nemesis.end();
+                nemesis.snapshots.forEach(kept -> kept.store().close());
+            }
+        };
     }
 
     private void repeat(Supplier<CompletableFuture<?>> actor) {

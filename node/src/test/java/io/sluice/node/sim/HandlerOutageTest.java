@@ -1,0 +1,138 @@
+package io.sluice.node.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** How the real pipes treat a handler in trouble, in simulated time. Each message has three attempts. */
+final class HandlerOutageTest {
+    private static final int MESSAGES = 2_000;
+    private static final int CONCURRENCY = 8;
+
+    private final PipeCluster cluster = new PipeCluster(1);
+    private final SimulatedHandler handler = cluster.handler("work");
+
+    enum Source {
+        QUEUE,
+        QUEUE_IN_BATCHES,
+        FIFO_QUEUE,
+        STREAM
+    }
+
+    /** Each outage with batches, which show the most, and the other sources with a quick and a slow one. */
+    static Stream<Arguments> outages() {
+        Set<SimulatedHandler.Outage> forAll =
+                Set.of(SimulatedHandler.Outage.ANSWERS_500, SimulatedHandler.Outage.HANGS);
+        return Stream.of(SimulatedHandler.Outage.values())
+                .filter(outage -> outage != SimulatedHandler.Outage.NONE)
+                .flatMap(outage -> Stream.of(Source.values())
+                        .filter(source -> source == Source.QUEUE_IN_BATCHES || forAll.contains(outage))
+                        .map(source -> Arguments.of(outage, source)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("outages")
+    void fiveMinutesAwayCostOnlyTrialCalls(SimulatedHandler.Outage outage, Source source) {
+        handler.outage = outage;
+        String deadLetters = begin(source, texts(500, number -> false));
+
+        cluster.pass(300_000);
+        int calls = handler.calls;
+        handler.outage = SimulatedHandler.Outage.NONE;
+        cluster.pass(45_000);
+
+        assertThat(calls).as("calls during the outage").isLessThan(2 * CONCURRENCY + 80);
+        assertThat(cluster.stored(deadLetters)).hasSizeLessThanOrEqualTo(25);
+        assertThat(handler.processed).as("45 s after its return").hasSizeGreaterThan(400);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void exactlyTheBadMessagesBecomeDeadLetters(Source source) {
+        List<String> texts = texts(MESSAGES, number -> cluster.router.random.percent(5));
+        List<String> bad = texts.stream().filter(text -> text.startsWith("bad")).toList();
+        String deadLetters = begin(source, texts);
+
+        cluster.passUntil(() -> cluster.stored(deadLetters).size() + handler.processed.size() >= MESSAGES, 180_000);
+
+        assertThat(cluster.stored(deadLetters)).containsExactlyInAnyOrderElementsOf(bad);
+        assertThat(handler.processed).hasSize(MESSAGES - bad.size());
+    }
+
+    @Test
+    void badMessagesAmongGoodOnesSlowNothing() {
+        HandlerOutageTest allGood = new HandlerOutageTest();
+        allGood.begin(Source.QUEUE, texts(MESSAGES, number -> false));
+        begin(Source.QUEUE, texts(MESSAGES, number -> number % 20 == 7));
+
+        allGood.cluster.pass(15_000);
+        cluster.pass(15_000);
+
+        assertThat(handler.calls).isGreaterThanOrEqualTo(allGood.handler.calls).isLessThan(MESSAGES);
+    }
+
+    @Test
+    void aBrokenUrlBesideAWorkingOneMakesNoDeadLetters() {
+        cluster.handler("broken").outage = SimulatedHandler.Outage.THROWS;
+        cluster.createQueue("q", 3);
+        cluster.send("q", texts(300, number -> false));
+        cluster.createPipe(
+                PipeCluster.ofQueue("q"),
+                "work",
+                pipe -> pipe.addUrls("http://broken/").setFormat("lambda").setBatchSize(1));
+
+        cluster.pass(60_000);
+
+        assertThat(handler.processed).hasSize(300);
+    }
+
+    @Test
+    void badMessagesWithoutAnyGoodOneStillBecomeDeadLetters() {
+        String deadLetters = begin(Source.QUEUE, texts(10, number -> true));
+
+        cluster.pass(30_000);
+
+        assertThat(cluster.stored(deadLetters)).hasSize(10);
+    }
+
+    private static List<String> texts(int count, IntPredicate bad) {
+        return IntStream.range(0, count)
+                .mapToObj(number -> (bad.test(number) ? "bad " : "good ") + number + " k" + number % 50)
+                .toList();
+    }
+
+    /** Returns the name of the dead-letter queue. */
+    private String begin(Source source, List<String> texts) {
+        String name = source == Source.FIFO_QUEUE ? "q.fifo" : "q";
+        cluster.createQueue(name, 3);
+        if (source == Source.STREAM) {
+            cluster.createStream("s");
+            cluster.put("s", texts);
+            cluster.createPipe(
+                    PipeCluster.ofStream("s"),
+                    "work",
+                    pipe -> pipe.setConcurrency(CONCURRENCY)
+                            .setTimeoutSeconds(10)
+                            .setMaxAttempts(3)
+                            .setDeadLetterQueue("dead-q"));
+        } else {
+            cluster.send(name, texts);
+            cluster.createPipe(
+                    PipeCluster.ofQueue(name),
+                    "work",
+                    pipe -> pipe.setConcurrency(CONCURRENCY)
+                            .setTimeoutSeconds(10)
+                            .setFormat(source == Source.QUEUE ? "plain" : "lambda"));
+        }
+        return "dead-" + name;
+    }
+}
