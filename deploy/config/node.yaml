@@ -22,8 +22,8 @@ bindAddress: 127.0.0.1
 # while it runs, and the directory belongs to this nodeId permanently.
 dataDir: data
 
-# Maximum time for an orderly shutdown, 1s to 10m; after that the process exits anyway. This loses no data:
-# acknowledged writes are in the log, and the next start replays it.
+# Maximum time for an orderly shutdown, 1s to 90m; after that the process exits anyway. This loses no data:
+# acknowledged writes are in the log, and the next start replays it. Running calls of handlers get a third of it.
 stopTimeout: 15s
 
 # Maximum time that a node warms up after its start, 0s to 10m. Meanwhile, and until it has caught up, it is not ready
@@ -298,7 +298,7 @@ access:
   #     issuer: https://login.example.com
   #     # What the claim aud must contain.
   #     audience: sluice
-  #     # URL of its public keys, a JWK set. It needs https.
+  #     # URL of its public keys: the jwks_uri of its discovery document, not that document. It needs https.
   #     keysUrl: https://login.example.com/keys
   #     # Instead of keysUrl: a file with the keys.
   #     keysFile: ""

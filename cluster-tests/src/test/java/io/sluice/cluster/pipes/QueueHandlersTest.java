@@ -19,6 +19,8 @@ import io.sluice.cluster.harness.TestHandler.Request;
 import io.sluice.cluster.harness.TestHandler.Response;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -33,6 +35,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 @Tag("faults")
 @Timeout(300)
@@ -275,6 +278,29 @@ final class QueueHandlersTest extends HandlerCluster {
 
             assertThat(awaitDeadLetters("uneven", 1)).hasSizeLessThan(15);
         }
+    }
+
+    @Test
+    void aSigningKeyIsGivenKeptAndReplaced(@TempDir Path directory) throws IOException {
+        client.queues().createQueue("signed");
+        Operator operator = new Operator(cluster);
+        Path file = directory.resolve("key");
+        String first = "whsec_" + "A".repeat(32);
+        String second = "whsec_" + "B".repeat(32);
+
+        Files.writeString(file, first + "\r\n");
+        operator.run("queue pipe create signed p --url http://127.0.0.1:1/ --secret-file " + file);
+        operator.run("queue pipe set signed p --concurrency 2");
+        assertThat(operator.run("queue pipe secret signed p")).contains(first);
+
+        Files.writeString(file, second);
+        operator.run("queue pipe set signed p --secret-file " + file);
+        assertThat(operator.run("queue pipe secret signed p")).contains(second);
+
+        Files.writeString(file, "whsec_short");
+        assertThat(operator.attempt("queue pipe set signed p --secret-file " + file)
+                        .output())
+                .contains("24 to 64 bytes");
     }
 
     @Test
