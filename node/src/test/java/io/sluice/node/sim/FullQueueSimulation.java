@@ -25,6 +25,7 @@ import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.topic.Publication;
 import io.sluice.node.model.topic.Subscriber;
+import io.sluice.node.model.topic.SubscriptionVersion;
 import io.sluice.node.model.topic.TopicSettings;
 import io.sluice.node.state.Keys;
 import io.sluice.node.state.queue.QueueTables;
@@ -70,7 +71,9 @@ final class FullQueueSimulation {
         random = router.random;
         router.form();
         var settings = new TopicSettings(
-                SimulatedRouter.ACCOUNT, "t", new TreeMap<>(Map.of(TopicAttributes.SIGN_ENVELOPES, "false")));
+                SimulatedRouter.ACCOUNT,
+                "t",
+                new TreeMap<>(Map.of(TopicAttributes.SIGN_ENVELOPES, "false", TopicSettings.ARCHIVE, "1")));
         topic = router.await(router.create(
                 new ResourceName(ResourceKind.TOPIC, SimulatedRouter.ACCOUNT, "t"),
                 id -> new TopicCommand.Create(id, settings, new TreeMap<>())));
@@ -111,6 +114,7 @@ final class FullQueueSimulation {
         repeatARoundThatTheForeignQueueHasTaken(last);
         loseTheRaceForRoom(last);
         dropOnlyForTheQueueThatIsFurthestBehind(last);
+        replayToAFullQueue(last);
         router.finish();
         return refusals;
     }
@@ -165,6 +169,31 @@ final class FullQueueSimulation {
         router.await(delivery.checkForRoom());
         deliverAll(delivery);
         Rule.T5_ISOLATION.holds(!delivery.hasLaggingSubscribers(), "another account's queue can stop the topic");
+    }
+
+    /** A replay reads the archive, so its queue holds no backlog and is not given up for one. */
+    private void replayToAFullQueue(TopicDelivery delivery) {
+        for (int i = 0; i < 10; i++) {
+            router.await(publish(LARGE_BYTES));
+        }
+        deliverAll(delivery);
+        subscribe(
+                FOREIGN,
+                createQueue(FOREIGN, "replayed", 1),
+                Map.of(
+                        "RawMessageDelivery",
+                        "true",
+                        SubscriptionVersion.REPLAY_POLICY,
+                        "0 " + (router.tasks.nowMillis() + 60_000)));
+        int archived = numbers;
+        for (int round = 0; round < 3; round++) {
+            deliverAll(delivery);
+            router.await(publish());
+        }
+        router.await(setLimit(queue("replayed"), 0));
+        router.await(delivery.checkForRoom());
+        deliverAll(delivery);
+        Rule.T6_REPLAY.holds(stored("replayed").size() == archived, "the replay has left messages out");
     }
 
     private Reply withAddedBacklog(Reply reply) {

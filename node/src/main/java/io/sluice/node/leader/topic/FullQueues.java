@@ -14,6 +14,7 @@ import io.sluice.node.model.topic.AttemptReport;
 import io.sluice.node.model.topic.DeliveryAttempt;
 import io.sluice.node.model.topic.SubscriptionVersion;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -129,8 +130,9 @@ final class FullQueues {
         return reports;
     }
 
+    /** If the backlog is large, one that it is kept for. */
     synchronized Optional<ResourceName> any() {
-        return full.keySet().stream().findFirst();
+        return full.keySet().stream().min(Comparator.comparing(name -> !overdue.contains(name)));
     }
 
     /** Lets all be tried again. */

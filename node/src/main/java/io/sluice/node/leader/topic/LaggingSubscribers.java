@@ -29,6 +29,11 @@ final class LaggingSubscribers {
     private volatile List<TabletId> unavailable = List.of();
     private volatile Set<ResourceName> full = Set.of();
 
+    /** Whether this round replays to a subscriber that gets no live messages yet, and whether its queue was full. */
+    private volatile boolean archiveOnly;
+
+    private volatile boolean archiveRefused;
+
     /** Successive subscriptions of one queue or stream share its cursor, so they lag together. */
     private record Key(Optional<ResourceName> resource, long subscription) {
         static Key of(Fanout.Route route) {
@@ -45,6 +50,18 @@ final class LaggingSubscribers {
         unavailable = tablets;
         full = fullQueues.beginRound(topic, this::furthestBehind);
         found.clear();
+        archiveOnly = false;
+        archiveRefused = false;
+    }
+
+    /** A full queue then waits without a position, because the journal need keep nothing for it. */
+    void readOnlyArchive() {
+        archiveOnly = true;
+    }
+
+    /** Whether a route has no earlier messages to get, and its queue was not full. */
+    boolean isReady(Fanout.Route route) {
+        return isLive(route) && route.resource().filter(full::contains).isEmpty();
     }
 
     private Set<ResourceName> furthestBehind() {
@@ -62,7 +79,9 @@ final class LaggingSubscribers {
     /** Whether the topic waits for a queue that was full. The caller must then fail the round. */
     boolean awaitRoom(Transfer transfer, CatalogReply.Placed queue, boolean foreign) {
         boolean waits = fullQueues.await(transfer, queue, foreign);
-        if (waits) {
+        if (waits && archiveOnly) {
+            archiveRefused = true;
+        } else if (waits) {
             found.put(Key.of(transfer.route()), queue.tablet());
         }
         return waits;
@@ -104,7 +123,7 @@ final class LaggingSubscribers {
     boolean leaveBehind(long liveNext) {
         found.forEach((key, tablet) ->
                 lags.merge(key, new Lag(liveNext, tablet), (known, fresh) -> new Lag(known.next, tablet)));
-        return !found.isEmpty();
+        return archiveRefused || !found.isEmpty();
     }
 
     boolean isEmpty() {

@@ -117,7 +117,7 @@ public final class TopicDelivery {
 
     /** Whether further steps are needed even if nothing is published. */
     public boolean hasLaggingSubscribers() {
-        return !lagging.isEmpty();
+        return !lagging.isEmpty() || fullQueue().isPresent();
     }
 
     /** To be called now and then. Completes with true if a full queue has room again, so that a step is worthwhile. */
@@ -203,16 +203,22 @@ public final class TopicDelivery {
     private Optional<Replay> replayInTurn(Fanout compiled, TopicReply.Undelivered work) {
         List<Replay> replays = work.replays().stream()
                 .filter(replay -> compiled.routes().stream()
-                        .noneMatch(route -> route.subscription().id() == replay.subscription() && lagging.waits(route)))
+                        .noneMatch(route -> route.subscription().id() == replay.subscription()
+                                && (precedesLive(replay) ? lagging.waits(route) : !lagging.isReady(route))))
                 .toList();
         rounds++;
         return replays.stream()
-                .filter(replay -> replay.resumes() && replay.end() != Long.MAX_VALUE)
+                .filter(TopicDelivery::precedesLive)
                 .findFirst()
                 .or(() -> replays.isEmpty()
                                 || (rounds % 2 == 0 && !work.messages().isEmpty())
                         ? Optional.empty()
                         : Optional.of(replays.get(Math.floorMod(rounds / 2, replays.size()))));
+    }
+
+    /** Whether its subscription is live again. */
+    private static boolean precedesLive(Replay replay) {
+        return replay.resumes() && replay.end() != Long.MAX_VALUE;
     }
 
     private CompletableFuture<Boolean> deliver(
@@ -254,6 +260,9 @@ public final class TopicDelivery {
     }
 
     private CompletableFuture<Boolean> replay(Fanout compiled, Replay replay, Reservation memory) {
+        if (!precedesLive(replay)) {
+            lagging.readOnlyArchive();
+        }
         List<JournalBatch> messages = parts.replica().apply(new TopicQuery.Archived(topic, replay.next()))
                         instanceof TopicReply.Undelivered archived
                 ? archived.messages().stream()
