@@ -114,7 +114,7 @@ final class FullQueueSimulation {
         repeatARoundThatTheForeignQueueHasTaken(last);
         loseTheRaceForRoom(last);
         dropOnlyForTheQueueThatIsFurthestBehind(last);
-        replayToAFullQueue(last);
+        replayToAFullQueue(changeTheLeaderWhileTwoQueuesWait(last));
         router.finish();
         return refusals;
     }
@@ -155,7 +155,7 @@ final class FullQueueSimulation {
         subscribe(FOREIGN, createQueue(FOREIGN, "slow", 1), Map.of("RawMessageDelivery", "true"));
         addedBacklogBytes = Limits.TOPIC_BACKLOG_BYTES_MAX / 2;
         for (int round = 0; round < 3; round++) {
-            router.await(publish());
+            router.await(publish(0));
             deliverAll(delivery);
         }
         router.await(setLimit(queue("slow"), 0));
@@ -169,6 +169,25 @@ final class FullQueueSimulation {
         router.await(delivery.checkForRoom());
         deliverAll(delivery);
         Rule.T5_ISOLATION.holds(!delivery.hasLaggingSubscribers(), "another account's queue can stop the topic");
+    }
+
+    /** The new leader, which it returns, does not know that the foreign queue is less far behind than the own one. */
+    private TopicDelivery changeTheLeaderWhileTwoQueuesWait(TopicDelivery former) {
+        published.clear();
+        router.await(setLimit(queue("limited"), 1));
+        router.await(setLimit(queue("slow"), stored("slow").size() + 1));
+        for (int round = 0; round < 2; round++) {
+            router.await(publish(0));
+            deliverAll(former);
+        }
+        TopicDelivery delivery = leadersDelivery();
+        deliverAll(delivery);
+        router.await(setLimit(queue("slow"), 0));
+        router.await(setLimit(queue("limited"), 0));
+        router.await(delivery.checkForRoom());
+        deliverAll(delivery);
+        Rule.T1_COMPLETENESS.holds(stored("slow").containsAll(published), "a new leader drops a queue's messages");
+        return delivery;
     }
 
     /** A replay reads the archive, so its queue holds no backlog and is not given up for one. */

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The subscribed queues of one topic that have refused its messages because of their limits. Thread-safe. */
 final class FullQueues {
@@ -63,9 +64,16 @@ final class FullQueues {
     synchronized Set<ResourceName> beginRound(
             TopicReply.Undelivered topic, Supplier<Set<ResourceName>> furthestBehind) {
         overdue = topic.backlogBytes() >= FOREIGN_BACKLOG_BYTES_MAX ? furthestBehind.get() : Set.of();
+        // A new leader puts all at the front. While one of the topic's own queues is there, dropping frees nothing.
+        Set<ResourceName> own = overdue.stream().filter(this::isOwnAndFull).collect(Collectors.toSet());
+        overdue = own.isEmpty() ? overdue : own;
         deleted = topic.deleted();
         full.entrySet().removeIf(one -> deleted || (one.getValue().foreign && overdue.contains(one.getKey())));
         return Set.copyOf(full.keySet());
+    }
+
+    private boolean isOwnAndFull(ResourceName name) {
+        return Optional.ofNullable(full.get(name)).filter(one -> !one.foreign).isPresent();
     }
 
     /**
