@@ -1,4 +1,4 @@
-/** The channels of Kinesis to plain S3: the deliveries of {@code edge.delivery} under other names. */
+/** The channels of Kinesis to plain S3: the deliveries of {@code worker.firehose} under other names. */
 @NullMarked
 package io.sluice.node.edge.channel;
 
