@@ -1,5 +1,6 @@
 package io.sluice.node.worker;
 
+import io.sluice.api.v1.ShardRecord;
 import io.sluice.node.edge.stream.group.HandlerSettings;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.stream.Pipe;
@@ -14,9 +15,11 @@ import io.sluice.node.worker.pipe.PipeContext;
 import io.sluice.node.worker.pipe.PipeLoop;
 import io.sluice.node.worker.pipe.PlanSink;
 import io.sluice.node.worker.pipe.RecordFilter;
+import io.sluice.node.worker.pipe.Sink;
 import io.sluice.node.worker.source.PlanSource;
 import io.sluice.node.worker.source.QueueSource;
 import io.sluice.node.worker.source.StreamSource;
+import java.util.function.Function;
 
 /** Where a pipe delivers to. Each kind opens its sink, and the source that suits it. */
 sealed interface PipeTarget {
@@ -27,29 +30,18 @@ sealed interface PipeTarget {
             return new Handler(new HandlerSettings(pipe.handler().get(), pipe.sourceResource()));
         }
         if (pipe.owner().isEmpty()) {
-            return new Queue();
+            return new Queue(QueueSink::new);
         }
-        return pipe.isOf(ResourceKind.STREAM_QUEUE) ? new QueueOnStream() : new Destination();
+        return pipe.isOf(ResourceKind.STREAM_QUEUE) ? new Queue(ReferenceSink::new) : new Destination();
     }
 
-    /** A queue that gets the records of a stream as messages. */
-    record Queue() implements PipeTarget {
+    /** A queue that gets the records of a stream: as messages, or as references if it is a queue on that stream. */
+    record Queue(Function<PipeContext, Sink<ShardRecord>> newSink) implements PipeTarget {
         @Override
         public PipeLoop<?> open(PipeContext context, PipeServices shared) {
             return new PipeLoop<>(
                     new StreamSource(context, StreamSource.Settings.plain(QueueSink.RECORDS_MAX)),
-                    new QueueSink(context),
-                    context);
-        }
-    }
-
-    /** The hidden queue of a queue on a stream, which gets references to the records. */
-    record QueueOnStream() implements PipeTarget {
-        @Override
-        public PipeLoop<?> open(PipeContext context, PipeServices shared) {
-            return new PipeLoop<>(
-                    new StreamSource(context, StreamSource.Settings.plain(QueueSink.RECORDS_MAX)),
-                    new ReferenceSink(context),
+                    newSink.apply(context),
                     context);
         }
     }

@@ -2,6 +2,7 @@ package io.sluice.node.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -102,6 +104,51 @@ final class HandlerOutageTest {
         cluster.pass(30_000);
 
         assertThat(cluster.stored(deadLetters)).hasSize(10);
+    }
+
+    @Test
+    void manyBadMessagesAreQuickIfTheHandlerAnswers422() {
+        handler.statusOfBadItems = 422;
+        String deadLetters = begin(Source.QUEUE, texts(200, number -> true));
+
+        cluster.pass(30_000);
+
+        assertThat(cluster.stored(deadLetters)).hasSize(200);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"60000, 60000", "86400000, 300000"})
+    void retryAfterPausesAUrlForUpToFiveMinutes(long askedMillis, long pauseMillis) {
+        handler.outage = SimulatedHandler.Outage.ANSWERS_503;
+        handler.retryAfterMillis = askedMillis;
+        begin(Source.QUEUE, texts(100, number -> false));
+        cluster.passUntil(() -> handler.calls > 0, 30_000);
+        cluster.pass(1_000);
+        handler.outage = SimulatedHandler.Outage.NONE;
+
+        cluster.pass(pauseMillis - 5_000);
+        assertThat(handler.processed).isEmpty();
+
+        cluster.pass(30_000);
+        assertThat(handler.processed).hasSize(100);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"QUEUE_IN_BATCHES", "STREAM"})
+    void aMessageThatIsRefusedForFifteenMinutesUsesUpItsAttempts(Source source) {
+        handler.statusOfBadItems = 429;
+        List<String> texts = texts(20, number -> number == 3);
+        String deadLetters = begin(source, texts);
+
+        cluster.pass(Duration.ofMinutes(14).toMillis());
+        assertThat(cluster.stored(deadLetters)).isEmpty();
+
+        cluster.passUntil(
+                () -> handler.processed.size() == 19
+                        && !cluster.stored(deadLetters).isEmpty(),
+                Duration.ofMinutes(15).toMillis());
+        assertThat(cluster.stored(deadLetters)).containsExactly(texts.get(3));
+        assertThat(handler.processed).hasSize(19);
     }
 
     private static List<String> texts(int count, IntPredicate bad) {

@@ -33,6 +33,12 @@ final class SimulatedHandler {
     /** Whether it names bad items in {@code batchItemFailures}, instead of failing their whole batch. */
     boolean namesFailures;
 
+    /** Its status for a call with a bad item. */
+    int statusOfBadItems = 500;
+
+    /** What it asks for in {@code Retry-After}, with each status. */
+    long retryAfterMillis;
+
     int calls;
 
     /** The most connections that were open at once. */
@@ -96,13 +102,13 @@ final class SimulatedHandler {
             good.forEach(item -> processed.add(item.text()));
         }
         if (good.size() < items.size()) {
-            return namesFailures ? naming(items.subList(good.size(), items.size())) : response(500, "");
+            return namesFailures ? naming(items.subList(good.size(), items.size())) : response(statusOfBadItems, "");
         }
         ids.add(id);
         return response(200, "{\"requestId\": \"" + id + "\"}");
     }
 
-    private static HttpResult naming(List<Item> failed) {
+    private HttpResult naming(List<Item> failed) {
         return response(
                 200,
                 failed.stream()
@@ -110,8 +116,8 @@ final class SimulatedHandler {
                         .collect(Collectors.joining(",", "{\"batchItemFailures\": [", "]}")));
     }
 
-    private static HttpResult response(int status, String body) {
-        return new HttpResult(HttpResult.End.COMPLETE, status, body, "", false, 0, Optional.empty());
+    private HttpResult response(int status, String body) {
+        return new HttpResult(HttpResult.End.COMPLETE, status, body, "", false, retryAfterMillis, Optional.empty());
     }
 
     private static List<Item> items(String body) {

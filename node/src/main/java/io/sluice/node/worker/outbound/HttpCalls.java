@@ -18,12 +18,19 @@ public record HttpCalls(HttpClient client, OutboundBudget.Share share, MemoryBud
     public Optional<HttpClient.Call> post(URI url, Map<String, String> headers, byte[] body, Duration timeout) {
         return share.tryBegin(body.length, !share.isIdle()).map(request -> {
             MemoryBudget.Reservation responseMemory = memory.open(account);
-            HttpClient.Call call = client.call(url, headers, body, timeout, responseMemory::tryGrowTo);
-            var unusedWritten = call.written().thenRun(request::written);
-            var unused = call.result().thenRun(() -> {
+            Runnable release = () -> {
                 responseMemory.close();
                 request.ended();
-            });
+            };
+            HttpClient.Call call;
+            try {
+                call = client.call(url, headers, body, timeout, responseMemory::tryGrowTo);
+            } catch (RuntimeException e) {
+                release.run();
+                throw e;
+            }
+            var unusedWritten = call.written().thenRun(request::written);
+            var unused = call.result().thenRun(release);
             return call;
         });
     }

@@ -1,6 +1,7 @@
 package io.sluice.node.worker.outbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.net.InetAddresses;
 import io.sluice.node.cluster.memory.MemoryBudget;
@@ -17,6 +18,22 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 final class HttpCallsTest {
+    @Test
+    void aCallThatCannotBeginGivesItsConnectionBack() {
+        MemoryBudget memory = new MemoryBudget(64 << 20);
+        HttpClient throwing = (url, headers, body, timeout, growth) -> {
+            throw new IllegalArgumentException("a bad header");
+        };
+        HttpCalls calls = new HttpCalls(throwing, OutboundBudget.of(100, memory).newShare(), memory, "0");
+        int room = calls.room();
+
+        assertThatThrownBy(
+                        () -> calls.post(URI.create("http://127.0.0.1/"), Map.of(), new byte[1], Duration.ofMinutes(1)))
+                .hasMessage("a bad header");
+
+        assertThat(calls.room()).isEqualTo(room);
+    }
+
     @Test
     void aServerThatDoesNotReadKeepsBackOnlyTheLargeRequestsOfOtherPipes() throws IOException {
         try (ServerSocket busy = new ServerSocket(0, 10, InetAddresses.forString("127.0.0.1"));
