@@ -32,6 +32,7 @@ final class PipeWorker {
     private final PipeHealth health;
     private final Executor serial;
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
+    private volatile boolean started;
 
     // Confined to serial. Invariant: it gets a loop at most once, after it has joined, and never once it is draining.
     private final ShardFollower shards;
@@ -52,6 +53,7 @@ final class PipeWorker {
 
     /** This node's catalog may be behind, so the leader is asked whether the joined pipe is still this one. */
     void start() {
+        started = true;
         LocatedResource inCatalog = new LocatedResource(pipe.sourceResource(), pipe.source(), TabletId.CATALOG);
         ConsumerCommand.Join join = shared.sessions()
                 .joining(
@@ -156,6 +158,9 @@ final class PipeWorker {
 
     private void finish(Function<PipeLoop<?>, CompletableFuture<Void>> how) {
         draining = true;
+        if (!started) {
+            drained.complete(null);
+        }
         loop.ifPresent(running -> {
             var unused = how.apply(running).thenRun(() -> drained.complete(null));
         });

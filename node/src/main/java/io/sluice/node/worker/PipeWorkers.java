@@ -75,10 +75,7 @@ public final class PipeWorkers {
             return;
         }
         Map<Key, Pipe> pipes = new HashMap<>();
-        // A paused delivery stream still reads its records, so a pipe that ends nodes gets no worker at all.
-        listed.get().pipes().stream()
-                .filter(pipe -> !pipe.isPausedAfterEnds())
-                .forEach(pipe -> pipes.put(new Key(pipe.source(), pipe.name()), pipe));
+        listed.get().pipes().forEach(pipe -> pipes.put(new Key(pipe.source(), pipe.name()), pipe));
         for (Key key : List.copyOf(running.keySet())) {
             if (!pipes.containsKey(key)) {
                 Running deleted = Objects.requireNonNull(running.remove(key));
@@ -94,7 +91,14 @@ public final class PipeWorkers {
         PipeHealth health = before != null
                 ? before.health()
                 : new PipeHealth(pipe, shared.meters(), services.meters().pipeFailures(), shared.clockNanos());
-        health.setPaused(pipe.paused());
+        health.follow(pipe);
+        if (pipe.isPausedAfterEnds()) {
+            // A paused delivery stream still reads its records, so this pipe must not run at all.
+            PipeWorker worker = before != null ? before.worker() : new PipeWorker(shared, pipe, health);
+            running.put(key, new Running(worker, health));
+            var unused = worker.stop();
+            return;
+        }
         if (before == null || before.worker().isDrained()) {
             PipeWorker worker = new PipeWorker(shared, pipe, health);
             running.put(key, new Running(worker, health));

@@ -3,6 +3,7 @@ package io.sluice.node.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
@@ -52,7 +53,7 @@ final class HandlerOutageTest {
         handler.outage = SimulatedHandler.Outage.NONE;
         cluster.pass(45_000);
 
-        assertThat(calls).as("calls during the outage").isLessThan(2 * CONCURRENCY + 80);
+        assertThat(calls).as("calls during the outage").isLessThan(450);
         assertThat(cluster.stored(deadLetters)).hasSizeLessThanOrEqualTo(25);
         assertThat(handler.processed).as("45 s after its return").hasSizeGreaterThan(400);
     }
@@ -104,6 +105,88 @@ final class HandlerOutageTest {
         cluster.pass(30_000);
 
         assertThat(cluster.stored(deadLetters)).hasSize(10);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"QUEUE", "QUEUE_IN_BATCHES", "FIFO_QUEUE"})
+    void goodMessagesGetPastARunOfBadOnes(Source source) {
+        begin(
+                source,
+                IntStream.range(0, 150)
+                        .mapToObj(number -> number < 50 ? "bad " + number + " k" + number : "good " + number + " k")
+                        .toList());
+
+        cluster.pass(40_000);
+
+        assertThat(handler.processed).hasSize(100);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ANSWERS_500", "HANGS"})
+    void aHandlerThatDegradesAndThenDiesKeepsItsBacklog(SimulatedHandler.Outage outage) {
+        handler.unlucky = text -> text.hashCode() % 2 == 0;
+        String deadLetters = begin(Source.QUEUE, texts(400, number -> false));
+        cluster.passUntil(() -> handler.processed.size() >= 190, 60_000);
+        handler.outage = outage;
+        int calls = handler.calls;
+
+        cluster.pass(120_000);
+
+        assertThat(handler.calls - calls).isLessThan(outage == SimulatedHandler.Outage.HANGS ? 3 * CONCURRENCY : 300);
+        assertThat(cluster.stored(deadLetters)).hasSizeLessThan(20);
+    }
+
+    @Test
+    void badMessagesThatNowFailInAnotherWayAreDoubtedAgain() {
+        Set<String> tried = new HashSet<>();
+        handler.unlucky = text -> tried.add(text) && tried.size() % 8 == 0;
+        cluster.createQueue("q", 3, 60);
+        cluster.send("q", texts(800, number -> false));
+        cluster.createPipe(PipeCluster.ofQueue("q"), "work", pipe -> pipe.setConcurrency(CONCURRENCY));
+        cluster.passUntil(() -> tried.size() == 800, 50_000);
+        handler.outage = SimulatedHandler.Outage.ANSWERS_504;
+
+        cluster.pass(200_000);
+
+        assertThat(cluster.stored("dead-q")).as("of 100").hasSizeLessThan(25);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"QUEUE, 50", "QUEUE, 90", "QUEUE_IN_BATCHES, 90"})
+    void aPartialOutageCostsFewMessages(Source source, int failingPercent) {
+        handler.namesFailures = source == Source.QUEUE_IN_BATCHES;
+        handler.triesAllItems = true;
+        handler.unlucky = text -> cluster.router.random.percent(failingPercent);
+        String deadLetters = begin(source, texts(1_000, number -> false));
+        cluster.pass(120_000);
+        handler.unlucky = text -> false;
+
+        cluster.pass(50_000);
+
+        assertThat(handler.processed)
+                .hasSizeGreaterThanOrEqualTo(990)
+                .hasSize(1_000 - cluster.stored(deadLetters).size());
+    }
+
+    @Test
+    void aFunctionThatThrowsForMostMessagesKeepsMostOfThem() {
+        handler.unlucky = text -> text.hashCode() % 10 != 0;
+        String deadLetters = begin(Source.QUEUE_IN_BATCHES, texts(1_000, number -> false));
+
+        cluster.pass(300_000);
+
+        assertThat(cluster.stored(deadLetters)).hasSizeLessThan(30);
+    }
+
+    @Test
+    void anErrorIsForgottenWhenNothingFailsAnyMore() {
+        begin(Source.QUEUE, texts(1, number -> true));
+        cluster.pass(60_000);
+        assertThat(cluster.pipes().get(0).lastError()).contains("500");
+
+        cluster.pass(360_000);
+
+        assertThat(cluster.pipes().get(0).lastError()).isEmpty();
     }
 
     @Test

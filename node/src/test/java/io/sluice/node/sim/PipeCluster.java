@@ -174,7 +174,12 @@ final class PipeCluster {
 
     /** With attempts, it gets the dead-letter queue dead-NAME. */
     CatalogReply.Placed createQueue(String name, int attempts) {
-        SortedMap<String, String> attributes = new TreeMap<>(Map.of("VisibilityTimeout", "2"));
+        return createQueue(name, attempts, 2);
+    }
+
+    CatalogReply.Placed createQueue(String name, int attempts, int visibilitySeconds) {
+        SortedMap<String, String> attributes =
+                new TreeMap<>(Map.of("VisibilityTimeout", Integer.toString(visibilitySeconds)));
         if (name.endsWith(".fifo")) {
             attributes.putAll(Map.of("FifoQueue", "true", "ContentBasedDeduplication", "true"));
         }

@@ -3,6 +3,8 @@ package io.sluice.node.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.api.v1.ConsumerGroupServiceGrpc;
+import io.sluice.api.v1.SetPipePausedRequest;
 import io.sluice.node.command.Command;
 import io.sluice.node.command.ConsumerCommand;
 import io.sluice.node.command.QueueCommand;
@@ -85,6 +87,16 @@ final class PipeSimulationTest {
             assertThat(pipe.name()).isEqualTo("deadly");
             assertThat(pipe.lastError()).contains("two nodes have ended");
         });
+
+        cluster.whileSending = (node, body) -> {};
+        cluster.call(
+                ConsumerGroupServiceGrpc.getSetPipePausedMethod(),
+                SetPipePausedRequest.newBuilder()
+                        .setSourceQueueName("deadly")
+                        .setPipeName("deadly")
+                        .build());
+        cluster.pass(30_000);
+        assertThat(cluster.handler("deadly").processed).hasSize(1);
     }
 
     @Test

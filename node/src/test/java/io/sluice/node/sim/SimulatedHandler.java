@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -38,6 +39,12 @@ final class SimulatedHandler {
 
     /** What it asks for in {@code Retry-After}, with each status. */
     long retryAfterMillis;
+
+    /** Good items that fail this time. */
+    Predicate<String> unlucky = text -> false;
+
+    /** Whether it goes on with a batch after a failed item, and names only those that fail. */
+    boolean triesAllItems;
 
     int calls;
 
@@ -96,13 +103,16 @@ final class SimulatedHandler {
 
     private HttpResult work(Map<String, String> headers, List<Item> items) {
         String id = headers.getOrDefault("webhook-id", headers.getOrDefault("X-Amz-Firehose-Request-Id", ""));
+        Predicate<Item> works = item -> !item.text().startsWith("bad") && !unlucky.test(item.text());
         List<Item> good =
-                items.stream().takeWhile(item -> !item.text().startsWith("bad")).toList();
+                (triesAllItems ? items.stream().filter(works) : items.stream().takeWhile(works)).toList();
         if (!ids.contains(id)) {
             good.forEach(item -> processed.add(item.text()));
         }
         if (good.size() < items.size()) {
-            return namesFailures ? naming(items.subList(good.size(), items.size())) : response(statusOfBadItems, "");
+            return namesFailures
+                    ? naming(items.stream().filter(item -> !good.contains(item)).toList())
+                    : response(statusOfBadItems, "");
         }
         ids.add(id);
         return response(200, "{\"requestId\": \"" + id + "\"}");

@@ -172,8 +172,10 @@ final class PlanAttempt {
         });
     }
 
+    /** While a store is down a plan is encoded again and again, and an ordinary kill would often find it running. */
     private <T> T compute(Computation<T> work) {
-        try (RunningSteps.Step unused = context.beginStep(RunningSteps.position(batch.shard(), plan().first()))) {
+        try (RunningSteps.Step unused =
+                batch.survived() ? () -> {} : context.beginStep(RunningSteps.position(batch.shard(), plan().first()))) {
             return work.run();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /** What a pipe remembers of the messages or records whose calls have failed. Not thread-safe. */
 final class FailedItems {
@@ -23,9 +24,24 @@ final class FailedItems {
     /** By a hash of the id; those that have failed last come last. */
     private final Map<Long, Item> items = new LinkedHashMap<>();
 
+    /** For the bad items of a batch that has failed as a whole. */
+    private static final class Search {
+        /** How many more can fail alone before that is no longer rare. */
+        private int expected;
+
+        Search(int items) {
+            this.expected = (int) Math.ceil(items * AttemptBudget.LOW_RATE);
+        }
+    }
+
     private static final class Item {
         private int batchMax = Integer.MAX_VALUE;
         private boolean bad;
+        private int status;
+
+        /** Of the first batch in which it has failed, until it has failed alone. */
+        private @Nullable Search search;
+
         private long refusedForNanos;
         private OptionalLong lastRefusedNanos = OptionalLong.empty();
     }
@@ -45,16 +61,38 @@ final class FailedItems {
 
     /** The items of a batch that has failed as a whole are sent in batches of half its size, until one fails alone. */
     void halve(List<ItemKey> batch) {
-        batch.forEach(key -> note(key.id()).batchMax = (batch.size() + 1) / 2);
+        Search search = new Search(batch.size());
+        for (ItemKey key : batch) {
+            Item item = note(key.id());
+            if (item.batchMax == Integer.MAX_VALUE && batch.size() > 1) {
+                item.search = search;
+            }
+            item.batchMax = (batch.size() + 1) / 2;
+        }
     }
 
-    /** The handler has failed this item, and taken another right after. */
+    /**
+     * The item has failed alone, or was listed. One that now fails in another way is no longer known to be bad.
+     *
+     * @return false if a search was bound to find it. Searches end together, and would look like an outage.
+     */
+    boolean failedWith(String id, int status) {
+        Item item = note(id);
+        item.bad &= item.status == status;
+        item.status = status;
+        Search search = item.search;
+        item.search = null;
+        return search == null || --search.expected < 0;
+    }
+
+    /** The handler has failed this item, and taken others. */
     void markBad(String id) {
         note(id).bad = true;
     }
 
-    boolean isBad(String id) {
-        return find(id).filter(item -> item.bad).isPresent();
+    /** Whether this status is what the item is known for. */
+    boolean isBad(String id, int status) {
+        return find(id).filter(item -> item.bad && item.status == status).isPresent();
     }
 
     /** Has the item sent alone. Returns for how long it has been refused; empty if that is too long for an overload. */

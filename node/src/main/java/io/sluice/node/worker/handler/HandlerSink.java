@@ -24,14 +24,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Posts batches to the URLs of a handler, and decides whose fault a failure is. An item uses up an attempt only if it
- * fails alone, or the handler names it. Confined to the pipe's executor.
+ * fails alone or the handler names it, and the URL's {@link AttemptBudget} agrees. Confined to the pipe's executor.
  */
 public final class HandlerSink<T> implements Sink<T> {
     private static final long HOLD_MILLIS_MIN = 1_000;
     private static final long HOLD_MILLIS_MAX = TimeUnit.MINUTES.toMillis(5);
+
+    /** A failure that uses up no attempt hides its item for so long, so that the next calls get other ones. */
+    private static final long SPARED_MILLIS = 30_000;
 
     /** With this status a handler says that an item is bad, and that the handler itself is well. */
     private static final int UNPROCESSABLE = 422;
@@ -56,6 +61,13 @@ public final class HandlerSink<T> implements Sink<T> {
         String first() {
             return items.get(0).id();
         }
+
+        List<String> ids(Outcome outcome, Outcome.Result result) {
+            return IntStream.range(0, items.size())
+                    .filter(i -> outcome.results().get(i) == result)
+                    .mapToObj(i -> items.get(i).id())
+                    .toList();
+        }
     }
 
     public HandlerSink(PipeContext context, HttpCalls calls, HandlerSettings settings, RequestFormat<T> format) {
@@ -66,7 +78,9 @@ public final class HandlerSink<T> implements Sink<T> {
         this.signature =
                 new WebhookSignature(Base64.getDecoder().decode(context.pipe().secret()));
         this.itemsMax = settings.batchSize();
-        settings.given().urls().forEach(url -> urls.add(new HandlerUrl(URI.create(url), settings.concurrency())));
+        settings.given()
+                .urls()
+                .forEach(url -> urls.add(new HandlerUrl(URI.create(url), settings.concurrency(), context.nowNanos())));
     }
 
     @Override
@@ -178,7 +192,7 @@ public final class HandlerSink<T> implements Sink<T> {
         }
         String error = result.describe(posted.url().url());
         if (result.end() == HttpResult.End.NOT_SENT) {
-            posted.call().slowDown(nowNanos);
+            posted.call().gotNoConnection(nowNanos);
             return Outcome.returned(count, error);
         }
         return (isOverloaded(result) ? failed.refused(posted.first(), nowNanos) : Optional.<Duration>empty())
@@ -199,18 +213,45 @@ public final class HandlerSink<T> implements Sink<T> {
 
     private Outcome answered(Posted posted, HttpResult result, Outcome outcome) {
         if (outcome.count(Outcome.Result.DELIVERED) == 0) {
-            return whollyFailed(posted, result, outcome);
+            return charged(posted, result, whollyFailed(posted, result, outcome));
         }
-        posted.call().succeeded().forEach(failed::markBad);
-        for (int i = 0; i < posted.items().size(); i++) {
-            String id = posted.items().get(i).id();
-            switch (outcome.results().get(i)) {
-                case DELIVERED -> failed.delivered(id);
-                case FAILED -> failed.markBad(id);
-                case RETURNED, POSTPONED -> {}
-            }
+        List<String> failedBefore = posted.call().succeeded();
+        Outcome charged = charged(posted, result, outcome);
+        posted.ids(outcome, Outcome.Result.DELIVERED).forEach(failed::delivered);
+        if (posted.url().attempts().blamesItems(context.nowNanos())) {
+            failedBefore.forEach(failed::markBad);
+            posted.ids(outcome, Outcome.Result.FAILED).forEach(failed::markBad);
         }
-        return outcome;
+        return charged;
+    }
+
+    /** Postpones the failed items that are not to use up an attempt. */
+    private Outcome charged(Posted posted, HttpResult result, Outcome outcome) {
+        long nowNanos = context.nowNanos();
+        AttemptBudget attempts = posted.url().attempts();
+        List<String> doubtful = posted.ids(outcome, Outcome.Result.FAILED).stream()
+                .filter(id -> !isBad(id, result))
+                .toList();
+        int unexpected = 0;
+        for (String id : doubtful) {
+            unexpected += failed.failedWith(id, result.status()) ? 1 : 0;
+        }
+        attempts.record(outcome.count(Outcome.Result.DELIVERED), unexpected, nowNanos);
+        if (doubtful.isEmpty() || (!posted.url().isFailing() && attempts.blamesItems(nowNanos))) {
+            return outcome;
+        }
+        Set<String> spared =
+                doubtful.stream().filter(id -> !attempts.trySpend(nowNanos)).collect(Collectors.toSet());
+        List<Outcome.Result> results = IntStream.range(0, posted.items().size())
+                .mapToObj(i -> spared.contains(posted.items().get(i).id())
+                        ? Outcome.Result.POSTPONED
+                        : outcome.results().get(i))
+                .toList();
+        return spared.isEmpty() ? outcome : new Outcome(results, outcome.error(), outcome.response(), SPARED_MILLIS);
+    }
+
+    private boolean isBad(String id, HttpResult result) {
+        return result.status() == UNPROCESSABLE || failed.isBad(id, result.status());
     }
 
     /** A known bad item says nothing about the URL, or the last attempts of many would stop the pipe. */
@@ -218,12 +259,13 @@ public final class HandlerSink<T> implements Sink<T> {
         long nowNanos = context.nowNanos();
         int count = posted.items().size();
         boolean alone = outcome.count(Outcome.Result.FAILED) == 1;
-        if (result.status() == UNPROCESSABLE || posted.items().stream().anyMatch(item -> failed.isBad(item.id()))) {
+        if (!failsBesideAWorkingOne(posted.url())
+                && posted.items().stream().anyMatch(item -> isBad(item.id(), result))) {
             posted.call().end();
         } else {
             posted.call().failed(posted.first(), alone, nowNanos);
         }
-        if (posted.url().isFailing() && urls.stream().anyMatch(other -> !other.isFailing())) {
+        if (failsBesideAWorkingOne(posted.url())) {
             return Outcome.returned(count, outcome.error());
         }
         if (!alone || count == 1) {
@@ -239,6 +281,10 @@ public final class HandlerSink<T> implements Sink<T> {
                         outcome.error(),
                         Math.min(HOLD_MILLIS_MAX, posted.call().millisUntil(nowNanos)))
                 : Outcome.returned(count, outcome.error());
+    }
+
+    private boolean failsBesideAWorkingOne(HandlerUrl url) {
+        return url.isFailing() && urls.stream().anyMatch(other -> !other.isFailing());
     }
 
     /** A proxy answers 502 for a handler that is down. Lambda's emulator does for one that has exited, and says so. */

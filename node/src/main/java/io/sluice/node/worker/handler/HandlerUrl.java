@@ -19,11 +19,11 @@ final class HandlerUrl {
     /** So many different items may fail in a row by their own fault. */
     private static final int FAILURES_TOLERATED = 2;
 
-    /** It grows slowly: a few bad messages look like an outage too, and need their attempts. */
-    private static final Backoff TRIAL_PAUSE = new Backoff(100, 20_000, 12);
+    /** After failures that no item can have caused. */
+    private static final Backoff OUTAGE_PAUSE = new Backoff(100, 20_000, 12);
 
-    /** Failures that end within so many trial calls were no outage. */
-    private static final int TRIALS_OF_A_BAD_RUN = 8;
+    /** After the others. It stays short, because a run of bad messages looks the same, and good ones wait behind it. */
+    private static final Backoff FAILURE_PAUSE = new Backoff(50, 1_000, 2);
 
     /** After an overload, the limit stays for so many rounds of calls. */
     private static final int ROUNDS_WITHOUT_GROWTH = 4;
@@ -32,6 +32,7 @@ final class HandlerUrl {
 
     private final URI url;
     private final int concurrency;
+    private final AttemptBudget attempts;
 
     /** The first items of the calls that have failed since the last success, and whether each has failed alone. */
     private final Map<String, Boolean> failures = new LinkedHashMap<>();
@@ -48,7 +49,8 @@ final class HandlerUrl {
     /** From Retry-After. It holds even if an earlier call succeeds meanwhile. */
     private OptionalLong pausedUntilNanos = OptionalLong.empty();
 
-    HandlerUrl(URI url, int concurrency) {
+    HandlerUrl(URI url, int concurrency, long nowNanos) {
+        this.attempts = new AttemptBudget(nowNanos);
         this.url = url;
         this.concurrency = concurrency;
         this.limit = concurrency;
@@ -56,6 +58,10 @@ final class HandlerUrl {
 
     URI url() {
         return url;
+    }
+
+    AttemptBudget attempts() {
+        return attempts;
     }
 
     boolean isFailing() {
@@ -104,9 +110,9 @@ final class HandlerUrl {
             trial = trial.filter(other -> !other.equals(this));
         }
 
-        /** Returns the items that have failed alone just before, and so by their own fault. */
+        /** Returns the items that have failed alone just before. */
         List<String> succeeded() {
-            List<String> bad = failures.isEmpty() || failedTrials > TRIALS_OF_A_BAD_RUN
+            List<String> bad = failures.isEmpty()
                     ? List.of()
                     : List.copyOf(Maps.filterValues(failures, alone -> alone).keySet());
             if (successesUntilGrowth > 0) {
@@ -122,11 +128,15 @@ final class HandlerUrl {
         }
 
         void failed(String firstItem, boolean alone, long nowNanos) {
-            if (failures.size() < FAILURES_TOLERATED + concurrency + TRIALS_OF_A_BAD_RUN) {
+            failed(firstItem, alone, FAILURE_PAUSE, nowNanos);
+        }
+
+        private void failed(String firstItem, boolean alone, Backoff pause, long nowNanos) {
+            if (failures.size() <= FAILURES_TOLERATED + concurrency) {
                 failures.merge(firstItem, alone, Boolean::logicalOr);
             }
             if (failing || failures.size() > FAILURES_TOLERATED) {
-                slowDown(nowNanos);
+                slowDown(pause, nowNanos);
             } else {
                 end();
             }
@@ -134,22 +144,25 @@ final class HandlerUrl {
 
         /** The handler has said that it is busy, so the calls that it has are what it takes. */
         void refused(String firstItem, long nowNanos) {
-            failed(firstItem, false, nowNanos);
+            failed(firstItem, false, OUTAGE_PAUSE, nowNanos);
             if (failing) {
                 successesUntilGrowth = ROUNDS_WITHOUT_GROWTH * limit;
             }
         }
 
-        /** For a failure that no item can have caused. A slow one leaves the handler as much time again. */
-        void slowDown(long nowNanos) {
+        void gotNoConnection(long nowNanos) {
+            slowDown(OUTAGE_PAUSE, nowNanos);
+        }
+
+        /** A slow failure leaves the handler as much time again. */
+        private void slowDown(Backoff pause, long nowNanos) {
             failedTrials += trial.filter(this::equals).isPresent() ? 1 : 0;
             end();
             failing = true;
             limit = Math.min(limit, running);
             successesUntilGrowth = 0;
             long pauseMillis = Math.max(
-                    TRIAL_PAUSE.millisAfter(failedTrials + 1),
-                    Math.min(TRIAL_PAUSE.maxMillis(), millisUntil(nowNanos)));
+                    pause.millisAfter(failedTrials + 1), Math.min(OUTAGE_PAUSE.maxMillis(), millisUntil(nowNanos)));
             nextTrialNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(pauseMillis);
         }
     }

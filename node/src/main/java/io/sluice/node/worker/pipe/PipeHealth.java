@@ -37,6 +37,7 @@ public final class PipeHealth implements AutoCloseable {
     private long failedNanos;
     private long callNanos;
     private boolean paused;
+    private OptionalLong haltedSinceNanos = OptionalLong.empty();
     private Optional<String> unreported = Optional.empty();
     private long reportDueNanos;
     private String reported = "";
@@ -83,9 +84,12 @@ public final class PipeHealth implements AutoCloseable {
         callNanos = timeout.toNanos();
     }
 
-    /** A paused pipe is not stuck. */
-    public synchronized void setPaused(boolean paused) {
-        this.paused = paused;
+    /** A paused pipe is not stuck, unless the cluster has paused it: nobody would notice that. */
+    public synchronized void follow(Pipe pipe) {
+        paused = pipe.paused();
+        haltedSinceNanos = pipe.isPausedAfterEnds()
+                ? OptionalLong.of(haltedSinceNanos.orElseGet(clockNanos))
+                : OptionalLong.empty();
     }
 
     synchronized void record(Outcome outcome) {
@@ -135,6 +139,11 @@ public final class PipeHealth implements AutoCloseable {
         if (nowNanos - reportDueNanos < 0) {
             return Optional.empty();
         }
+        if (stuckSinceNanos.isPresent() && isQuiet(nowNanos) && blocked.isEmpty() && !paused) {
+            // What had failed is gone, for example as a dead letter.
+            stuckSinceNanos = OptionalLong.empty();
+            unreported = Optional.of("");
+        }
         Optional<String> report = unreported
                 .or(() -> blocked.map(Blocked::error).filter(any -> stored.isEmpty()))
                 .filter(error -> !error.equals(stored))
@@ -150,10 +159,10 @@ public final class PipeHealth implements AutoCloseable {
     }
 
     private synchronized double stuckSeconds() {
-        if (paused) {
-            return 0;
-        }
         long nowNanos = clockNanos.getAsLong();
+        if (paused) {
+            return (nowNanos - haltedSinceNanos.orElse(nowNanos)) / 1e9;
+        }
         long failingNanos = isQuiet(nowNanos) ? 0 : failedNanos - stuckSinceNanos.orElse(failedNanos);
         return Math.max(
                         failingNanos,

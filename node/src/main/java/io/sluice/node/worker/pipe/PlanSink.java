@@ -6,8 +6,14 @@ import io.sluice.node.model.stream.BatchPlan;
 
 /** Takes one logged plan as a batch, and reads its records itself. Its outcome has one result for each record. */
 public interface PlanSink extends Sink<PlanSink.PlannedBatch> {
-    /** A plan of a shard. It is {@code repeated} if some of its objects may exist. */
-    record PlannedBatch(int shard, Lease lease, BatchPlan plan, boolean repeated, ExpiredRecords expired) {}
+    /**
+     * A plan of a shard.
+     *
+     * @param repeated some of its objects may exist
+     * @param survived this process has made an attempt at it before
+     */
+    record PlannedBatch(
+            int shard, Lease lease, BatchPlan plan, boolean repeated, boolean survived, ExpiredRecords expired) {}
 
     /** Decides where a batch ends. It keeps no record. */
     interface BatchCounter {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -33,7 +34,7 @@ final class PipeLeases {
     private final PipeContext context;
     private final UnsettledMessages held = new UnsettledMessages(LEASE_SECONDS);
 
-    /** Messages without their payloads that are returned later. */
+    /** Messages that are returned later, while the queue cannot hide them without using up an attempt. */
     private final List<Postponed> postponed = new ArrayList<>();
 
     private record Postponed(List<Receipt> receipts, long dueNanos) {}
@@ -75,17 +76,34 @@ final class PipeLeases {
     CompletableFuture<?> settle(List<Receipt> receipts, Outcome outcome) {
         List<Receipt> delivered = having(Outcome.Result.DELIVERED, receipts, outcome);
         List<Receipt> later = having(Outcome.Result.POSTPONED, receipts, outcome);
-        if (!later.isEmpty()) {
-            postponed.add(
-                    new Postponed(later, context.nowNanos() + TimeUnit.MILLISECONDS.toNanos(outcome.holdMillis())));
-        }
+
         held.settle(delivered);
         return CompletableFuture.allOf(
                 send(delivered, some -> new QueueCommand.Delete(queue.id(), some)),
                 fail(having(Outcome.Result.FAILED, receipts, outcome), outcome),
+                postpone(later, outcome.holdMillis()),
                 giveBack(
                         having(Outcome.Result.RETURNED, receipts, outcome),
                         later.isEmpty() ? outcome.holdMillis() : 0));
+    }
+
+    private CompletableFuture<Void> postpone(List<Receipt> receipts, long millis) {
+        if (receipts.isEmpty() || shared.hidesUnseen(queue)) {
+            return hideUnseen(receipts, receipt -> millis);
+        }
+        postponed.add(new Postponed(receipts, context.nowNanos() + TimeUnit.MILLISECONDS.toNanos(millis)));
+        return CompletableFuture.allOf();
+    }
+
+    private CompletableFuture<Void> hideUnseen(List<Receipt> receipts, ToLongFunction<Receipt> millis) {
+        held.settle(receipts);
+        return send(
+                receipts,
+                some -> shared.unseen(
+                        queue,
+                        some.stream()
+                                .map(receipt -> new VisibilityChange(receipt, millis.applyAsLong(receipt)))
+                                .toList()));
     }
 
     /**
@@ -94,14 +112,7 @@ final class PipeLeases {
      */
     private CompletableFuture<Void> giveBack(List<Receipt> receipts, long busyMillis) {
         long hiddenMillis = shared.hidesUnseen(queue) ? busyMillis : 0;
-        held.settle(receipts);
-        return send(
-                receipts,
-                some -> shared.unseen(
-                        queue,
-                        some.stream()
-                                .map(receipt -> new VisibilityChange(receipt, receipt.lease() > 1 ? hiddenMillis : 0))
-                                .toList()));
+        return hideUnseen(receipts, receipt -> receipt.lease() > 1 ? hiddenMillis : 0);
     }
 
     /** Makes messages visible at once, and uses up no attempt. */

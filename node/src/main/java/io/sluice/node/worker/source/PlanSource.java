@@ -107,6 +107,8 @@ public final class PlanSource implements Source<PlannedBatch> {
         /** Whether some objects of the plan may exist. */
         private boolean repeated;
 
+        private boolean survived;
+
         private long retryNanos;
         private long expiryCheckedMillis;
 
@@ -234,7 +236,8 @@ public final class PlanSource implements Source<PlannedBatch> {
         public List<PlannedBatch> takeItems() {
             state = State.DELIVERING;
             shard.setDelivering(true);
-            return List.of(new PlannedBatch(shard.index(), shard.lease(), plan.orElseThrow(), repeated, expired));
+            return List.of(
+                    new PlannedBatch(shard.index(), shard.lease(), plan.orElseThrow(), repeated, survived, expired));
         }
 
         @Override
@@ -256,6 +259,7 @@ public final class PlanSource implements Source<PlannedBatch> {
         private void failed(long end, String error) {
             state = State.FAILED;
             repeated = true;
+            survived = true;
             shard.retries().failed(end);
             retryNanos = context.nowNanos()
                     + TimeUnit.MILLISECONDS.toNanos(shard.retries().pauseMillis());
@@ -271,6 +275,7 @@ public final class PlanSource implements Source<PlannedBatch> {
                 delivered.checkpointed(shard.index(), next);
                 plan = Optional.empty();
                 repeated = false;
+                survived = false;
                 batch = new OpenBatch(next, counters.get());
                 shard.rewind(next);
                 shard.setDelivering(false);

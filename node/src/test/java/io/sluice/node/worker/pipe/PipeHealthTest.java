@@ -14,11 +14,9 @@ import org.junit.jupiter.api.Test;
 final class PipeHealthTest {
     private final MeterRegistry registry = new SimpleMeterRegistry();
     private final AtomicLong seconds = new AtomicLong(1);
-    private final PipeHealth health = new PipeHealth(
-            new Pipe(new ResourceId(1), "0", "s", "p", "q", ""),
-            registry,
-            registry.counter("failures"),
-            () -> TimeUnit.SECONDS.toNanos(seconds.get()));
+    private final Pipe pipe = new Pipe(new ResourceId(1), "0", "s", "p", "q", "");
+    private final PipeHealth health =
+            new PipeHealth(pipe, registry, registry.counter("failures"), () -> TimeUnit.SECONDS.toNanos(seconds.get()));
 
     @Test
     void aPipeIsStuckFromItsFirstFailureUntilASuccessOrALongSilence() {
@@ -46,8 +44,16 @@ final class PipeHealthTest {
 
         assertThat(stuckSeconds()).isEqualTo(100);
         assertThat(health.report("")).contains("a bad record");
-        health.setPaused(true);
+        health.follow(pipe.withState(true, ""));
         assertThat(stuckSeconds()).isZero();
+    }
+
+    @Test
+    void aPipeThatWasPausedForEndingNodesIsStuck() {
+        health.follow(pipe.afterEndAt(7).afterEndAt(7));
+        seconds.addAndGet(100);
+
+        assertThat(stuckSeconds()).isEqualTo(100);
     }
 
     @Test
