@@ -136,15 +136,22 @@ final class HandlerOutageTest {
         assertThat(cluster.stored(deadLetters)).hasSizeLessThan(20);
     }
 
-    @Test
-    void badMessagesThatNowFailInAnotherWayAreDoubtedAgain() {
+    /** Without new messages, only another status tells an outage from the retries of bad ones. */
+    @ParameterizedTest
+    @CsvSource({"ANSWERS_504, 0", "ANSWERS_500, 12"})
+    void messagesThatWereTakenForBadAreDoubtedAgainInAnOutage(SimulatedHandler.Outage outage, int newMessages) {
         Set<String> tried = new HashSet<>();
         handler.unlucky = text -> tried.add(text) && tried.size() % 8 == 0;
         cluster.createQueue("q", 3, 60);
         cluster.send("q", texts(800, number -> false));
         cluster.createPipe(PipeCluster.ofQueue("q"), "work", pipe -> pipe.setConcurrency(CONCURRENCY));
         cluster.passUntil(() -> tried.size() == 800, 50_000);
-        handler.outage = SimulatedHandler.Outage.ANSWERS_504;
+        handler.outage = outage;
+        cluster.send(
+                "q",
+                IntStream.range(0, newMessages)
+                        .mapToObj(number -> "new " + number)
+                        .toList());
 
         cluster.pass(200_000);
 
@@ -166,6 +173,21 @@ final class HandlerOutageTest {
         assertThat(handler.processed)
                 .hasSizeGreaterThanOrEqualTo(990)
                 .hasSize(1_000 - cluster.stored(deadLetters).size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"QUEUE_IN_BATCHES, 0", "QUEUE, 16"})
+    void halfOfTheCallsMayFailAlsoAfterALongOutage(Source source, int outageMinutes) {
+        String deadLetters = begin(source, texts(1_000, number -> false));
+        handler.outage = SimulatedHandler.Outage.ANSWERS_504;
+        cluster.pass(Duration.ofMinutes(outageMinutes).toMillis());
+        handler.outage = SimulatedHandler.Outage.NONE;
+        handler.failsCall = () -> cluster.router.random.percent(50);
+
+        cluster.pass(120_000);
+
+        assertThat(cluster.stored(deadLetters)).hasSizeLessThanOrEqualTo(15);
+        assertThat(handler.processed).hasSizeGreaterThan(500);
     }
 
     @Test

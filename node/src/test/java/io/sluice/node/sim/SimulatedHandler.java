@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -45,6 +46,9 @@ final class SimulatedHandler {
 
     /** Whether it goes on with a batch after a failed item, and names only those that fail. */
     boolean triesAllItems;
+
+    /** Whether it answers 504 to a call, whatever its items are. */
+    BooleanSupplier failsCall = () -> false;
 
     int calls;
 
@@ -89,7 +93,7 @@ final class SimulatedHandler {
     private Optional<HttpResult> answer(Map<String, String> headers, String body) {
         List<Item> items = items(body);
         return switch (outage) {
-            case NONE -> Optional.of(work(headers, items));
+            case NONE -> Optional.of(failsCall.getAsBoolean() ? response(504, "") : work(headers, items));
             case REFUSES_CONNECTIONS -> Optional.of(HttpResult.without(HttpResult.End.NOT_SENT, "is unreachable"));
             case ACCEPTS_AND_CLOSES -> Optional.of(HttpResult.without(HttpResult.End.BROKEN, "broke off its response"));
             case ANSWERS_401, ANSWERS_500, ANSWERS_503, ANSWERS_504 ->

@@ -19,20 +19,30 @@ final class AttemptBudget {
     /** If many fail for so long while others succeed, those are bad after all. */
     private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(15);
 
+    /** The most that the time between two successes counts: the handler may have been down, or the pipe idle. */
+    private static final long GAP_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+
     private double failureRate;
-    private long lastLowNanos;
+    private long lastSuccessNanos;
+
+    /** For how long items have succeeded while many have failed. */
+    private long mixedForNanos;
 
     /** Attempts have been saved since then. */
     private long savedSinceNanos;
 
     AttemptBudget(long nowNanos) {
-        this.lastLowNanos = nowNanos;
+        this.lastSuccessNanos = nowNanos;
         this.savedSinceNanos = nowNanos - SAVED_MAX * NANOS_PER_ATTEMPT;
     }
 
     /** Items that are known to be bad are left out. */
     void record(int delivered, int failed, long nowNanos) {
-        lastLowNanos = failuresAreRare() ? nowNanos : lastLowNanos;
+        if (delivered > 0) {
+            mixedForNanos =
+                    failuresAreRare() ? 0 : mixedForNanos + Math.min(GAP_NANOS_MAX, nowNanos - lastSuccessNanos);
+            lastSuccessNanos = nowNanos;
+        }
         if (delivered + failed > 0) {
             double kept = Math.pow(KEPT_PER_ITEM, delivered + failed);
             failureRate = kept * failureRate + (1 - kept) * failed / (delivered + failed);
@@ -40,8 +50,8 @@ final class AttemptBudget {
     }
 
     /** Whether the items that fail beside a success are themselves the cause. */
-    boolean blamesItems(long nowNanos) {
-        return failuresAreRare() || nowNanos - lastLowNanos > PATIENCE_NANOS;
+    boolean blamesItems() {
+        return failuresAreRare() || mixedForNanos > PATIENCE_NANOS;
     }
 
     private boolean failuresAreRare() {

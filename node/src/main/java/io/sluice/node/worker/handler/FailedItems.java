@@ -38,6 +38,7 @@ final class FailedItems {
         private int batchMax = Integer.MAX_VALUE;
         private boolean bad;
         private int status;
+        private boolean foundBySearch;
 
         /** Of the first batch in which it has failed, until it has failed alone. */
         private @Nullable Search search;
@@ -82,7 +83,9 @@ final class FailedItems {
         item.status = status;
         Search search = item.search;
         item.search = null;
-        return search == null || --search.expected < 0;
+        boolean expected = search != null && --search.expected >= 0;
+        item.foundBySearch |= expected;
+        return !expected;
     }
 
     /** The handler has failed this item, and taken others. */
@@ -104,10 +107,14 @@ final class FailedItems {
         return Optional.of(Duration.ofNanos(item.refusedForNanos)).filter(time -> time.compareTo(GRACE) < 0);
     }
 
-    void delivered(String id) {
-        if (!items.isEmpty()) {
-            items.remove(hash(id));
-        }
+    boolean hasFailed(String id) {
+        return find(id).isPresent();
+    }
+
+    /** Returns whether a search had blamed it, which has now turned out wrong. */
+    boolean delivered(String id) {
+        Item item = items.isEmpty() ? null : items.remove(hash(id));
+        return item != null && item.foundBySearch;
     }
 
     private Optional<Item> find(String id) {

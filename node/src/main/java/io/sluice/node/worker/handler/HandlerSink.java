@@ -38,6 +38,11 @@ public final class HandlerSink<T> implements Sink<T> {
     /** A failure that uses up no attempt hides its item for so long, so that the next calls get other ones. */
     private static final long SPARED_MILLIS = 30_000;
 
+    /** A search ends at a good item only if several calls fail by chance, which stand for so many failed items. */
+    private static final int FAILURES_OF_A_WRONG_SEARCH = 16;
+
+    private static final int GATEWAY_TIMEOUT = 504;
+
     /** With this status a handler says that an item is bad, and that the handler itself is well. */
     private static final int UNPROCESSABLE = 422;
 
@@ -217,8 +222,12 @@ public final class HandlerSink<T> implements Sink<T> {
         }
         List<String> failedBefore = posted.call().succeeded();
         Outcome charged = charged(posted, result, outcome);
-        posted.ids(outcome, Outcome.Result.DELIVERED).forEach(failed::delivered);
-        if (posted.url().attempts().blamesItems(context.nowNanos())) {
+        for (String id : posted.ids(outcome, Outcome.Result.DELIVERED)) {
+            if (failed.delivered(id)) {
+                posted.url().attempts().record(0, FAILURES_OF_A_WRONG_SEARCH, context.nowNanos());
+            }
+        }
+        if (posted.url().attempts().blamesItems()) {
             failedBefore.forEach(failed::markBad);
             posted.ids(outcome, Outcome.Result.FAILED).forEach(failed::markBad);
         }
@@ -230,14 +239,14 @@ public final class HandlerSink<T> implements Sink<T> {
         long nowNanos = context.nowNanos();
         AttemptBudget attempts = posted.url().attempts();
         List<String> doubtful = posted.ids(outcome, Outcome.Result.FAILED).stream()
-                .filter(id -> !isBad(id, result))
+                .filter(id -> !isBad(posted.url(), id, result))
                 .toList();
         int unexpected = 0;
         for (String id : doubtful) {
             unexpected += failed.failedWith(id, result.status()) ? 1 : 0;
         }
         attempts.record(outcome.count(Outcome.Result.DELIVERED), unexpected, nowNanos);
-        if (doubtful.isEmpty() || (!posted.url().isFailing() && attempts.blamesItems(nowNanos))) {
+        if (doubtful.isEmpty() || (!posted.url().isFailing() && attempts.blamesItems())) {
             return outcome;
         }
         Set<String> spared =
@@ -250,8 +259,8 @@ public final class HandlerSink<T> implements Sink<T> {
         return spared.isEmpty() ? outcome : new Outcome(results, outcome.error(), outcome.response(), SPARED_MILLIS);
     }
 
-    private boolean isBad(String id, HttpResult result) {
-        return result.status() == UNPROCESSABLE || failed.isBad(id, result.status());
+    private boolean isBad(HandlerUrl url, String id, HttpResult result) {
+        return result.status() == UNPROCESSABLE || (!url.isDown() && failed.isBad(id, result.status()));
     }
 
     /** A known bad item says nothing about the URL, or the last attempts of many would stop the pipe. */
@@ -260,10 +269,14 @@ public final class HandlerSink<T> implements Sink<T> {
         int count = posted.items().size();
         boolean alone = outcome.count(Outcome.Result.FAILED) == 1;
         if (!failsBesideAWorkingOne(posted.url())
-                && posted.items().stream().anyMatch(item -> isBad(item.id(), result))) {
+                && posted.items().stream().anyMatch(item -> isBad(posted.url(), item.id(), result))) {
             posted.call().end();
         } else {
-            posted.call().failed(posted.first(), alone, nowNanos);
+            boolean mayGoOn = result.end() == HttpResult.End.BROKEN || result.status() == GATEWAY_TIMEOUT;
+            posted.call().failed(posted.first(), alone, mayGoOn ? posted.call().millisUntil(nowNanos) : 0, nowNanos);
+            if (!failed.hasFailed(posted.first())) {
+                posted.url().failedNewItem();
+            }
         }
         if (failsBesideAWorkingOne(posted.url())) {
             return Outcome.returned(count, outcome.error());

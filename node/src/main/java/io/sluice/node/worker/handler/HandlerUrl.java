@@ -19,6 +19,9 @@ final class HandlerUrl {
     /** So many different items may fail in a row by their own fault. */
     private static final int FAILURES_TOLERATED = 2;
 
+    /** So many calls with new items hardly fail in a row unless the handler is down. */
+    private static final int NEW_FAILURES_OF_AN_OUTAGE = 8;
+
     /** After failures that no item can have caused. */
     private static final Backoff OUTAGE_PAUSE = new Backoff(100, 20_000, 12);
 
@@ -43,6 +46,7 @@ final class HandlerUrl {
     private boolean failing;
     private int successesUntilGrowth;
     private int failedTrials;
+    private int newFailures;
     private Optional<Call> trial = Optional.empty();
     private long nextTrialNanos;
 
@@ -66,6 +70,16 @@ final class HandlerUrl {
 
     boolean isFailing() {
         return failing;
+    }
+
+    /** Then even a known bad item may fail through no fault of its own. */
+    boolean isDown() {
+        return newFailures >= NEW_FAILURES_OF_AN_OUTAGE;
+    }
+
+    /** Counts a call whose first item had never failed before. */
+    void failedNewItem() {
+        newFailures = Math.min(NEW_FAILURES_OF_AN_OUTAGE, newFailures + 1);
     }
 
     int room(long nowNanos) {
@@ -122,13 +136,20 @@ final class HandlerUrl {
             }
             failing = false;
             failedTrials = 0;
+            newFailures = 0;
             failures.clear();
             end();
             return bad;
         }
 
-        void failed(String firstItem, boolean alone, long nowNanos) {
+        /** @param busyMillis for how long the handler may go on with it; the next trial call waits for that */
+        void failed(String firstItem, boolean alone, long busyMillis, long nowNanos) {
             failed(firstItem, alone, FAILURE_PAUSE, nowNanos);
+            long busyUntilNanos =
+                    nowNanos + TimeUnit.MILLISECONDS.toNanos(Math.min(OUTAGE_PAUSE.maxMillis(), busyMillis));
+            if (failing && busyUntilNanos - nextTrialNanos > 0) {
+                nextTrialNanos = busyUntilNanos;
+            }
         }
 
         private void failed(String firstItem, boolean alone, Backoff pause, long nowNanos) {
@@ -154,16 +175,13 @@ final class HandlerUrl {
             slowDown(OUTAGE_PAUSE, nowNanos);
         }
 
-        /** A slow failure leaves the handler as much time again. */
         private void slowDown(Backoff pause, long nowNanos) {
             failedTrials += trial.filter(this::equals).isPresent() ? 1 : 0;
             end();
             failing = true;
             limit = Math.min(limit, running);
             successesUntilGrowth = 0;
-            long pauseMillis = Math.max(
-                    pause.millisAfter(failedTrials + 1), Math.min(OUTAGE_PAUSE.maxMillis(), millisUntil(nowNanos)));
-            nextTrialNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(pauseMillis);
+            nextTrialNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(pause.millisAfter(failedTrials + 1));
         }
     }
 }
