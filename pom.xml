@@ -74,6 +74,8 @@
     <commonmark.version>0.33.0</commonmark.version>
     <greenmail.version>2.1.13</greenmail.version>
     <awssdk.version>2.42.28</awssdk.version>
+    <duckdb.version>2.0.0.1</duckdb.version>
+    <joda.time.version>2.15.1</joda.time.version>
     <nimbus.jose.version>10.10</nimbus.jose.version>
     <parquet.version>1.18.2</parquet.version>
     <parquet.floor.version>2.3</parquet.floor.version>
@@ -205,6 +207,16 @@
             <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>joda-time</groupId>
+        <artifactId>joda-time</artifactId>
+        <version>${joda.time.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.duckdb</groupId>
+        <artifactId>duckdb_jdbc</artifactId>
+        <version>${duckdb.version}</version>
       </dependency>
       <dependency>
         <groupId>com.nimbusds</groupId>

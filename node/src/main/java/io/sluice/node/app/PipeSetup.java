@@ -16,10 +16,10 @@ import io.sluice.node.edge.streamqueue.StreamQueueEndpoint;
 import io.sluice.node.edge.wire.shape.AwsModels;
 import io.sluice.node.worker.PipeServices;
 import io.sluice.node.worker.PipeWorkers;
+import io.sluice.node.worker.firehose.DeliveryBudget;
 import io.sluice.node.worker.firehose.DeliveryServices;
 import io.sluice.node.worker.firehose.Destinations;
 import io.sluice.node.worker.firehose.FirehoseDestinations;
-import io.sluice.node.worker.firehose.StoreTurns;
 import io.sluice.node.worker.outbound.ProviderClients;
 import io.sluice.node.worker.pipe.RunningSteps;
 import java.io.IOException;
@@ -66,7 +66,7 @@ record PipeSetup(
                 groups.services(),
                 groups.sessions(),
                 parts.queues().consuming(),
-                new DeliveryServices(destinations, new StoreTurns(writers), running.memory()),
+                new DeliveryServices(destinations, new DeliveryBudget(running.memory(), writers)),
                 parts.providers().handlers(),
                 running.outbound(),
                 runningSteps(parts.config().dataDir()),

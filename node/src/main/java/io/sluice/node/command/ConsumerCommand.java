@@ -325,7 +325,7 @@ public sealed interface ConsumerCommand extends Command {
 
         @Override
         public int formatMin() {
-            return Format.PIPE_RESOURCES;
+            return Math.max(Format.PIPE_RESOURCES, plan.format());
         }
 
         @Override

@@ -119,8 +119,14 @@ public final class Format {
     /** The signing key of a pipe can be replaced. */
     public static final int REPLACED_SECRETS = THIRTEENTH;
 
+    /** Adds the feature below. */
+    public static final int FOURTEENTH = 14;
+
+    /** A delivery's plan names the rules by which its records are read, and new ones read every value exactly. */
+    public static final int EXACT_VALUES = FOURTEENTH;
+
     /** The newest version that this release supports. */
-    public static final int NEWEST = THIRTEENTH;
+    public static final int NEWEST = FOURTEENTH;
 
     private Format() {}
 

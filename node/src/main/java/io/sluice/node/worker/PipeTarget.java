@@ -2,6 +2,7 @@ package io.sluice.node.worker;
 
 import io.sluice.api.v1.ShardRecord;
 import io.sluice.node.edge.stream.group.HandlerSettings;
+import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.worker.enqueue.QueueSink;
@@ -19,7 +20,7 @@ import io.sluice.node.worker.pipe.Sink;
 import io.sluice.node.worker.source.PlanSource;
 import io.sluice.node.worker.source.QueueSource;
 import io.sluice.node.worker.source.StreamSource;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /** Where a pipe delivers to. Each kind opens its sink, and the source that suits it. */
 sealed interface PipeTarget {
@@ -30,18 +31,18 @@ sealed interface PipeTarget {
             return new Handler(new HandlerSettings(pipe.handler().get(), pipe.sourceResource()));
         }
         if (pipe.owner().isEmpty()) {
-            return new Queue(QueueSink::new);
+            return new Queue((context, self) -> new QueueSink(context));
         }
         return pipe.isOf(ResourceKind.STREAM_QUEUE) ? new Queue(ReferenceSink::new) : new Destination();
     }
 
     /** A queue that gets the records of a stream: as messages, or as references if it is a queue on that stream. */
-    record Queue(Function<PipeContext, Sink<ShardRecord>> newSink) implements PipeTarget {
+    record Queue(BiFunction<PipeContext, NodeId, Sink<ShardRecord>> newSink) implements PipeTarget {
         @Override
         public PipeLoop<?> open(PipeContext context, PipeServices shared) {
             return new PipeLoop<>(
                     new StreamSource(context, StreamSource.Settings.plain(QueueSink.RECORDS_MAX)),
-                    newSink.apply(context),
+                    newSink.apply(context, shared.node()),
                     context);
         }
     }

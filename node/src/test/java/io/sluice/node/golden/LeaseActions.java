@@ -80,7 +80,8 @@ record LeaseActions(Function<String, ResourceId> ids) {
                                         0,
                                         0,
                                         line.number("version", 1),
-                                        ""));
+                                        "",
+                                        0));
                     case "trim-delivered" -> new StreamCommand.TrimDelivered(id(), 0, line.number("before", 0));
                     case "table-create" ->
                         new ItemCommand.CreateTable(

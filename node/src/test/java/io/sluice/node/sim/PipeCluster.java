@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import io.grpc.MethodDescriptor;
+import io.micrometer.core.instrument.Counter;
 import io.sluice.api.v1.ConsumerGroupServiceGrpc;
 import io.sluice.api.v1.CreatePipeRequest;
 import io.sluice.api.v1.CreateStreamRequest;
@@ -38,6 +39,7 @@ import io.sluice.node.worker.pipe.RunningSteps;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,8 +53,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Three simulated nodes that run pipes, their handlers and their bucket, and what a user does with them. */
 final class PipeCluster {
@@ -77,6 +81,9 @@ final class PipeCluster {
 
     /** How often a put fails, before or after it has stored its object. */
     int failingPutsPercent;
+
+    /** Puts of these keys fail. */
+    Predicate<String> refusedKeys = key -> false;
 
     private final Map<String, SimulatedHandler> handlers = new TreeMap<>();
     private final SimulatedHeartbeats heartbeats;
@@ -153,6 +160,22 @@ final class PipeCluster {
 
     void pass(long millis) {
         router.tasks.runUntil(() -> false, millis);
+    }
+
+    /** Sets all clocks forward. */
+    void jump(Duration time) {
+        router.clockAheadMillis += time.toMillis();
+        Stream.of(TabletId.CATALOG, ONE, TWO)
+                .flatMap(tablet -> router.tablet(tablet).replicas.stream())
+                .forEach(replica -> replica.skewMillis = router.clockAheadMillis);
+    }
+
+    /** What the nodes have counted for a pipe since they started. */
+    double expiredRecords(String pipe) {
+        return Stream.concat(Stream.of(api), nodes.values().stream())
+                .flatMap(node -> node.meters.find("sluice.pipe.expired.records").tag("pipe", pipe).counters().stream())
+                .mapToDouble(Counter::count)
+                .sum();
     }
 
     /** Returns whether it has come true within the time. */
@@ -263,7 +286,16 @@ final class PipeCluster {
         return stored(new ResourceName(ResourceKind.QUEUE, SimulatedRouter.ACCOUNT, queue));
     }
 
-    List<String> stored(ResourceName name) {
+    /** Those of the only queue on a stream. */
+    List<String> references() {
+        return stored(pipes().stream()
+                .filter(pipe -> pipe.isOf(ResourceKind.STREAM_QUEUE))
+                .findFirst()
+                .flatMap(Pipe::ownerName)
+                .orElseThrow());
+    }
+
+    private List<String> stored(ResourceName name) {
         var queue = (CatalogReply.Placed) await(router.query(TabletId.CATALOG, new CatalogQuery.Locate(name), 0));
         List<String> found = new ArrayList<>();
         TabletId tablet = queue.tablet();
@@ -289,6 +321,9 @@ final class PipeCluster {
     private final class FailingBucket implements Bucket {
         @Override
         public void put(String key, byte[] content) throws IOException {
+            if (refusedKeys.test(key)) {
+                throw new IOException("the key is refused");
+            }
             failSometimes();
             objects.put(key, new String(content, StandardCharsets.UTF_8));
             failSometimes();

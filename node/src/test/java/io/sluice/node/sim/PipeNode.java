@@ -33,10 +33,10 @@ import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.worker.PipeServices;
 import io.sluice.node.worker.PipeWorkers;
+import io.sluice.node.worker.firehose.DeliveryBudget;
 import io.sluice.node.worker.firehose.DeliveryServices;
 import io.sluice.node.worker.firehose.Destinations;
 import io.sluice.node.worker.firehose.FirehoseDestinations;
-import io.sluice.node.worker.firehose.StoreTurns;
 import io.sluice.node.worker.firehose.bucket.Bucket;
 import io.sluice.node.worker.firehose.bucket.Buckets;
 import io.sluice.node.worker.outbound.HttpClient;
@@ -58,6 +58,7 @@ final class PipeNode {
 
     final SimulatedProcess process;
     final PipeWorkers workers;
+    final MeterRegistry meters = new SimpleMeterRegistry();
 
     private final List<ServerServiceDefinition> services;
 
@@ -71,7 +72,7 @@ final class PipeNode {
     PipeNode(SimulatedRouter cluster, int index, SimulatedProcess process, Outside outside) {
         this.process = process;
         NodeId id = new NodeId("n" + index);
-        MeterRegistry meters = new SimpleMeterRegistry();
+
         ServiceParts parts = new ServiceParts(
                 process,
                 REGION,
@@ -80,7 +81,7 @@ final class PipeNode {
                 EdgeConfig.listening("", 0, "").times(),
                 NodeId::value,
                 process.timer(),
-                cluster.tasks::nowMillis,
+                () -> cluster.tasks.nowMillis() + cluster.clockAheadMillis,
                 new MemoryBudget(256 << 20),
                 new PayloadCipher());
         QueueEndpoint queues = queues(id, parts);
@@ -96,7 +97,7 @@ final class PipeNode {
                 groups.services(),
                 groups.sessions(),
                 queues.consuming(),
-                new DeliveryServices(destinations, new StoreTurns(process.threads()), parts.memory()),
+                new DeliveryServices(destinations, new DeliveryBudget(parts.memory(), process.threads())),
                 outside.http(),
                 OutboundBudget.of(8_192, parts.memory()),
                 new RunningSteps(outside.steps()),
@@ -144,7 +145,7 @@ final class PipeNode {
         return new LocalShards(
                 (tablet, query) -> CompletableFuture.completedFuture(Optional.of(replica.apply(tablet))
                         .filter(SimulatedReplica::up)
-                        .map(up -> up.query(query, cluster.tasks.nowMillis()))),
+                        .map(up -> up.query(query, cluster.tasks.nowMillis() + cluster.clockAheadMillis))),
                 tablet -> false,
                 (tablet, request) -> replica.apply(tablet).answered(request),
                 (stream, shard, millis) -> process.receive(() -> cluster.pause(1 + cluster.random.below(1_000))),

@@ -10,7 +10,6 @@ import io.sluice.api.v1.CreateStreamQueueRequest;
 import io.sluice.api.v1.FirehoseServiceGrpc;
 import io.sluice.api.v1.PipeHandler;
 import io.sluice.api.v1.StreamQueueServiceGrpc;
-import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.stream.Pipe;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,7 +26,7 @@ import java.util.stream.IntStream;
  */
 final class PipeSimulation {
     private static final String STREAM = "s";
-    private static final String STREAM_ARN = "arn:aws:kinesis:us-east-1:000000000000:stream/" + STREAM;
+    static final String STREAM_ARN = "arn:aws:kinesis:us-east-1:000000000000:stream/" + STREAM;
     private static final List<String> HANDLERS = List.of("of-queue", "of-fifo", "of-stream", "of-firehose");
 
     /** So many that faults alone do not use them up. */
@@ -103,7 +102,7 @@ final class PipeSimulation {
         cluster.call(FirehoseServiceGrpc.getCreateDeliveryStreamMethod(), posts.build());
     }
 
-    private static CreateDeliveryStreamRequest.Builder deliveryStream(String name, String streamArn) {
+    static CreateDeliveryStreamRequest.Builder deliveryStream(String name, String streamArn) {
         var request = CreateDeliveryStreamRequest.newBuilder()
                 .setDeliveryStreamName(name)
                 .setDeliveryStreamType("KinesisStreamAsSource");
@@ -183,7 +182,7 @@ final class PipeSimulation {
         return cluster.stored("q").isEmpty()
                 && cluster.stored("q.fifo").isEmpty()
                 && cluster.stored("piped.fifo").size() >= sent.size()
-                && references().size() >= sent.size()
+                && cluster.references().size() >= sent.size()
                 && lines().size() >= sent.size()
                 && handledOrDead("of-stream", "dead-records").containsAll(sent)
                 && cluster.handler("of-firehose").processed.containsAll(good(sent));
@@ -209,7 +208,7 @@ final class PipeSimulation {
         assertThat(byKey(cluster.stored("piped.fifo")))
                 .as("once in the queue, in order")
                 .isEqualTo(byKey(sent));
-        assertThat(references())
+        assertThat(cluster.references())
                 .as("one reference for each record")
                 .hasSameSizeAs(sent)
                 .doesNotHaveDuplicates();
@@ -231,14 +230,6 @@ final class PipeSimulation {
 
     private Set<String> handledOrDead(String handler, String deadLetters) {
         return Sets.union(cluster.handler(handler).processed, Set.copyOf(cluster.stored(deadLetters)));
-    }
-
-    private List<String> references() {
-        return cluster.stored(cluster.pipes().stream()
-                .filter(pipe -> pipe.isOf(ResourceKind.STREAM_QUEUE))
-                .findFirst()
-                .flatMap(Pipe::ownerName)
-                .orElseThrow());
     }
 
     private List<String> lines() {

@@ -146,6 +146,7 @@ final class SimulatedProcess implements Router {
 
     @Override
     public Optional<NodeId> leaderOf(TabletId tablet) {
-        return cluster.leaderOf(tablet);
+        SimulatedCluster group = cluster.tablet(tablet);
+        return group.leader().map(replica -> new NodeId("n" + group.replicas.indexOf(replica)));
     }
 }

@@ -39,6 +39,12 @@ final class SimulatedRouter implements Router, ReplyChecker {
     static final String ACCOUNT = "000000000000";
     private static final int RETRY_MILLIS = 500;
 
+    /** What the nodes are told that all of them understand. */
+    int format = Format.NEWEST;
+
+    /** How far the nodes' own clocks are ahead. */
+    long clockAheadMillis;
+
     final DeterministicTasks tasks = new DeterministicTasks(1_700_000_000_000L);
     final SeededRandom random;
 
@@ -176,7 +182,7 @@ final class SimulatedRouter implements Router, ReplyChecker {
                 reply,
                 () -> tablet(tablet)
                         .leader()
-                        .ifPresent(leader -> reply.complete(leader.query(sent, tasks.nowMillis()))));
+                        .ifPresent(leader -> reply.complete(leader.query(sent, tasks.nowMillis() + clockAheadMillis))));
         return reply;
     }
 
@@ -213,7 +219,7 @@ final class SimulatedRouter implements Router, ReplyChecker {
 
     @Override
     public int format(TabletId tablet) {
-        return Format.NEWEST;
+        return format;
     }
 
     @Override
@@ -248,6 +254,6 @@ final class SimulatedRouter implements Router, ReplyChecker {
     private Optional<Reply> stale(TabletId tablet, Query query) {
         return Optional.of(random.one(tablet(tablet).replicas))
                 .filter(SimulatedReplica::up)
-                .map(replica -> replica.query(query, tasks.nowMillis()));
+                .map(replica -> replica.query(query, tasks.nowMillis() + clockAheadMillis));
     }
 }

@@ -26,10 +26,14 @@ public final class OutboundBudget {
         this.unwrittenBytesMax = unwrittenBytesMax;
     }
 
-    /** A request is held up to three times until it is written, so those of all endpoints leave half of the memory. */
     public static OutboundBudget of(long descriptorsMax, MemoryBudget memory) {
         return new OutboundBudget(
-                (int) Math.min(descriptorsMax, memory.limitBytes() / CONNECTION_BYTES), memory.limitBytes() / 6);
+                (int) Math.min(descriptorsMax, memory.limitBytes() / CONNECTION_BYTES), unwrittenBytesMax(memory));
+    }
+
+    /** A request is held up to three times until it is written, so those of all endpoints leave half of the memory. */
+    public static long unwrittenBytesMax(MemoryBudget memory) {
+        return memory.limitBytes() / 6;
     }
 
     public Share newShare() {

@@ -157,7 +157,7 @@ record DeliveryStreamLifecycle(
                             .getUrl(),
                     pipes.allowedUrl());
         }
-        destinations.checkDeliveryStream(name, settings);
+        destinations.checkDeliveryStream(name, settings, services.routing().catalogFormat());
         return settings;
     }
 

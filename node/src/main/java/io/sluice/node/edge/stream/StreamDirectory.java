@@ -93,8 +93,8 @@ final class StreamDirectory {
     }
 
     CompletableFuture<DescribeStreamSummaryResponse> summarize(ApiCall call, DescribeStreamSummaryRequest request) {
-        ResourceName name = routing.name(call, request.getStreamName(), request.getStreamArn());
-        return routing.locate(call, name)
+        ResourceName name = routing.streamOrDirectPuts(call, request.getStreamName(), request.getStreamArn());
+        return routing.locate(call, name, "DescribeDeliveryStream")
                 .thenCompose(stream -> routing.describe(call, stream, false)
                         .thenCombine(
                                 routing.consumers(call, stream),

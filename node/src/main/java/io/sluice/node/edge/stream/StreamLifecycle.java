@@ -105,7 +105,7 @@ final class StreamLifecycle {
 
     CompletableFuture<IncreaseStreamRetentionPeriodResponse> increaseRetention(
             ApiCall call, IncreaseStreamRetentionPeriodRequest request) {
-        ResourceName name = routing.name(call, request.getStreamName(), request.getStreamArn());
+        ResourceName name = routing.streamOrDirectPuts(call, request.getStreamName(), request.getStreamArn());
         CallId id = routing.id(call, request.getRequestId(), ApiOperation.INCREASE_RETENTION, name);
         return changeRetention(call, name, id, request.getRetentionPeriodHours(), true)
                 .thenApply(done -> IncreaseStreamRetentionPeriodResponse.getDefaultInstance());
@@ -113,7 +113,7 @@ final class StreamLifecycle {
 
     CompletableFuture<DecreaseStreamRetentionPeriodResponse> decreaseRetention(
             ApiCall call, DecreaseStreamRetentionPeriodRequest request) {
-        ResourceName name = routing.name(call, request.getStreamName(), request.getStreamArn());
+        ResourceName name = routing.streamOrDirectPuts(call, request.getStreamName(), request.getStreamArn());
         CallId id = routing.id(call, request.getRequestId(), ApiOperation.DECREASE_RETENTION, name);
         return changeRetention(call, name, id, request.getRetentionPeriodHours(), false)
                 .thenApply(done -> DecreaseStreamRetentionPeriodResponse.getDefaultInstance());
@@ -128,7 +128,7 @@ final class StreamLifecycle {
         StreamErrors.require(
                 hours <= Limits.RETENTION_HOURS_MAX,
                 "Maximum allowed retention period is 8760 hours. " + requested + " is too long.");
-        return routing.locate(call, name).thenCompose(stream -> {
+        return routing.locate(call, name, "UpdateDestination").thenCompose(stream -> {
             Command change = new StreamCommand.ChangeRetention(stream.id(), hours, increase);
             return routing.execute(call, TabletId.CATALOG, id.only(), change).thenCompose(reply -> {
                 if (reply instanceof Reply.Rejected rejected && rejected.code() == RejectionCode.ATTRIBUTE_INVALID) {

@@ -9,6 +9,7 @@ import io.sluice.node.command.codec.BytesCodec;
 import io.sluice.node.edge.call.UnreadableData;
 import io.sluice.node.edge.queue.message.OmittedPayloads;
 import io.sluice.node.edge.resource.LocatedResource;
+import io.sluice.node.edge.stream.group.GroupMeters;
 import io.sluice.node.edge.stream.group.RecordRanges;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.model.RequestId;
@@ -171,6 +172,16 @@ final class LeasedRecords {
                         commands,
                         command -> target.routing()
                                 .execute(target.services().step(), target.queue(), RequestId.NONE, command))
+                .thenRun(this::countExpired)
                 .exceptionally(thrown -> null);
+    }
+
+    /** A dead letter has been delivered. */
+    private void countExpired() {
+        if (!expired.isEmpty() && target.backing() == BackingQueue.RECORDS) {
+            GroupMeters.expiredRecords(
+                            target.owned().pipe(), target.services().meters().registry())
+                    .increment(expired.size());
+        }
     }
 }

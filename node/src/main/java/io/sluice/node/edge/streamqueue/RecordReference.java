@@ -16,7 +16,7 @@ public record RecordReference(int shard, long number, int dataBytes) {
                 sequence.shard(), sequence.number(), record.getData().size());
     }
 
-    static RecordReference parse(Bytes payload, PayloadCipher cipher) {
+    public static RecordReference parse(Bytes payload, PayloadCipher cipher) {
         ByteBuffer body = Payloads.parse(payload, cipher).getBody().asReadOnlyByteBuffer();
         return new RecordReference(body.getInt(), body.getLong(), body.getInt());
     }

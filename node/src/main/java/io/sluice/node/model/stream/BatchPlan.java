@@ -10,5 +10,6 @@ package io.sluice.node.model.stream;
  * @param oldestMillis when its first record arrived
  * @param version of the settings that apply to it
  * @param id a random UUID, because a restored cluster gives the same numbers to other records
+ * @param format whose rules read its records; 0 for those of the formats before 14
  */
-public record BatchPlan(long first, long end, long bytes, long oldestMillis, long version, String id) {}
+public record BatchPlan(long first, long end, long bytes, long oldestMillis, long version, String id, int format) {}

@@ -15,6 +15,7 @@ import io.sluice.node.edge.streamqueue.RecordReference;
 import io.sluice.node.leader.DeliveryBatches;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.DeliveryItem;
+import io.sluice.node.model.NodeId;
 import io.sluice.node.model.QueueAttribute;
 import io.sluice.node.model.RequestId;
 import io.sluice.node.model.ResourceName;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,13 +51,17 @@ public final class ReferenceSink implements Sink<ShardRecord> {
     private final PipeContext context;
     private final GroupServices services;
     private final ResourceName id;
+    private final List<ExpiredReferences> sweeps;
     private CompletableFuture<?> depthCheck = CompletableFuture.allOf();
     private boolean full = true;
     private int delivering;
     private long ticks;
     private volatile long retentionSeconds;
 
-    public ReferenceSink(PipeContext context) {
+    public ReferenceSink(PipeContext context, NodeId self) {
+        this.sweeps = Stream.of(BackingQueue.values())
+                .map(backing -> new ExpiredReferences(context, self, backing))
+                .toList();
         this.context = context;
         this.services = context.services();
         this.id = context.owned().id();
@@ -104,6 +110,7 @@ public final class ReferenceSink implements Sink<ShardRecord> {
 
     @Override
     public void tick() {
+        sweeps.forEach(ExpiredReferences::tick);
         if (full && ticks % TICKS_PER_DEPTH_CHECK == 0 && depthCheck.isDone()) {
             depthCheck = checkDepth().whenComplete((done, thrown) -> report(thrown));
         }
@@ -134,7 +141,7 @@ public final class ReferenceSink implements Sink<ShardRecord> {
                         context.serial());
     }
 
-    /** Receives delete the references to expired records. This bounds the dead letters that nobody receives. */
+    /** The queues must not expire a reference whose record is still there. */
     private CompletableFuture<Void> followRetention(StreamDefinition stream) {
         long seconds = Math.min(
                 Integer.MAX_VALUE,

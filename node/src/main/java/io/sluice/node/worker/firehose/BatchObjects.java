@@ -2,17 +2,14 @@ package io.sluice.node.worker.firehose;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.google.common.base.CharMatcher;
 import com.google.protobuf.ByteString;
 import io.sluice.api.v1.ShardRecord;
 import io.sluice.node.model.Bytes;
 import io.sluice.node.model.stream.BatchPlan;
+import io.sluice.node.worker.firehose.format.ObjectFormat;
 import io.sluice.node.worker.firehose.format.UserRecord;
 import io.sluice.node.worker.pipe.Outcome;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -21,18 +18,15 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 
 /** Sorts the records of one plan into objects, and encodes those one at a time. Each record ends up in exactly one. */
 final class BatchObjects {
     private static final JsonFactory JSON = new JsonFactory().setRootValueSeparator("");
 
-    /** A batch takes its first record whatever that needs. */
-    private static final long GROWTH_BYTES_MAX = 16 << 20;
-
-    private static final int REASON_BYTES_MAX = 128;
-
     private final Destination destination;
     private final BatchPlan plan;
+    private final long nowMillis;
 
     /** Different partition keys can give one key, and must then share its object. */
     private final Map<Map<String, String>, String> keys = new HashMap<>();
@@ -48,7 +42,8 @@ final class BatchObjects {
 
     private record Rejected(UserRecord record, String reason) {}
 
-    BatchObjects(Destination destination, BatchPlan plan) {
+    BatchObjects(Destination destination, BatchPlan plan, long nowMillis) {
+        this.nowMillis = nowMillis;
         this.destination = destination;
         this.plan = plan;
     }
@@ -56,7 +51,7 @@ final class BatchObjects {
     void add(List<ShardRecord> page) {
         read += page.size();
         for (ShardRecord record : page) {
-            if (destination.format().growthMax(record.getData()) > GROWTH_BYTES_MAX) {
+            if (destination.format().refusesWhole(record.getData())) {
                 reject(
                         ErrorType.PROCESSING,
                         UserRecord.of(record),
@@ -78,19 +73,12 @@ final class BatchObjects {
     }
 
     private void reject(ErrorType type, UserRecord record, String given) {
-        String reason = shortened(given);
+        String reason = Reasons.shortened(given);
         bad.computeIfAbsent(type, any -> new ArrayList<>()).add(new Rejected(record, reason));
         accepted -= type == ErrorType.PROCESSING ? 0 : 1;
         if (rejected++ == 0) {
             firstReason = reason;
         }
-    }
-
-    /** A reason can quote settings, and is repeated for each record. */
-    private static String shortened(String reason) {
-        CharBuffer text = CharBuffer.wrap(CharMatcher.javaIsoControl().replaceFrom(reason, ' '));
-        StandardCharsets.UTF_8.newEncoder().encode(text, ByteBuffer.allocate(REASON_BYTES_MAX), true);
-        return text.flip().toString();
     }
 
     /** Removes the records that were accepted, for an HTTP endpoint. */
@@ -105,12 +93,16 @@ final class BatchObjects {
         takeRecords().forEach(record -> reject(ErrorType.ENDPOINT, record, reason));
     }
 
-    /** Encodes an object and forgets its records. Errors come last, because a conversion adds to them. */
-    Optional<Encoded> next() throws IOException {
+    /**
+     * Encodes an object and forgets its records. Errors come last, because a conversion adds to them.
+     *
+     * @param grown see {@link ObjectFormat#encode}
+     */
+    Optional<Encoded> next(LongConsumer grown) throws IOException {
         for (var entry = good.pollFirstEntry(); entry != null; entry = good.pollFirstEntry()) {
             Optional<byte[]> content = destination
                     .format()
-                    .encode(entry.getValue(), (record, reason) -> reject(ErrorType.CONVERSION, record, reason));
+                    .encode(entry.getValue(), (record, reason) -> reject(ErrorType.CONVERSION, record, reason), grown);
             if (content.isPresent()) {
                 return Optional.of(
                         new Encoded(destination.objects().bucket(), entry.getKey(), new Bytes(content.get())));
@@ -124,11 +116,12 @@ final class BatchObjects {
         return Optional.of(new Encoded(
                 destination.errors().bucket(),
                 destination.errors().keys().keyOf(new KeyTemplate.Values(plan, type, Map.of())),
-                lines(type, errors.getValue())));
+                lines(errors.getKey(), errors.getValue())));
     }
 
-    boolean holdsRecords() {
-        return !good.isEmpty() || !bad.isEmpty();
+    /** How many objects are left, unless a conversion fails. */
+    int count() {
+        return good.size() + bad.size();
     }
 
     /** Records of the plan that were no longer in the shard. */
@@ -142,7 +135,7 @@ final class BatchObjects {
         return new Outcome(results, rejected == 0 ? "" : "records went under the error prefix: " + firstReason, "", 0);
     }
 
-    private static Bytes lines(String type, List<Rejected> records) throws IOException {
+    private Bytes lines(ErrorType type, List<Rejected> records) throws IOException {
         ByteString.Output lines = ByteString.newOutput();
         try (JsonGenerator json = JSON.createGenerator(lines)) {
             for (Rejected one : records) {
@@ -150,8 +143,15 @@ final class BatchObjects {
                 json.writeNumberField("arrivalTimestamp", one.record().arrivalMillis());
                 json.writeStringField(
                         "sequenceNumber", one.record().sequenceNumber().toStringUtf8());
-                json.writeStringField("errorCode", type);
+                json.writeStringField("errorCode", type.text());
                 json.writeStringField("errorMessage", one.reason());
+                if (type == ErrorType.CONVERSION) {
+                    // AWS has other names for this type of error.
+                    json.writeNumberField("attemptsMade", 1);
+                    json.writeNumberField("attemptEndingTimestamp", nowMillis);
+                    json.writeStringField("lastErrorCode", "DataFormatConversion.MalformedData");
+                    json.writeStringField("lastErrorMessage", one.reason());
+                }
                 json.writeBinaryField("rawData", one.record().data().toByteArray());
                 json.writeEndObject();
                 json.writeRaw('\n');

@@ -14,7 +14,9 @@ import io.sluice.node.worker.firehose.bucket.Buckets;
 import io.sluice.node.worker.firehose.format.BadRecord;
 import io.sluice.node.worker.firehose.format.PlainFormat;
 import io.sluice.node.worker.firehose.format.RecordJson;
+import io.sluice.node.worker.firehose.format.RecordRules;
 import io.sluice.node.worker.firehose.format.RecordSplitter;
+import io.sluice.node.worker.firehose.query.PartitionQuery;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.Objects;
@@ -31,11 +33,11 @@ public final class ChannelDestinations {
 
     private ChannelDestinations() {}
 
-    public static Destination compile(PipeResource.Version version) {
-        return compile(PipeResources.decode(ChannelDescription.parser(), version));
+    public static Destination compile(PipeResource.Version version, RecordRules rules) {
+        return compile(PipeResources.decode(ChannelDescription.parser(), version), rules);
     }
 
-    static Destination compile(ChannelDescription channel) {
+    static Destination compile(ChannelDescription channel, RecordRules rules) {
         ChannelDestination given = channel.getS3DestinationConfiguration();
         int seconds = given.getDataFreshnessInSeconds();
         StreamErrors.require(
@@ -46,14 +48,18 @@ public final class ChannelDestinations {
         ChannelStorage storage = given.getStorageConfiguration();
         var format = new PlainFormat(
                 PlainFormat.Compression.valueOf(storage.getCompressionType()),
-                !records.getRecordFormatType().equals("BYTE_ARRAY"));
+                !records.getRecordFormatType().equals("BYTE_ARRAY"),
+                rules);
+        RecordSplitter splitter = records.getRecordFormatType().equals("JSON")
+                ? RecordSplitter.NONE.afterByteOrderMark(rules)
+                : RecordSplitter.NONE;
         Matcher ending = EXTENSION.matcher(storage.getOutputKeyTemplate());
         String extension = ending.find() ? Objects.requireNonNullElse(ending.group(1), format.extension()) : "";
         ChannelDeadLetters errors = given.getDeadLetterQueueS3Configuration();
         return new Destination(
                 Long.MAX_VALUE,
                 Duration.ofSeconds(seconds),
-                new Processing(true, RecordSplitter.NONE, check(records.getRecordFormatType()), PartitionQuery.NONE),
+                new Processing(true, splitter, check(records.getRecordFormatType()), PartitionQuery.NONE),
                 format,
                 new Destination.Place(
                         Buckets.nameIn(storage.getBucketArn()),

@@ -1,19 +1,19 @@
 package io.sluice.node.worker.firehose;
 
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.Table;
 import io.sluice.api.v1.Lease;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.call.ErrorShape;
-import io.sluice.node.model.stream.PipeResource;
+import io.sluice.node.worker.firehose.format.RecordRules;
 import io.sluice.node.worker.outbound.HttpCalls;
 import io.sluice.node.worker.outbound.HttpResult;
 import io.sluice.node.worker.pipe.Outcome;
 import io.sluice.node.worker.pipe.PipeContext;
 import io.sluice.node.worker.pipe.PlanSink;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -33,8 +33,9 @@ public final class DeliverySink implements PlanSink {
     private final DeliveryServices shared;
     private final PipeContext context;
     private final HttpCalls calls;
-    private final Map<Long, Destination> versions = new HashMap<>();
+    private final Table<Long, RecordRules, Destination> compiled = HashBasedTable.create();
     private final Destination current;
+    private final List<Runnable> storesInUse = new ArrayList<>();
     private final EndpointRetries retries = new EndpointRetries();
     private CompletableFuture<Outcome> running = CompletableFuture.completedFuture(ABORTED);
     private long slowNanos;
@@ -44,16 +45,38 @@ public final class DeliverySink implements PlanSink {
         this.calls = calls;
         this.shared = shared;
         this.context = context;
-        PipeResource resource = context.owned().resource();
-        resource.versions()
-                .forEach(
-                        one -> versions.put(one.version(), shared.destinations().compile(context.owned(), one)));
-        this.current = Objects.requireNonNull(versions.get(resource.current().version()));
+        this.current = currentDestination(newestRules());
+        storesInUse.add(shared.budget().use(shared.storeOf(current)));
+        current.endpoint().ifPresent(any -> storesInUse.add(shared.budget().use(DeliveryBudget.ENDPOINTS)));
+    }
+
+    /** Any node must be able to finish a plan. */
+    private RecordRules newestRules() {
+        return RecordRules.of(context.services().routing().catalogFormat());
+    }
+
+    private Destination currentDestination(RecordRules rules) {
+        return destination(context.owned().resource().current().version(), rules)
+                .orElseThrow();
+    }
+
+    private Optional<Destination> destination(long version, RecordRules rules) {
+        return context.owned().resource().versions().stream()
+                .filter(one -> one.version() == version)
+                .findFirst()
+                .map(settings -> compiled.row(version)
+                        .computeIfAbsent(
+                                rules, any -> shared.destinations().compile(context.owned(), settings, rules)));
     }
 
     @Override
     public BatchCounter newBatch() {
-        return new BatchLimits(current, shared.batchBytesMax());
+        RecordRules rules = newestRules();
+        DeliveryBudget budget = shared.budget();
+        return new BatchLimits(
+                currentDestination(rules),
+                rules,
+                current.endpoint().isPresent() ? budget::endpointBatchBytesMax : budget::storeBatchBytesMax);
     }
 
     @Override
@@ -64,7 +87,9 @@ public final class DeliverySink implements PlanSink {
     @Override
     public CompletableFuture<Outcome> deliver(List<PlannedBatch> plans, Runnable sent) {
         PlannedBatch batch = plans.get(0);
-        Destination planned = versions.get(batch.plan().version());
+        Destination planned = destination(
+                        batch.plan().version(), RecordRules.of(batch.plan().format()))
+                .orElse(null);
         if (planned == null) {
             // The settings are newer than this worker, whose successor will have them.
             return CompletableFuture.completedFuture(ABORTED);
@@ -146,6 +171,7 @@ public final class DeliverySink implements PlanSink {
     @Override
     public void drain() {
         if (abortNanos.isEmpty()) {
+            storesInUse.forEach(Runnable::run);
             abortNanos = OptionalLong.of(context.nowNanos() + TimeUnit.SECONDS.toNanos(DRAIN_SECONDS));
         }
     }

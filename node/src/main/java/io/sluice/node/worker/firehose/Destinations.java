@@ -2,36 +2,51 @@ package io.sluice.node.worker.firehose;
 
 import io.sluice.api.v1.ChannelDescription;
 import io.sluice.api.v1.DeliveryStreamDescription;
+import io.sluice.node.edge.call.ApiFailure;
 import io.sluice.node.edge.stream.group.DestinationRules;
+import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.stream.OwnedPipe;
 import io.sluice.node.model.stream.PipeResource;
 import io.sluice.node.worker.firehose.bucket.Buckets;
 import io.sluice.node.worker.firehose.format.HiveSchema;
+import io.sluice.node.worker.firehose.format.RecordRules;
 
 /** Compiles the stored settings of delivery streams and channels. Settings are valid if they compile. */
 public record Destinations(FirehoseDestinations deliveryStreams, Buckets buckets) implements DestinationRules {
-    Destination compile(OwnedPipe owned, PipeResource.Version version) {
+    Destination compile(OwnedPipe owned, PipeResource.Version version, RecordRules rules) {
         return owned.pipe().isOf(ResourceKind.CHANNEL)
-                ? ChannelDestinations.compile(version)
-                : deliveryStreams.compile(owned, version);
+                ? ChannelDestinations.compile(version, rules)
+                : deliveryStreams.compile(owned, version, rules);
     }
 
     @Override
-    public void checkDeliveryStream(ResourceName name, DeliveryStreamDescription settings) {
+    public void checkDeliveryStream(ResourceName name, DeliveryStreamDescription settings, int format) {
         // Keys must have room for any later version.
-        deliveryStreams.compile(name, settings, Integer.MAX_VALUE).requireBuckets(buckets, name.account());
+        deliveryStreams
+                .compile(name, settings, Integer.MAX_VALUE, RecordRules.EXACT)
+                .requireBuckets(buckets, name.account());
+        try {
+            if (RecordRules.of(format) == RecordRules.LOOSE) {
+                var unused = deliveryStreams.compile(name, settings, Integer.MAX_VALUE, RecordRules.LOOSE);
+            }
+        } catch (ApiFailure tooNew) {
+            throw StreamErrors.invalid(
+                    "The partition query or a timestamp format is not yet understood by every node: it needs format "
+                            + Format.EXACT_VALUES + ". Finalize the upgrade.");
+        }
     }
 
     @Override
     public void checkChannel(ChannelDescription settings) {
-        var unused = ChannelDestinations.compile(settings);
+        var unused = ChannelDestinations.compile(settings, RecordRules.EXACT);
     }
 
     @Override
     public void requireBuckets(String account, ChannelDescription settings) {
-        ChannelDestinations.compile(settings).requireBuckets(buckets, account);
+        ChannelDestinations.compile(settings, RecordRules.EXACT).requireBuckets(buckets, account);
     }
 
     @Override

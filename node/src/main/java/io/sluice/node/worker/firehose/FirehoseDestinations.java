@@ -21,6 +21,8 @@ import io.sluice.node.worker.firehose.bucket.Buckets;
 import io.sluice.node.worker.firehose.format.ObjectFormat;
 import io.sluice.node.worker.firehose.format.ParquetFormat;
 import io.sluice.node.worker.firehose.format.PlainFormat;
+import io.sluice.node.worker.firehose.format.RecordRules;
+import io.sluice.node.worker.firehose.format.RecordSplitter;
 import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -32,12 +34,15 @@ public record FirehoseDestinations(SecretSeal seal, String region) {
     private static final ObjectMapper ASCII_JSON =
             JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
-    public Destination compile(OwnedPipe owned, PipeResource.Version version) {
+    public Destination compile(OwnedPipe owned, PipeResource.Version version, RecordRules rules) {
         return compile(
-                owned.id(), PipeResources.decode(DeliveryStreamDescription.parser(), version), version.version());
+                owned.id(),
+                PipeResources.decode(DeliveryStreamDescription.parser(), version),
+                version.version(),
+                rules);
     }
 
-    Destination compile(ResourceName name, DeliveryStreamDescription settings, long version) {
+    Destination compile(ResourceName name, DeliveryStreamDescription settings, long version, RecordRules rules) {
         DeliveryDestination given = settings.getDestinations(0);
         Optional<HttpDestination> http = Optional.of(given.getHttpEndpointDestinationDescription())
                 .filter(any -> given.hasHttpEndpointDestinationDescription());
@@ -52,7 +57,9 @@ public record FirehoseDestinations(SecretSeal seal, String region) {
                 bucket.getDynamicPartitioningConfiguration().getEnabled()
                         != prefixes.partitionKeys().isEmpty(),
                 "Dynamic partitioning and a Prefix with !{partitionKeyFromQuery:KEY} need each other.");
-        ObjectFormat format = format(bucket, processors);
+        ObjectFormat format = format(bucket, processors, rules);
+        boolean converts = bucket.getDataFormatConversionConfiguration().getEnabled();
+        RecordSplitter splitter = processors.splitter(converts);
         BufferingHints hints = http.map(HttpDestination::getBufferingHints).orElse(bucket.getBufferingHints());
         String bucketName = Buckets.nameIn(bucket.getBucketArn());
         return new Destination(
@@ -60,10 +67,9 @@ public record FirehoseDestinations(SecretSeal seal, String region) {
                 Duration.ofSeconds(hints.getIntervalInSeconds()),
                 new Processing(
                         settings.getSource().hasKinesisStreamSourceDescription(),
-                        processors.splitter(
-                                bucket.getDataFormatConversionConfiguration().getEnabled()),
+                        converts || processors.readsJson() ? splitter.afterByteOrderMark(rules) : splitter,
                         any -> {},
-                        processors.partitions().only(prefixes.partitionKeys())),
+                        processors.partitions(rules).only(prefixes.partitionKeys())),
                 format,
                 new Destination.Place(
                         bucketName,
@@ -73,7 +79,7 @@ public record FirehoseDestinations(SecretSeal seal, String region) {
                 http.map(endpoint -> target(name, endpoint)));
     }
 
-    private static ObjectFormat format(BucketDestination bucket, ProcessorSettings processors) {
+    private static ObjectFormat format(BucketDestination bucket, ProcessorSettings processors, RecordRules rules) {
         String compression = bucket.getCompressionFormat();
         boolean gzip = compression.equals("GZIP");
         StreamErrors.require(
@@ -81,10 +87,12 @@ public record FirehoseDestinations(SecretSeal seal, String region) {
                 "Sluice does not support the CompressionFormat " + compression + ".");
         if (!bucket.getDataFormatConversionConfiguration().getEnabled()) {
             return new PlainFormat(
-                    gzip ? PlainFormat.Compression.GZIP : PlainFormat.Compression.NONE, processors.appendsNewlines());
+                    gzip ? PlainFormat.Compression.GZIP : PlainFormat.Compression.NONE,
+                    processors.appendsNewlines(),
+                    rules);
         }
         StreamErrors.require(!gzip, "Parquet has its own compression, so the CompressionFormat must be UNCOMPRESSED.");
-        return new ParquetFormat(bucket.getDataFormatConversionConfiguration());
+        return new ParquetFormat(bucket.getDataFormatConversionConfiguration(), rules);
     }
 
     private HttpTarget target(ResourceName name, HttpDestination given) {

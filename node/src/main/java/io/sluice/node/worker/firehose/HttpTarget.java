@@ -66,12 +66,23 @@ public record HttpTarget(
     /** Empty only for a complete 200 that repeats the request's id. */
     Optional<String> failure(BatchPlan plan, HttpResult response) {
         if (response.end() != HttpResult.End.COMPLETE || response.status() != 200) {
-            return Optional.of(response.describe(url));
+            return Optional.of(response.describe(url) + errorMessage(response));
         }
         boolean confirmed = JsonObjects.parseValue(response.body())
                 .path("requestId")
                 .asText()
                 .equals(plan.id());
-        return confirmed ? Optional.empty() : Optional.of(response.describe(url) + " without the requestId");
+        return confirmed
+                ? Optional.empty()
+                : Optional.of(response.describe(url) + " without the requestId" + errorMessage(response));
+    }
+
+    /** The protocol's field for the endpoint's reason, as one line. */
+    private static String errorMessage(HttpResult response) {
+        String text = JsonObjects.parseValue(response.body())
+                .path("errorMessage")
+                .asText("")
+                .strip();
+        return text.isEmpty() ? "" : ": " + Reasons.shortened(text);
     }
 }

@@ -46,13 +46,31 @@ public final class KeyTemplate {
             parts.add(part.group(1) == null ? values -> part.group() : expressions.apply(part.group(1)));
         });
         try {
-            var unused = keyOf(new Values(
-                    new BatchPlan(0, 0, 0, LONGEST_MILLIS, 0, new UUID(0, 0).toString()),
-                    ErrorType.CONVERSION.text(),
-                    Map.of()));
+            var unused = keyOf(example(LONGEST_MILLIS));
         } catch (BadRecord | DateTimeException e) {
             throw StreamErrors.invalid(setting + " is invalid. " + e.getMessage());
         }
+    }
+
+    private static Values example(long oldestMillis) {
+        return new Values(
+                new BatchPlan(0, 0, 0, oldestMillis, 0, new UUID(0, 0).toString(), 0),
+                ErrorType.CONVERSION.text(),
+                Map.of());
+    }
+
+    /** Whether batches that begin at these times go to the same folders. */
+    boolean hasSameFolder(long oneMillis, long otherMillis) {
+        return folderAt(oneMillis).equals(folderAt(otherMillis));
+    }
+
+    private String folderAt(long millis) {
+        String start = start(example(millis));
+        return start.substring(0, start.lastIndexOf('/') + 1);
+    }
+
+    private String start(Values values) {
+        return parts.stream().map(part -> part.apply(values)).collect(Collectors.joining());
     }
 
     /** The arrival of a batch's oldest record, by a pattern of Java. */
@@ -71,7 +89,7 @@ public final class KeyTemplate {
      * a plan stay apart even on a file system that ignores case.
      */
     String keyOf(Values values) {
-        String start = parts.stream().map(part -> part.apply(values)).collect(Collectors.joining());
+        String start = start(values);
         String seed = values.plan().id() + " " + values.errorType() + " " + start;
         String key = start + "-" + UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8)) + extension;
         KeyRules.problem(key).ifPresent(problem -> {

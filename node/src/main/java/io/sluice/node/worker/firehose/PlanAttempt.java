@@ -23,7 +23,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +38,7 @@ final class PlanAttempt {
     private final Destination destination;
     private final PlanSink.PlannedBatch batch;
     private final CompletableFuture<?> ended;
+    private final AtomicBoolean warned = new AtomicBoolean();
     private volatile long expired;
     private volatile long calledNanos;
 
@@ -82,38 +85,90 @@ final class PlanAttempt {
 
     /** Writes the objects; with a failure of the endpoint, all records go under the error prefix. */
     CompletableFuture<Outcome> write(Optional<String> failure) {
-        String store =
-                shared.destinations().buckets().storeOf(destination.objects().bucket());
-        return withRecords(store, (objects, memory) -> writeNow(objects, failure, memory));
+        String store = shared.storeOf(destination);
+        return withRecords(store, (objects, memory) -> {
+            failure.ifPresent(objects::rejectAll);
+            return new Writing(store, objects, memory).run();
+        });
     }
 
     CompletableFuture<Posted> post(HttpTarget target, HttpCalls calls) {
-        return withRecords("(endpoints)", (objects, memory) -> postNow(objects, target, calls))
+        return withRecords(
+                        DeliveryBudget.ENDPOINTS,
+                        (objects, memory) -> CompletableFuture.completedFuture(postNow(objects, target, calls)))
                 .thenCompose(Posted::answered);
     }
 
+    /** A repeated plan first reads one record, so that a source that is down does not use up the store's turns. */
     private <T> CompletableFuture<T> withRecords(
-            String store, BiFunction<BatchObjects, MemoryBudget.Reservation, T> work) {
-        return shared.turns()
-                .submit(
+            String store, BiFunction<BatchObjects, MemoryBudget.Reservation, CompletableFuture<T>> work) {
+        DeliveryBudget budget = shared.budget();
+        return read(plan().first() + (batch.repeated() ? 1 : 0))
+                .thenCompose(readable -> budget.runBatch(
                         store,
+                        plan(),
                         ended,
-                        () -> shared.withMemoryFor(
-                                plan(),
-                                memory -> read().thenApplyAsync(
-                                                pages -> work.apply(sort(pages), memory),
-                                                shared.turns().threads())));
+                        memory -> read(plan().end())
+                                .thenComposeAsync(pages -> work.apply(sort(pages), memory), budget.threads())));
     }
 
-    private Outcome writeNow(BatchObjects objects, Optional<String> failure, MemoryBudget.Reservation memory) {
-        failure.ifPresent(objects::rejectAll);
-        for (var next = compute(objects::next); next.isPresent(); next = compute(objects::next)) {
-            if (!objects.holdsRecords()) {
-                memory.shrinkTo(next.get().content().size());
-            }
-            put(next.get());
+    /** Encodes the objects one at a time, and puts them side by side. After a failure it begins no further one. */
+    private final class Writing {
+        private final String store;
+        private final BatchObjects objects;
+        private final MemoryBudget.Reservation memory;
+        private long encodedBytes;
+        private volatile boolean failed;
+
+        /** Stays set if an encoding fails. That has lost records, so the objects of errors could be incomplete. */
+        private boolean encoding;
+
+        Writing(String store, BatchObjects objects, MemoryBudget.Reservation memory) {
+            this.store = store;
+            this.objects = objects;
+            this.memory = memory;
         }
-        return objects.outcome();
+
+        /** Completes when all its puts have ended. */
+        CompletableFuture<Outcome> run() {
+            List<Integer> writers = IntStream.range(0, Math.min(DeliveryBudget.PUTS_MAX, objects.count()))
+                    .boxed()
+                    .toList();
+            return Futures.each(writers, writer -> putRest()).thenApply(done -> objects.outcome());
+        }
+
+        /** Each object waits for a turn of its own, so the objects of other batches come in between. */
+        private CompletableFuture<Void> putRest() {
+            return shared.budget()
+                    .runPut(store, this::putNext)
+                    .thenCompose(more -> more ? putRest() : CompletableFuture.allOf());
+        }
+
+        private boolean putNext() {
+            try {
+                Optional<BatchObjects.Encoded> next = encodeNext();
+                next.ifPresent(PlanAttempt.this::put);
+                return next.isPresent();
+            } catch (RuntimeException e) {
+                failed = true;
+                throw e;
+            }
+        }
+
+        private synchronized Optional<BatchObjects.Encoded> encodeNext() {
+            if (failed || encoding) {
+                return Optional.empty();
+            }
+            encoding = true;
+            Optional<BatchObjects.Encoded> next =
+                    compute(() -> objects.next(bytes -> shared.budget().growFor(bytes, memory)));
+            encoding = false;
+            encodedBytes += next.map(object -> object.content().size()).orElse(0);
+            if (objects.count() == 0) {
+                memory.shrinkTo(encodedBytes);
+            }
+            return next;
+        }
     }
 
     /** An object that exists stays: it may have records that have expired since. */
@@ -127,7 +182,9 @@ final class PlanAttempt {
             }
         } catch (IOException | RuntimeException e) {
             // Where a bucket is, is not for its tenants to know.
-            LOG.warn("cannot write to a bucket, will retry bucket={} reason={}", object.bucket(), e.toString());
+            if (!warned.getAndSet(true)) {
+                LOG.warn("cannot write to a bucket, will retry bucket={} reason={}", object.bucket(), e.toString());
+            }
             throw new ApiFailure(
                     ErrorShape.SERVICE_UNAVAILABLE,
                     "cannot write to the bucket " + object.bucket() + "; the node's log has the cause");
@@ -146,25 +203,24 @@ final class PlanAttempt {
         calledNanos = context.nowNanos();
         HttpClient.Call call = calls.post(target.url(), target.headersOf(plan()), body, HttpTarget.TIMEOUT)
                 .orElseThrow(MemoryBudget::exhausted);
-        MemoryBudget.Reservation request = shared.memory().open(calls.account());
-        request.countAnyway(body.length);
+        MemoryBudget.Reservation request = shared.budget().countRequest(calls.account(), body.length);
         var unusedWritten = call.written().thenRun(request::close);
         var unused = ended.whenComplete((outcome, thrown) -> call.abort());
         return new Posted(ifTaken, Optional.of(call.result()));
     }
 
-    private CompletableFuture<List<List<ShardRecord>>> read() {
+    private CompletableFuture<List<List<ShardRecord>>> read(long end) {
         requireRunning();
         List<List<ShardRecord>> pages = new ArrayList<>();
         return new RecordRanges(context.services(), context.source())
-                .read(batch.shard(), plan().first(), plan().end(), pages::add)
+                .read(batch.shard(), plan().first(), end, pages::add)
                 .thenApply(done -> pages);
     }
 
     /** Empties the list, so that each record is held once. */
     private BatchObjects sort(List<List<ShardRecord>> pages) {
         return compute(() -> {
-            BatchObjects objects = new BatchObjects(destination, plan());
+            BatchObjects objects = new BatchObjects(destination, plan(), context.nowMillis());
             pages.forEach(objects::add);
             pages.clear();
             expired = objects.expired();

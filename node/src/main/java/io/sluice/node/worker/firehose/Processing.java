@@ -5,6 +5,7 @@ import io.sluice.api.v1.ShardRecord;
 import io.sluice.node.worker.firehose.format.BadRecord;
 import io.sluice.node.worker.firehose.format.RecordSplitter;
 import io.sluice.node.worker.firehose.format.UserRecord;
+import io.sluice.node.worker.firehose.query.PartitionQuery;
 import io.sluice.node.worker.pipe.KplAggregates;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,8 +23,8 @@ import java.util.function.Consumer;
  */
 public record Processing(
         boolean unpacks, RecordSplitter splitter, Consumer<ByteString> check, PartitionQuery partitions) {
-    /** Of one record, and of a batch. */
-    static final int PARTITIONS_MAX = 1_000;
+    /** Of one record. */
+    private static final int PARTITIONS_MAX = 1_000;
 
     private static final int PARTS_MAX = 50_000;
 
@@ -45,7 +46,7 @@ public record Processing(
         }
     }
 
-    /** A batch cannot end within a record, and each partition costs a write for which other deliveries wait. */
+    /** A batch cannot end within a record, and each partition costs memory and a write. */
     private static Map<String, String> withinLimit(Map<String, String> keys, Set<Map<String, String>> seen) {
         if (!keys.isEmpty() && seen.add(keys) && seen.size() > PARTITIONS_MAX) {
             seen.remove(keys);

@@ -4,7 +4,9 @@ import com.google.common.io.BaseEncoding;
 import io.sluice.api.v1.ProcessingStep;
 import io.sluice.api.v1.RecordProcessing;
 import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.worker.firehose.format.RecordRules;
 import io.sluice.node.worker.firehose.format.RecordSplitter;
+import io.sluice.node.worker.firehose.query.PartitionQuery;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,9 +44,13 @@ final class ProcessorSettings {
         return byType.containsKey(APPEND);
     }
 
-    PartitionQuery partitions() {
+    boolean readsJson() {
+        return byType.containsKey(EXTRACT) || parameter(SPLIT, "SubRecordType").equals("JSON");
+    }
+
+    PartitionQuery partitions(RecordRules rules) {
         return byType.containsKey(EXTRACT)
-                ? PartitionQuery.parse(parameter(EXTRACT, "MetadataExtractionQuery"))
+                ? PartitionQuery.parse(parameter(EXTRACT, "MetadataExtractionQuery"), rules)
                 : PartitionQuery.NONE;
     }
 

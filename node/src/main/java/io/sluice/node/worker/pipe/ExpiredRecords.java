@@ -24,6 +24,11 @@ public final class ExpiredRecords {
         return Math.max(0, found - Math.max(expected, Generation.first(Generation.of(found))));
     }
 
+    /** The first record that is neither delivered nor counted; 0 for the oldest. */
+    public synchronized long next() {
+        return next;
+    }
+
     public synchronized void deliveredBefore(long number) {
         next = Math.max(next, number);
     }

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.sluice.node.edge.stream.group.GroupMeters;
 import io.sluice.node.model.stream.Pipe;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -56,11 +57,7 @@ public final class PipeHealth implements AutoCloseable {
         this.failures = failures;
         this.clockNanos = clockNanos;
         this.reportDueNanos = clockNanos.getAsLong();
-        this.tags = Tags.of(
-                "account", pipe.account(),
-                "kind", pipe.fromQueue() ? "queue" : "stream",
-                "source", pipe.sourceName(),
-                "pipe", pipe.name());
+        this.tags = GroupMeters.tagsOf(pipe);
         for (Outcome.Result result : Outcome.Result.values()) {
             items.put(
                     result,
@@ -69,10 +66,7 @@ public final class PipeHealth implements AutoCloseable {
                             .tags(tags.and("result", result.name().toLowerCase(Locale.ROOT)))
                             .register(registry));
         }
-        this.expired = Counter.builder("sluice.pipe.expired.records")
-                .description("records that expired before a pipe delivered them")
-                .tags(tags)
-                .register(registry);
+        this.expired = GroupMeters.expiredRecords(pipe, registry);
         this.stuck = Gauge.builder("sluice.pipe.stuck.seconds", this, PipeHealth::stuckSeconds)
                 .description("for how long all deliveries of a pipe, or of one of its shards, have failed")
                 .tags(tags)

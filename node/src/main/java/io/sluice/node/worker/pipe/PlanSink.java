@@ -25,6 +25,9 @@ public interface PlanSink extends Sink<PlanSink.PlannedBatch> {
 
         /** See {@link BatchPlan#bytes}. */
         long bytes();
+
+        /** See {@link BatchPlan#format}. */
+        int format();
     }
 
     BatchCounter newBatch();

@@ -8,9 +8,12 @@ import io.sluice.api.v1.ShardRecords;
 import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.stream.group.GroupSession;
 import io.sluice.node.edge.stream.group.SessionPeer;
+import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.edge.stream.shard.ShardIds;
 import io.sluice.node.model.stream.BatchPlan;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -168,8 +171,8 @@ public final class ShardFollower implements SessionPeer {
         private final ShardRetries retries = new ShardRetries();
         private Reader reader = page -> {};
 
-        /** Invariant: at most one checkpoint is on its way, and this is done unless one is. */
-        private CompletableFuture<Void> checkpoint = CompletableFuture.allOf();
+        /** Those that are on their way. They are answered in this order. */
+        private final Deque<CompletableFuture<Void>> checkpoints = new ArrayDeque<>();
 
         private boolean delivering;
         private boolean revoked;
@@ -244,7 +247,7 @@ public final class ShardFollower implements SessionPeer {
                 return CompletableFuture.allOf();
             }
             CompletableFuture<Void> stored = new CompletableFuture<>();
-            checkpoint = stored;
+            checkpoints.add(stored);
             session()
                     .checkpoint(
                             ShardCheckpoint.newBuilder()
@@ -256,11 +259,22 @@ public final class ShardFollower implements SessionPeer {
             return stored;
         }
 
+        /** Goes on at this record, and stores that all earlier ones are done. */
+        public CompletableFuture<Void> checkpointBefore(long number) {
+            rewind(number);
+            return checkpoint(new SequenceNumber(session().stream().id(), index(), number - 1).text(), false);
+        }
+
+        /** Whether records lie between the next page and this number. */
+        public boolean wouldSkip(long number) {
+            return ExpiredRecords.between(Math.max(1, next()), number) > 0;
+        }
+
         private void checkpointed(CheckpointResult result) {
             if (result.getFenced() || result.getCheckpoint().getEndOfShard()) {
                 forget();
             }
-            checkpoint.complete(null);
+            Optional.ofNullable(checkpoints.poll()).ifPresent(stored -> stored.complete(null));
         }
 
         private void revoke() {
@@ -274,7 +288,7 @@ public final class ShardFollower implements SessionPeer {
         private void forget() {
             if (shards.remove(lease, this)) {
                 reader.forget();
-                checkpoint.complete(null);
+                List.copyOf(checkpoints).forEach(stored -> stored.complete(null));
                 changed.run();
             }
         }

@@ -1,14 +1,17 @@
 package io.sluice.node.worker.source;
 
+import com.google.common.base.Suppliers;
 import io.sluice.api.v1.ShardRecord;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.model.stream.BatchPlan;
 import io.sluice.node.worker.pipe.PlanSink;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** The consecutive records of one shard that are counted for its next plan. It keeps none of them. */
 final class OpenBatch {
-    private final PlanSink.BatchCounter counter;
+    /** Made for the first record, because the rules may change while the batch is empty. */
+    private final Supplier<PlanSink.BatchCounter> counter;
 
     /** It has the records from {@code first} to before {@code end}. Both are 0 before the shard's oldest record. */
     private long first;
@@ -19,8 +22,8 @@ final class OpenBatch {
     /** How far the oldest record's log time was ahead of the clock, as it is after clocks were set back. */
     private long aheadMillis;
 
-    OpenBatch(long next, PlanSink.BatchCounter counter) {
-        this.counter = counter;
+    OpenBatch(long next, Supplier<PlanSink.BatchCounter> counters) {
+        this.counter = Suppliers.memoize(counters::get);
         this.first = next;
         this.end = next;
     }
@@ -53,17 +56,25 @@ final class OpenBatch {
             oldestMillis = records.get(0).getApproximateArrivalTimestamp();
             aheadMillis = Math.max(0, oldestMillis - nowMillis);
         }
-        int counted =
-                number == end ? (int) records.stream().takeWhile(counter::add).count() : 0;
+        int counted = number == end
+                ? (int) records.stream().takeWhile(counter.get()::add).count()
+                : 0;
         end += counted;
         return counted;
     }
 
     boolean isDue(long nowMillis) {
-        return !isEmpty() && nowMillis + aheadMillis >= counter.dueMillis();
+        return !isEmpty() && nowMillis + aheadMillis >= counter.get().dueMillis();
     }
 
     BatchPlan plan(long version, String id) {
-        return new BatchPlan(first, end, counter.bytes(), oldestMillis, version, id);
+        return new BatchPlan(
+                first,
+                end,
+                counter.get().bytes(),
+                oldestMillis,
+                version,
+                id,
+                counter.get().format());
     }
 }

@@ -5,8 +5,6 @@ import io.sluice.node.edge.stream.group.RecordRanges;
 import io.sluice.node.edge.stream.read.ReadOperations;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.model.stream.BatchPlan;
-import io.sluice.node.model.stream.ShardPosition;
-import io.sluice.node.worker.pipe.ExpiredRecords;
 import io.sluice.node.worker.pipe.Outcome;
 import io.sluice.node.worker.pipe.PipeContext;
 import io.sluice.node.worker.pipe.PlanSink;
@@ -30,13 +28,10 @@ import java.util.function.Supplier;
  */
 public final class PlanSource implements Source<PlannedBatch> {
     private static final int READS_MAX = 2;
-    private static final long RETENTION_MILLIS_MIN = TimeUnit.DAYS.toMillis(1);
-    private static final long EXPIRY_CHECK_MILLIS = 10_000;
 
     private final PipeContext context;
     private final Supplier<PlanSink.BatchCounter> counters;
     private final DeliveredRecords delivered;
-    private final RecordRanges ranges;
 
     /** The shards whose batch has ended, in their turn. Only the first one gets a plan. */
     private final Deque<PlanReader> due = new ArrayDeque<>();
@@ -61,7 +56,7 @@ public final class PlanSource implements Source<PlannedBatch> {
     public PlanSource(PipeContext context, Supplier<PlanSink.BatchCounter> counters) {
         this.context = context;
         this.counters = counters;
-        this.ranges = new RecordRanges(context.services(), context.source());
+
         this.delivered = new DeliveredRecords(context);
     }
 
@@ -99,7 +94,7 @@ public final class PlanSource implements Source<PlannedBatch> {
      */
     private final class PlanReader implements ShardFollower.Reader, Batch<PlannedBatch> {
         private final ShardFollower.Shard shard;
-        private final ExpiredRecords expired;
+        private final ExpiryWatch expiry;
         private State state = State.WAITING;
         private OpenBatch batch;
         private Optional<BatchPlan> plan;
@@ -110,22 +105,18 @@ public final class PlanSource implements Source<PlannedBatch> {
         private boolean survived;
 
         private long retryNanos;
-        private long expiryCheckedMillis;
 
         PlanReader(ShardFollower.Shard shard) {
             this.shard = shard;
             this.plan = shard.inheritedPlan();
             this.repeated = plan.isPresent();
-            this.batch = new OpenBatch(shard.next(), counters.get());
-            this.expired = new ExpiredRecords(
-                    context.health()::expired,
-                    () -> ranges.wasComplete(
-                            shard.index(), context.owned().resource().createdMillis()));
+            this.batch = new OpenBatch(shard.next(), counters);
+            this.expiry = new ExpiryWatch(context, shard.index(), this::skipTo);
         }
 
         @Override
         public void begin() {
-            expired.deliveredBefore(first());
+            expiry.records().deliveredBefore(first());
             if (plan.isPresent()) {
                 endBatch();
             } else {
@@ -162,7 +153,7 @@ public final class PlanSource implements Source<PlannedBatch> {
                 return;
             }
             if (batch.isEmpty() && page.getRecordsCount() == 0) {
-                countExpired();
+                expiry.check();
                 var unused = shard.checkpoint("", true);
                 return;
             }
@@ -179,7 +170,8 @@ public final class PlanSource implements Source<PlannedBatch> {
 
         private int count(ShardRecords page) {
             if (batch.isEmpty()) {
-                expired.goneBefore(SequenceNumber.of(page.getRecords(0)).number());
+                expiry.records()
+                        .goneBefore(SequenceNumber.of(page.getRecords(0)).number());
             }
             try (RunningSteps.Step unused = context.beginStep(position())) {
                 return batch.add(RecordRanges.withoutGap(page.getRecordsList()), context.nowMillis());
@@ -189,13 +181,7 @@ public final class PlanSource implements Source<PlannedBatch> {
         @Override
         public void tick() {
             long nowMillis = context.nowMillis();
-            long oldestMillis =
-                    plan.map(BatchPlan::oldestMillis).orElse(batch.isEmpty() ? nowMillis : batch.oldestMillis());
-            if (nowMillis - oldestMillis > RETENTION_MILLIS_MIN
-                    && nowMillis - expiryCheckedMillis > EXPIRY_CHECK_MILLIS) {
-                expiryCheckedMillis = nowMillis;
-                countExpired();
-            }
+            expiry.tick();
             boolean idle = state == State.WAITING || state == State.CAUGHT_UP;
             if ((idle && batch.isDue(nowMillis)) || (state == State.FAILED && context.nowNanos() - retryNanos > 0)) {
                 endBatch();
@@ -210,10 +196,12 @@ public final class PlanSource implements Source<PlannedBatch> {
             changed.run();
         }
 
-        /** During an outage, so that the alert comes then, and before a closed shard is forgotten. */
-        private void countExpired() {
-            var unused = ranges.lag(new ShardPosition(shard.index(), first()))
-                    .thenAccept(left -> expired.goneBefore(left.first()));
+        /** Otherwise each further owner would count the expired records again. */
+        private void skipTo(long next) {
+            if (isPolling() && batch.isEmpty() && shard.wouldSkip(next)) {
+                state = State.DELIVERING;
+                var unused = shard.checkpointBefore(next).thenRun(() -> beginBatchAt(next));
+            }
         }
 
         void logPlan() {
@@ -236,8 +224,8 @@ public final class PlanSource implements Source<PlannedBatch> {
         public List<PlannedBatch> takeItems() {
             state = State.DELIVERING;
             shard.setDelivering(true);
-            return List.of(
-                    new PlannedBatch(shard.index(), shard.lease(), plan.orElseThrow(), repeated, survived, expired));
+            return List.of(new PlannedBatch(
+                    shard.index(), shard.lease(), plan.orElseThrow(), repeated, survived, expiry.records()));
         }
 
         @Override
@@ -251,9 +239,7 @@ public final class PlanSource implements Source<PlannedBatch> {
                 return CompletableFuture.allOf();
             }
             shard.retries().unblock();
-            shard.rewind(end); // the session has not sent the records of an inherited plan
-            return shard.checkpoint(new SequenceNumber(context.source().id(), shard.index(), end - 1).text(), false)
-                    .thenRun(() -> beginBatchAt(end));
+            return shard.checkpointBefore(end).thenRun(() -> beginBatchAt(end));
         }
 
         private void failed(long end, String error) {
@@ -276,7 +262,7 @@ public final class PlanSource implements Source<PlannedBatch> {
                 plan = Optional.empty();
                 repeated = false;
                 survived = false;
-                batch = new OpenBatch(next, counters.get());
+                batch = new OpenBatch(next, counters);
                 shard.rewind(next);
                 shard.setDelivering(false);
                 begin();

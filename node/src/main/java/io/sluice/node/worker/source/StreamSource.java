@@ -8,7 +8,6 @@ import io.sluice.node.edge.stream.group.DeadLetterSender;
 import io.sluice.node.edge.stream.group.GroupServices;
 import io.sluice.node.edge.stream.shard.SequenceNumber;
 import io.sluice.node.raft.propose.Batch;
-import io.sluice.node.worker.pipe.ExpiredRecords;
 import io.sluice.node.worker.pipe.Outcome;
 import io.sluice.node.worker.pipe.PipeContext;
 import io.sluice.node.worker.pipe.RunningSteps;
@@ -88,6 +87,7 @@ public final class StreamSource implements Source<ShardRecord> {
 
     private final class PageReader implements ShardFollower.Reader {
         private final ShardFollower.Shard shard;
+        private final ExpiryWatch expiry;
 
         /** Number of the record that the next page should begin with; 0 if unknown. */
         private long expected;
@@ -99,6 +99,7 @@ public final class StreamSource implements Source<ShardRecord> {
 
         PageReader(ShardFollower.Shard shard) {
             this.shard = shard;
+            this.expiry = new ExpiryWatch(context, shard.index(), this::skipTo);
         }
 
         @Override
@@ -106,13 +107,23 @@ public final class StreamSource implements Source<ShardRecord> {
             pollAfter(0);
         }
 
+        /** Otherwise each further owner would count the expired records again. */
+        private void skipTo(long next) {
+            if (pausedUntilNanos.isEmpty() && shard.next() == expected && shard.wouldSkip(next)) {
+                expected = next;
+                var unused = shard.checkpointBefore(next);
+            }
+        }
+
         void pollAfter(long millis) {
+            expiry.records().deliveredBefore(shard.next());
             pausedUntilNanos = OptionalLong.of(context.nowNanos() + TimeUnit.MILLISECONDS.toNanos(millis));
             tick();
         }
 
         @Override
         public void tick() {
+            expiry.tick();
             if (pausedUntilNanos.isPresent() && context.nowNanos() - pausedUntilNanos.getAsLong() >= 0) {
                 pausedUntilNanos = OptionalLong.empty();
                 expected = shard.next();
@@ -125,9 +136,7 @@ public final class StreamSource implements Source<ShardRecord> {
             long first = sent.getRecordsCount() == 0
                     ? expected
                     : SequenceNumber.of(sent.getRecords(0)).number();
-            if (expected > 0) {
-                context.health().expired(ExpiredRecords.between(expected, first));
-            }
+            expiry.records().goneBefore(first);
             long waitMillis = millisToFill(sent);
             if (waitMillis > 0) {
                 shard.rewind(first);

@@ -71,7 +71,8 @@ final class PermissionReferenceTest {
             - Resetting the consumer group of a pipe also needs `kinesis:GetRecords`, and the action that changes the
               pipe: `kinesis:UpdatePipe`, `firehose:UpdateDestination`, or `kinesis:UpdateChannel` or
               `kinesis:UpdateQueue` on that channel or queue. For the direct puts of a delivery stream, the actions to
-              describe and reset it begin with `firehose:`, and no `kinesis:` action is needed.
+              describe and reset it begin with `firehose:`, and no `kinesis:` action is needed. Their retention is
+              read with `firehose:DescribeDeliveryStream`, and changed with `firehose:UpdateDestination`.
             - Pausing or resuming the pipe of a channel also needs `kinesis:UpdateChannel` on the channel.
             - `TransactWriteItems` needs the action of each of its parts, such as `dynamodb:PutItem`.
             - `/metrics` needs `sluice:GetMetrics` if `http.metricsNeedKey` is set.

@@ -200,7 +200,7 @@ final class TabletCutsTest {
         catalog.write(tx -> tx.put(
                 StreamTables.LEASES,
                 key,
-                ShardLease.unread(1).withPlan(Optional.of(new BatchPlan(1, 9, 0, 0, 1, "id")))));
+                ShardLease.unread(1).withPlan(Optional.of(new BatchPlan(1, 9, 0, 0, 1, "id", 0)))));
 
         refound();
 

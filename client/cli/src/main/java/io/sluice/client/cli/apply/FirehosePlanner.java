@@ -94,6 +94,10 @@ record FirehosePlanner(Plan plan, FirehoseClient firehose, YamlValue schemas) {
         YamlValue schema = given.member("schema");
         given.member("bucket").require(given.member("bucket").isGiven(), "is missing");
         schema.require(!schema.isGiven() || !given.member("columns").isGiven(), "give a schema or columns, not both");
+        given.members().stream()
+                .filter(value -> value.name().matches("columns|schema")
+                        && (!value.isGiven() || value.text().isBlank()))
+                .forEach(value -> plan.warn(value, "is empty, so the records are written as lines and not as Parquet"));
         DestinationSettings settings =
                 DestinationSettings.defaults(given.name(), given.member("url").isGiven());
         DestinationSettings.KEYS.stream()

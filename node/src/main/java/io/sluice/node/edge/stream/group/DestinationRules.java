@@ -6,8 +6,8 @@ import io.sluice.node.model.ResourceName;
 
 /** Checks the settings of delivery streams and channels. Each method throws an error that names the wrong setting. */
 public interface DestinationRules {
-    /** Also requires that its account may write to its buckets. */
-    void checkDeliveryStream(ResourceName name, DeliveryStreamDescription settings);
+    /** Also requires that its account may write to its buckets, and that nodes of the catalog's format can read it. */
+    void checkDeliveryStream(ResourceName name, DeliveryStreamDescription settings, int format);
 
     void checkChannel(ChannelDescription settings);
 

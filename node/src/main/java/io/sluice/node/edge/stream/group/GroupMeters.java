@@ -3,17 +3,25 @@ package io.sluice.node.edge.stream.group;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.sluice.node.model.stream.Pipe;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The meters of consumer groups and pipes on this node. */
 public record GroupMeters(
-        AtomicInteger members, Counter fenced, Counter deadLetters, Counter piped, Counter pipeFailures) {
+        MeterRegistry registry,
+        AtomicInteger members,
+        Counter fenced,
+        Counter deadLetters,
+        Counter piped,
+        Counter pipeFailures) {
     public static GroupMeters of(MeterRegistry registry) {
         AtomicInteger members = new AtomicInteger();
         Gauge.builder("sluice.stream.group.members", members, AtomicInteger::get)
                 .description("members of consumer groups and pipes that this node serves")
                 .register(registry);
         return new GroupMeters(
+                registry,
                 members,
                 Counter.builder("sluice.stream.group.fenced")
                         .description("checkpoints refused because their lease had ended")
@@ -27,5 +35,25 @@ public record GroupMeters(
                 Counter.builder("sluice.stream.pipe.failures")
                         .description("deliveries of pipes that failed and are repeated")
                         .register(registry));
+    }
+
+    public static Tags tagsOf(Pipe pipe) {
+        return Tags.of(
+                "account",
+                pipe.account(),
+                "kind",
+                pipe.fromQueue() ? "queue" : "stream",
+                "source",
+                pipe.sourceName(),
+                "pipe",
+                pipe.name());
+    }
+
+    /** The pipe's worker removes it when the pipe is deleted. */
+    public static Counter expiredRecords(Pipe pipe, MeterRegistry registry) {
+        return Counter.builder("sluice.pipe.expired.records")
+                .description("records that expired before a pipe delivered them")
+                .tags(tagsOf(pipe))
+                .register(registry);
     }
 }

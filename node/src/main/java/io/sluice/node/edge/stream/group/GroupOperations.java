@@ -25,14 +25,13 @@ import io.sluice.node.edge.stream.shard.ShardIds;
 import io.sluice.node.edge.stream.shard.ShardMap;
 import io.sluice.node.edge.stream.shard.ShardMaps;
 import io.sluice.node.edge.stream.shard.StreamErrors;
+import io.sluice.node.edge.stream.shard.StreamRouting;
 import io.sluice.node.model.Limits;
 import io.sluice.node.model.ResourceId;
-import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.stream.ConsumerGroup;
 import io.sluice.node.model.stream.GroupMember;
 import io.sluice.node.model.stream.Pipe;
-import io.sluice.node.model.stream.PipeOwner;
 import io.sluice.node.model.stream.ShardLease;
 import io.sluice.node.model.stream.ShardPosition;
 import java.util.List;
@@ -44,7 +43,6 @@ import java.util.stream.IntStream;
 
 /** Lists, shows, resets and deletes consumer groups. */
 record GroupOperations(GroupServices services, PipeResources resources) {
-    private static final String DIRECT_PUTS = PipeOwner.prefix(ResourceKind.DELIVERY_STREAM);
 
     CompletableFuture<ListConsumerGroupsResponse> list(ApiCall call, ListConsumerGroupsRequest request) {
         return services.stream(call, request.getStreamName())
@@ -90,7 +88,7 @@ record GroupOperations(GroupServices services, PipeResources resources) {
     private CompletableFuture<?> permitPipeReset(ApiCall call, String stream, String pipe) {
         CompletableFuture<?> mayChange =
                 resources.permitChange(call, pipe).orElseGet(() -> source(call, "UpdatePipe", stream));
-        return stream.startsWith(DIRECT_PUTS)
+        return stream.startsWith(StreamRouting.DIRECT_PUTS)
                 ? mayChange
                 : mayChange.thenCompose(done -> source(call, "GetRecords", stream));
     }
@@ -209,12 +207,7 @@ record GroupOperations(GroupServices services, PipeResources resources) {
 
     /** Finds a stream, or as {@code firehose:NAME} the direct puts of a delivery stream. */
     private CompletableFuture<LocatedResource> source(ApiCall call, String operation, String name) {
-        ResourceName source = name.startsWith(DIRECT_PUTS)
-                ? new ResourceName(
-                        ResourceKind.DELIVERY_STREAM,
-                        call.account(),
-                        GroupServices.checked("streamName", name.substring(DIRECT_PUTS.length())))
-                : services.routing().name(call, name, "");
+        ResourceName source = services.routing().streamOrDirectPuts(call, name, "");
         return services.routing().locate(call.as(Action.of(source.kind(), operation)), source);
     }
 

@@ -85,6 +85,19 @@ public record RecordRanges(GroupServices services, LocatedResource stream) {
                 .thenApply(reply -> StreamErrors.expect(StreamReply.Lag.class, reply, stream.name()));
     }
 
+    /** Number of a shard's first record that has not expired; the greatest value if the shard itself is gone. */
+    public CompletableFuture<Long> oldest(int shard) {
+        ShardPosition from = new ShardPosition(shard, 0);
+        return lag(from).thenApply(StreamReply.Lag::first).exceptionallyCompose(failure -> {
+            ApiCall call = services.step();
+            return services.read(call, stream, from, 1)
+                    .whenComplete((page, thrown) -> call.end())
+                    .thenCompose(page -> page.isEmpty()
+                            ? CompletableFuture.completedFuture(Long.MAX_VALUE)
+                            : CompletableFuture.failedFuture(failure));
+        });
+    }
+
     /** The beginning of a page, as far as its numbers are consecutive. Records can expire while a page is filled. */
     public static List<ShardRecord> withoutGap(List<ShardRecord> page) {
         int size = page.size();

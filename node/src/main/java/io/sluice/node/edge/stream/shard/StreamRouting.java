@@ -21,6 +21,7 @@ import io.sluice.node.leader.stream.ShardSetup;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.model.stream.PipeOwner;
 import io.sluice.node.model.stream.RegisteredConsumer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +33,8 @@ public final class StreamRouting extends ResourceRouting {
     public static final int NAME_CHARS_MAX = 128;
 
     public static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_.-]{1," + NAME_CHARS_MAX + "}");
+
+    public static final String DIRECT_PUTS = PipeOwner.prefix(ResourceKind.DELIVERY_STREAM);
 
     private final String region;
     private final CallIds ids;
@@ -75,6 +78,26 @@ public final class StreamRouting extends ResourceRouting {
             throw StreamErrors.missing(stream);
         }
         return stream;
+    }
+
+    /** Like {@link #name}, but {@code firehose:NAME} stands for the direct puts of a delivery stream. */
+    public ResourceName streamOrDirectPuts(ApiCall call, String name, String arnText) {
+        if (!name.startsWith(DIRECT_PUTS) || !arnText.isEmpty()) {
+            return name(call, name, arnText);
+        }
+        return new ResourceName(
+                ResourceKind.DELIVERY_STREAM,
+                call.account(),
+                checked(call.account(), name.substring(DIRECT_PUTS.length())).name());
+    }
+
+    /** Direct puts need that action of Firehose instead of the call's own. */
+    public CompletableFuture<LocatedResource> locate(ApiCall call, ResourceName name, String operationOfFirehose) {
+        return locate(
+                name.kind() == ResourceKind.DELIVERY_STREAM
+                        ? call.as(Action.of(name.kind(), operationOfFirehose))
+                        : call,
+                name);
     }
 
     public static ResourceName checked(String account, String name) {

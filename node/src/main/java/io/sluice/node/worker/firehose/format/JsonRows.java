@@ -1,8 +1,10 @@
 package io.sluice.node.worker.firehose.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.base.Preconditions;
+import com.google.common.base.Utf8;
 import io.sluice.api.v1.JsonDeserializer;
 import io.sluice.api.v1.OpenXJsonOptions;
 import java.math.BigDecimal;
@@ -10,11 +12,10 @@ import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,6 +28,7 @@ import org.apache.parquet.schema.GroupType;
 import org.apache.parquet.schema.LogicalTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.DecimalLogicalTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.IntLogicalTypeAnnotation;
+import org.apache.parquet.schema.MessageType;
 import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.Type;
 
@@ -38,31 +40,56 @@ final class JsonRows {
     /** Rounding 1e999999999 would take hours. */
     private static final int DIGITS_MAX = 400;
 
+    /** Each is held as a few objects until its row is written. No record has so many, unless columns share a key. */
+    private static final int VALUES_MAX = 300_000;
+
+    /** About what a null takes in the levels of its column. */
+    private static final int NULL_BITS = 4;
+
+    private static final JsonNode AMBIGUOUS = MissingNode.getInstance();
+
+    private final MessageType schema;
     private final OpenXJsonOptions options;
     private final JsonTimes times;
+    private final RecordRules rules;
 
-    JsonRows(JsonDeserializer deserializer) {
-        this.options = deserializer.getOpenXJsonSerDe();
-        this.times = JsonTimes.of(deserializer.getHiveJsonSerDe().getTimestampFormatsList());
+    /** The primitive columns within each field, which all get a null if it is missing. */
+    private final IdentityHashMap<Type, Integer> columnCounts = new IdentityHashMap<>();
+
+    /** @param bytes what its values and nulls take before they are compressed */
+    record Row(Consumer<RecordConsumer> writer, long bytes) {}
+
+    /** A row would take more memory than it may. */
+    static final class TooLarge extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private TooLarge() {
+            super(null, null, false, false);
+        }
     }
 
-    /** Throws {@link BadRecord} with the column that does not fit. */
-    Consumer<RecordConsumer> fields(JsonNode object, GroupType type) {
-        Map<String, JsonNode> values = new HashMap<>();
-        object.properties().forEach(member -> values.put(normalized(member.getKey()), member.getValue()));
-        List<Consumer<RecordConsumer>> fields = new ArrayList<>();
-        for (int i = 0; i < type.getFieldCount(); i++) {
-            String name = type.getFieldName(i);
-            JsonNode value = values.get(normalized(options.getColumnToJsonKeyMappingsOrDefault(name, name)));
-            try {
-                if (value != null) {
-                    fields.add(nullable(type, i, value));
-                }
-            } catch (IllegalArgumentException | ArithmeticException | DateTimeException unfit) {
-                throw new BadRecord("The value of " + name + " does not fit the type of that column.");
-            }
-        }
-        return out -> fields.forEach(field -> field.accept(out));
+    JsonRows(MessageType schema, JsonDeserializer deserializer, RecordRules rules) {
+        this.schema = schema;
+        this.options = deserializer.getOpenXJsonSerDe();
+        this.times = rules.times(deserializer.getHiveJsonSerDe().getTimestampFormatsList());
+        this.rules = rules;
+        countColumns(schema);
+    }
+
+    private int countColumns(Type type) {
+        int count = type.isPrimitive()
+                ? 1
+                : type.asGroupType().getFields().stream()
+                        .mapToInt(this::countColumns)
+                        .sum();
+        columnCounts.put(type, count);
+        return count;
+    }
+
+    /** Throws {@link BadRecord} with the column that does not fit, or {@link TooLarge}. */
+    Row convert(JsonNode object, long bytesMax) {
+        Conversion conversion = new Conversion(bytesMax);
+        return new Row(conversion.fields(object, schema), conversion.bits / Byte.SIZE);
     }
 
     private String normalized(String key) {
@@ -70,53 +97,131 @@ final class JsonRows {
         return options.hasCaseInsensitive() && !options.getCaseInsensitive() ? name : name.toLowerCase(Locale.ROOT);
     }
 
-    private Consumer<RecordConsumer> nullable(GroupType parent, int index, JsonNode value) {
-        return field(parent, index, value.isNull() ? List.of() : List.of(convert(value, parent.getType(index))));
-    }
+    /** Of one record. It counts each value as it makes it, because several columns can take the same one. */
+    private final class Conversion {
+        private final long bytesMax;
+        private long bits;
+        private long values;
 
-    private Consumer<RecordConsumer> convert(JsonNode value, Type type) {
-        if (type.isPrimitive()) {
-            return primitive(value.isContainerNode() ? value.toString() : value.asText(), type.asPrimitiveType());
+        Conversion(long bytesMax) {
+            this.bytesMax = bytesMax;
         }
-        boolean list = LogicalTypeAnnotation.listType().equals(type.getLogicalTypeAnnotation());
-        Preconditions.checkArgument(list ? value.isArray() : value.isObject());
-        if (type.getLogicalTypeAnnotation() == null) {
-            return group(fields(value, type.asGroupType()));
-        }
-        GroupType entry = type.asGroupType().getType(0).asGroupType();
-        Stream<Consumer<RecordConsumer>> entries = list
-                ? value.valueStream().map(element -> nullable(entry, 0, element))
-                : value.propertyStream()
-                        .map(member -> nullable(entry, 0, TextNode.valueOf(member.getKey()))
-                                .andThen(nullable(entry, 1, member.getValue())));
-        return group(field(type.asGroupType(), 0, entries.map(JsonRows::group).toList()));
-    }
 
-    /** As on AWS, a number may be in quotes, and a string takes any value as its JSON. */
-    private Consumer<RecordConsumer> primitive(String text, PrimitiveType type) {
-        LogicalTypeAnnotation meaning = type.getLogicalTypeAnnotation();
-        return switch (type.getPrimitiveTypeName()) {
-            case BOOLEAN -> write(RecordConsumer::addBoolean, flag(text));
-            case INT32 ->
-                write(
-                        RecordConsumer::addInteger,
-                        meaning instanceof IntLogicalTypeAnnotation sized
-                                ? integer(text, sized.getBitWidth())
-                                : Math.toIntExact(LocalDate.ofInstant(times.read(text), ZoneOffset.UTC)
-                                        .toEpochDay()));
-            case INT64 ->
-                write(
-                        RecordConsumer::addLong,
-                        meaning == null ? number(text).longValueExact() : micros(times.read(text)));
-            case FLOAT -> write(RecordConsumer::addFloat, finite(number(text).floatValue()));
-            case DOUBLE -> write(RecordConsumer::addDouble, finite(number(text).doubleValue()));
-            default ->
-                write(
-                        RecordConsumer::addBinary,
-                        meaning instanceof DecimalLogicalTypeAnnotation decimal
-                                ? decimal(text, decimal)
-                                : Binary.fromString(text));
-        };
+        private void count(long moreBits) {
+            bits += moreBits;
+            if (bits / Byte.SIZE > bytesMax || values > VALUES_MAX) {
+                throw new TooLarge();
+            }
+        }
+
+        Consumer<RecordConsumer> fields(JsonNode object, GroupType type) {
+            Map<String, JsonNode> similar = new HashMap<>();
+            object.properties()
+                    .forEach(member -> similar.merge(
+                            normalized(member.getKey()),
+                            member.getValue(),
+                            (earlier, later) -> rules == RecordRules.LOOSE ? later : AMBIGUOUS));
+            List<Consumer<RecordConsumer>> fields = new ArrayList<>();
+            for (int i = 0; i < type.getFieldCount(); i++) {
+                String name = type.getFieldName(i);
+                String key = options.getColumnToJsonKeyMappingsOrDefault(name, name);
+                JsonNode value =
+                        rules == RecordRules.EXACT && object.has(key) ? object.get(key) : similar.get(normalized(key));
+                if (value == null) {
+                    countNulls(type.getType(i));
+                } else {
+                    fields.add(column(type, i, value));
+                }
+            }
+            return out -> fields.forEach(field -> field.accept(out));
+        }
+
+        private Consumer<RecordConsumer> column(GroupType parent, int index, JsonNode value) {
+            String name = parent.getFieldName(index);
+            if (value.isMissingNode()) {
+                throw new BadRecord("Several keys match the column " + name + ", and none has its spelling.");
+            }
+            try {
+                return nullable(parent, index, value);
+            } catch (DateTimeException unfit) {
+                throw new BadRecord("The value of " + name + " is no time: " + unfit.getMessage() + ".");
+            } catch (IllegalArgumentException | ArithmeticException unfit) {
+                throw new BadRecord("The value of " + name + " does not fit the type of that column.");
+            }
+        }
+
+        private void countNulls(Type type) {
+            count((long) NULL_BITS * columnCounts.getOrDefault(type, 1));
+        }
+
+        private Consumer<RecordConsumer> nullable(GroupType parent, int index, JsonNode value) {
+            values++;
+            if (value.isNull() || (value.isContainerNode() && value.isEmpty())) {
+                countNulls(parent.getType(index));
+            }
+            return field(parent, index, value.isNull() ? List.of() : List.of(convert(value, parent.getType(index))));
+        }
+
+        private Consumer<RecordConsumer> convert(JsonNode value, Type type) {
+            if (type.isPrimitive()) {
+                return primitive(value, type.asPrimitiveType());
+            }
+            boolean list = LogicalTypeAnnotation.listType().equals(type.getLogicalTypeAnnotation());
+            Preconditions.checkArgument(list ? value.isArray() : value.isObject());
+            if (type.getLogicalTypeAnnotation() == null) {
+                return group(fields(value, type.asGroupType()));
+            }
+            GroupType entry = type.asGroupType().getType(0).asGroupType();
+            Stream<Consumer<RecordConsumer>> entries = list
+                    ? value.valueStream().map(element -> nullable(entry, 0, element))
+                    : value.propertyStream()
+                            .map(member -> nullable(entry, 0, TextNode.valueOf(member.getKey()))
+                                    .andThen(nullable(entry, 1, member.getValue())));
+            return group(
+                    field(type.asGroupType(), 0, entries.map(JsonRows::group).toList()));
+        }
+
+        /** As on AWS, a number may be in quotes, and a string takes any value as its JSON. */
+        private Consumer<RecordConsumer> primitive(JsonNode value, PrimitiveType type) {
+            String text = value.isContainerNode() ? value.toString() : value.asText();
+            LogicalTypeAnnotation meaning = type.getLogicalTypeAnnotation();
+            count(Long.SIZE);
+            return switch (type.getPrimitiveTypeName()) {
+                case BOOLEAN -> write(RecordConsumer::addBoolean, flag(text));
+                case INT32 ->
+                    write(
+                            RecordConsumer::addInteger,
+                            meaning instanceof IntLogicalTypeAnnotation sized
+                                    ? integer(text, sized.getBitWidth())
+                                    : Math.toIntExact(times.date(value).toEpochDay()));
+                case INT64 ->
+                    write(
+                            RecordConsumer::addLong,
+                            meaning == null ? number(text).longValueExact() : micros(times.time(value)));
+                case FLOAT ->
+                    write(RecordConsumer::addFloat, finite(number(text).floatValue()));
+                case DOUBLE ->
+                    write(RecordConsumer::addDouble, finite(number(text).doubleValue()));
+                default ->
+                    binary(
+                            meaning instanceof DecimalLogicalTypeAnnotation decimal
+                                    ? decimal(text, decimal)
+                                    : string(text));
+            };
+        }
+
+        /** Half of a surrogate pair would become a question mark. */
+        private Binary string(String text) {
+            if (rules == RecordRules.EXACT) {
+                var unused = Utf8.encodedLength(text);
+            }
+            return Binary.fromString(text);
+        }
+
+        private Consumer<RecordConsumer> binary(Binary value) {
+            count((long) Byte.SIZE * value.length());
+            return write(RecordConsumer::addBinary, value);
+        }
     }
 
     private static <N extends Number> N finite(N number) {

@@ -3,6 +3,8 @@ package io.sluice.node.worker.firehose.format;
 import com.google.protobuf.ByteString;
 import io.sluice.api.v1.FormatConversion;
 import io.sluice.api.v1.ParquetOptions;
+import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.stream.shard.StreamErrors;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.parquet.column.ParquetProperties;
 import org.apache.parquet.conf.ParquetConfiguration;
@@ -30,50 +33,88 @@ import org.jspecify.annotations.Nullable;
 public final class ParquetFormat implements ObjectFormat {
     private static final long ROW_GROUP_BYTES = 8 << 20;
 
+    /** By so much a row may exceed its record. A batch takes its first record whatever that needs. */
+    private static final long GROWTH_BYTES_MAX = 16 << 20;
+
+    /** Under the loose rules a row that is too large is no error, so it gets all the room that a node can spare. */
+    private static final long LOOSE_GROWTH_BYTES_MAX = 48 << 20;
+
+    private static final long REPORT_BYTES = 1 << 20;
+
     private final MessageType schema;
     private final JsonRows rows;
     private final ParquetOptions options;
+    private final RecordRules rules;
 
-    /** What one more value in an array or a map can add: a decimal, and nulls in all other columns of its struct. */
-    private final long elementBytes;
+    /** What the loose rules assume of each comma: a decimal, and nulls in all other columns of its struct. */
+    private final long commaBytes;
 
-    public ParquetFormat(FormatConversion settings) {
+    public ParquetFormat(FormatConversion settings, RecordRules rules) {
         this.schema = HiveSchema.parse(settings.getSchemaConfiguration().getColumns());
-        this.rows = new JsonRows(settings.getInputFormatConfiguration().getDeserializer());
+        this.rows = new JsonRows(schema, settings.getInputFormatConfiguration().getDeserializer(), rules);
         this.options = settings.getOutputFormatConfiguration().getSerializer().getParquetSerDe();
+        this.rules = rules;
         long repeated = schema.getColumns().stream()
                 .filter(column -> column.getMaxRepetitionLevel() > 0)
                 .count();
-        this.elementBytes = repeated == 0 ? 0 : HiveSchema.DECIMAL_BYTES + repeated / 2;
+        this.commaBytes = rules == RecordRules.EXACT || repeated == 0 ? 0 : HiveSchema.DECIMAL_BYTES + repeated / 2;
     }
 
-    /** Counts commas, which needs no parser. */
     @Override
-    public long growthMax(ByteString data) {
+    public boolean refusesWhole(ByteString data) {
         long commas = 0;
-        if (elementBytes > 0) {
+        if (commaBytes * data.size() > GROWTH_BYTES_MAX) {
             for (ByteString.ByteIterator bytes = data.iterator(); bytes.hasNext(); ) {
                 commas += bytes.nextByte() == ',' ? 1 : 0;
             }
         }
-        return commas * elementBytes;
+        return commas * commaBytes > GROWTH_BYTES_MAX;
     }
 
     @Override
-    public Optional<byte[]> encode(List<UserRecord> records, BiConsumer<UserRecord, String> rejected)
-            throws IOException {
+    public long convertedBytes(UserRecord record) {
+        try {
+            return convert(record).bytes();
+        } catch (BadRecord | ApiFailure unfit) {
+            return 0;
+        }
+    }
+
+    private JsonRows.Row convert(UserRecord record) {
+        boolean exact = rules == RecordRules.EXACT;
+        try {
+            return rows.convert(
+                    RecordJson.object(record.data()),
+                    record.data().size() + (exact ? GROWTH_BYTES_MAX : LOOSE_GROWTH_BYTES_MAX));
+        } catch (JsonRows.TooLarge e) {
+            String reason = "The record's row is too large: it has too many values, or columns share a large one.";
+            throw exact ? new BadRecord(reason) : StreamErrors.invalid(reason);
+        }
+    }
+
+    @Override
+    public Optional<byte[]> encode(
+            List<UserRecord> records, BiConsumer<UserRecord, String> rejected, LongConsumer grown) throws IOException {
         MemoryFile file = new MemoryFile();
         boolean empty = true;
-        try (ParquetWriter<Consumer<RecordConsumer>> writer = open(file)) {
-            for (UserRecord record : records) {
-                try {
-                    writer.write(rows.fields(RecordJson.object(record.data()), schema));
-                    empty = false;
-                } catch (BadRecord bad) {
-                    rejected.accept(record, bad.reason());
-                }
+        long unreported = 0;
+        // Closing a writer copies all that it holds, so one that has failed is left to the collector.
+        ParquetWriter<Consumer<RecordConsumer>> writer = open(file);
+        for (UserRecord record : records) {
+            try {
+                JsonRows.Row row = convert(record);
+                writer.write(row.writer());
+                empty = false;
+                unreported += row.bytes();
+            } catch (BadRecord bad) {
+                rejected.accept(record, bad.reason());
+            }
+            if (unreported > REPORT_BYTES) {
+                unreported = 0;
+                grown.accept(writer.getDataSize());
             }
         }
+        writer.close();
         return empty ? Optional.empty() : Optional.of(file.bytes.toByteString().toByteArray());
     }
 

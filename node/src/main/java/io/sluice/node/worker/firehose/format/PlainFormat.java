@@ -8,14 +8,15 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 import java.util.zip.GZIPOutputStream;
 
 /**
  * The records as they are, one after the other.
  *
- * @param newlines whether a record that does not end with a newline gets one
+ * @param newlines whether a record that does not end with a newline gets one, unless it is compressed
  */
-public record PlainFormat(Compression compression, boolean newlines) implements ObjectFormat {
+public record PlainFormat(Compression compression, boolean newlines, RecordRules rules) implements ObjectFormat {
     /** Of the whole object. */
     public enum Compression {
         NONE,
@@ -36,8 +37,8 @@ public record PlainFormat(Compression compression, boolean newlines) implements 
     }
 
     @Override
-    public Optional<byte[]> encode(List<UserRecord> records, BiConsumer<UserRecord, String> rejected)
-            throws IOException {
+    public Optional<byte[]> encode(
+            List<UserRecord> records, BiConsumer<UserRecord, String> rejected, LongConsumer grown) throws IOException {
         ByteBuffer joined = ByteBuffer.allocate(records.stream()
                 .mapToInt(record -> record.data().size() + (needsNewline(record.data()) ? 1 : 0))
                 .sum());
@@ -60,6 +61,8 @@ public record PlainFormat(Compression compression, boolean newlines) implements 
     }
 
     private boolean needsNewline(ByteString data) {
-        return newlines && (data.isEmpty() || data.byteAt(data.size() - 1) != '\n');
+        return newlines
+                && (data.isEmpty() || data.byteAt(data.size() - 1) != '\n')
+                && (rules == RecordRules.LOOSE || RecordJson.compression(data).isEmpty());
     }
 }

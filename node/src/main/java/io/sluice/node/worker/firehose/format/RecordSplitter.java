@@ -19,6 +19,13 @@ public interface RecordSplitter {
     /** May throw {@link BadRecord}, also after some parts. */
     void split(UserRecord record, Consumer<UserRecord> parts);
 
+    /** For records that must be JSON. */
+    default RecordSplitter afterByteOrderMark(RecordRules rules) {
+        return rules == RecordRules.LOOSE
+                ? this
+                : (record, parts) -> split(RecordJson.withoutByteOrderMark(record), parts);
+    }
+
     /** Leaves out empty parts. */
     static RecordSplitter at(byte[] delimiter) {
         String wanted = new String(delimiter, StandardCharsets.ISO_8859_1);
@@ -57,7 +64,7 @@ public interface RecordSplitter {
                         from, (int) parser.skipChildren().currentLocation().getByteOffset()));
             } while (parser.nextToken() != null);
         } catch (IOException malformed) {
-            throw RecordJson.invalid(malformed);
+            throw RecordJson.invalid(record.data(), malformed);
         }
     }
 }
