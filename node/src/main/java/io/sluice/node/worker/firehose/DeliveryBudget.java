@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 /**
  * Divides a node's memory and threads among the stores and endpoints that deliveries use. Each has its own part, so one
- * that hangs delays no other. A store has one large batch at a time, and small ones beside it. Thread-safe.
+ * that hangs delays no other. Small batches have a part apart from large ones, and so pass them. Thread-safe.
  */
 public final class DeliveryBudget {
     /** How many objects are put into one store at a time. */
@@ -28,10 +28,12 @@ public final class DeliveryBudget {
     private static final int COPIES = 3;
 
     private static final long BATCH_BYTES_MAX = 32 << 20;
-    private static final int SMALL_BATCHES_MAX = 8;
 
-    /** So the small batches of a store together take a quarter as much as its large one. */
-    private static final int SMALL_PER_LARGE = 32;
+    /** A batch is small up to this part of the largest, and the small ones of a store together have as much. */
+    private static final int SMALL_PER_LARGE = 4;
+
+    /** Each takes a thread and a parsed record, however small it is. */
+    private static final int SMALL_BATCHES_MAX = 16;
 
     /** The stores together take half of the memory, but one never gets more than if there were so many. */
     private static final int STORES_MIN = 2;
@@ -57,9 +59,9 @@ public final class DeliveryBudget {
     public DeliveryBudget(MemoryBudget memory, Executor threads) {
         this.memory = memory;
         this.threads = threads;
-        this.largeBatches = new Turns(1, threads);
-        this.smallBatches = new Turns(SMALL_BATCHES_MAX, threads);
-        this.puts = new Turns(PUTS_MAX, threads);
+        this.largeBatches = new Turns(this::storeBatchBytesMax, threads);
+        this.smallBatches = new Turns(this::smallBytesMax, threads);
+        this.puts = new Turns(() -> PUTS_MAX, threads);
     }
 
     Executor threads() {
@@ -75,7 +77,11 @@ public final class DeliveryBudget {
     long storeBatchBytesMax() {
         int count = stores.elementSet().size() - (stores.contains(ENDPOINTS) ? 1 : 0);
         long storeBytes = memory.limitBytes() / 2 / Math.max(STORES_MIN, count);
-        return Math.min(BATCH_BYTES_MAX, storeBytes * SMALL_PER_LARGE / (SMALL_PER_LARGE + SMALL_BATCHES_MAX) / COPIES);
+        return Math.min(BATCH_BYTES_MAX, storeBytes * SMALL_PER_LARGE / (SMALL_PER_LARGE + 1) / COPIES);
+    }
+
+    private long smallBytesMax() {
+        return storeBatchBytesMax() / SMALL_PER_LARGE;
     }
 
     /** A request has its records in base64. */
@@ -93,8 +99,8 @@ public final class DeliveryBudget {
             BatchPlan plan,
             CompletableFuture<?> wanted,
             Function<MemoryBudget.Reservation, CompletableFuture<T>> work) {
-        Turns turns = plan.bytes() > storeBatchBytesMax() / SMALL_PER_LARGE ? largeBatches : smallBatches;
-        return turns.submit(store, wanted, () -> {
+        Turns turns = plan.bytes() > smallBytesMax() ? largeBatches : smallBatches;
+        return turns.submit(store, Math.max(plan.bytes(), smallBytesMax() / SMALL_BATCHES_MAX), wanted, () -> {
             // All deliveries count as one account, and so leave room for calls.
             MemoryBudget.Reservation reservation = memory.open("deliveries");
             // A node with a larger heap may have made the plan, and reading needs memory too.

@@ -1,79 +1,87 @@
 package io.sluice.node.worker.firehose;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Runs a bounded number of tasks for each key, in the order in which they come. Thread-safe. */
+/**
+ * Runs the tasks of each key in the order in which they come, side by side while their weights fit. The first always
+ * fits. Thread-safe.
+ */
 final class Turns {
-    private final int runningMax;
+    private final LongSupplier weightMax;
     private final Executor threads;
 
-    /** Invariant: a key is here exactly while one of its tasks runs, and tasks wait only while the most do. */
+    /** Invariant: a key is here exactly while one of its tasks runs. */
     private final Map<String, Line> lines = new HashMap<>();
 
     private static final class Line {
-        private final Deque<CompletableFuture<Void>> waiting = new ArrayDeque<>();
-        private int running;
+        private final Deque<Turn> waiting = new ArrayDeque<>();
+        private long runningWeight;
     }
 
+    private record Turn(long weight, CompletableFuture<Void> begun) {}
+
     /** @param threads has a thread for each task that blocks */
-    Turns(int runningMax, Executor threads) {
-        this.runningMax = runningMax;
+    Turns(LongSupplier weightMax, Executor threads) {
+        this.weightMax = weightMax;
         this.threads = threads;
     }
 
+    /** For a task of the weight 1. */
     <T> CompletableFuture<T> submit(String key, Supplier<CompletableFuture<T>> work) {
-        return run(key, awaitTurn(key), work);
+        return run(key, new Turn(1, new CompletableFuture<>()), work);
     }
 
     /** A task that has not begun when {@code wanted} ends is cancelled. */
-    <T> CompletableFuture<T> submit(String key, CompletableFuture<?> wanted, Supplier<CompletableFuture<T>> work) {
-        CompletableFuture<Void> turn = awaitTurn(key);
-        var unused = wanted.whenComplete((ended, thrown) -> {
-            if (stopWaiting(key, turn)) {
-                turn.cancel(false);
+    <T> CompletableFuture<T> submit(
+            String key, long weight, CompletableFuture<?> wanted, Supplier<CompletableFuture<T>> work) {
+        Turn turn = new Turn(Math.max(1, weight), new CompletableFuture<>());
+        CompletableFuture<T> result = run(key, turn, work);
+        var unused = wanted.whenComplete((ended, thrown) -> change(key, line -> {
+            if (line.waiting.remove(turn)) {
+                threads.execute(() -> turn.begun().cancel(false));
             }
-        });
-        return run(key, turn, work);
+        }));
+        return result;
     }
 
-    private <T> CompletableFuture<T> run(
-            String key, CompletableFuture<Void> turn, Supplier<CompletableFuture<T>> work) {
-        return turn.thenComposeAsync(now -> work.get(), threads).whenComplete((done, thrown) -> {
-            if (!turn.isCancelled()) {
-                passOn(key).ifPresent(next -> next.complete(null));
+    private <T> CompletableFuture<T> run(String key, Turn turn, Supplier<CompletableFuture<T>> work) {
+        CompletableFuture<T> result = turn.begun()
+                .thenComposeAsync(now -> work.get(), threads)
+                .whenComplete((done, thrown) -> {
+                    if (!turn.begun().isCancelled()) {
+                        change(key, line -> line.runningWeight -= turn.weight());
+                    }
+                });
+        change(key, line -> line.waiting.add(turn));
+        return result;
+    }
+
+    /** Then begins the tasks that fit, outside the lock. */
+    private void change(String key, Consumer<Line> change) {
+        List<Turn> admitted = new ArrayList<>();
+        synchronized (this) {
+            Line line = lines.computeIfAbsent(key, any -> new Line());
+            change.accept(line);
+            while (!line.waiting.isEmpty()
+                    && (line.runningWeight == 0
+                            || line.runningWeight + line.waiting.element().weight() <= weightMax.getAsLong())) {
+                line.runningWeight += line.waiting.element().weight();
+                admitted.add(line.waiting.remove());
             }
-        });
-    }
-
-    private synchronized CompletableFuture<Void> awaitTurn(String key) {
-        Line line = lines.computeIfAbsent(key, any -> new Line());
-        if (line.running < runningMax) {
-            line.running++;
-            return CompletableFuture.allOf();
+            if (line.runningWeight == 0) {
+                lines.remove(key);
+            }
         }
-        CompletableFuture<Void> turn = new CompletableFuture<>();
-        line.waiting.add(turn);
-        return turn;
-    }
-
-    private synchronized Optional<CompletableFuture<Void>> passOn(String key) {
-        Line line = Objects.requireNonNull(lines.get(key));
-        if (line.waiting.isEmpty() && --line.running == 0) {
-            lines.remove(key);
-        }
-        return Optional.ofNullable(line.waiting.poll());
-    }
-
-    private synchronized boolean stopWaiting(String key, CompletableFuture<Void> turn) {
-        Line line = lines.get(key);
-        return line != null && line.waiting.removeIf(other -> other == turn);
+        admitted.forEach(turn -> turn.begun().complete(null));
     }
 }

@@ -6,9 +6,11 @@ import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.memory.OutboundBudget;
 import io.sluice.node.model.stream.BatchPlan;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,6 +63,18 @@ final class DeliveryBudgetTest {
         assertThat(List.of(first, second, small)).allMatch(CompletableFuture::isDone);
         assertThat(dropped).isCompletedExceptionally();
         assertThat(memory.usedBytes()).isZero();
+    }
+
+    @Test
+    void batchesRunSideBySideWhileTheyFit() {
+        long large = budget.storeBatchBytesMax();
+        List.of(large / 3, large / 20, 100L)
+                .forEach(bytes -> IntStream.range(0, 20).forEach(any -> {
+                    var unused = run("s" + bytes, bytes, "of " + bytes, hanging);
+                }));
+
+        assertThat(Stream.of(large / 3, large / 20, 100L).map(bytes -> Collections.frequency(begun, "of " + bytes)))
+                .containsExactly(3, 5, 16);
     }
 
     private CompletableFuture<Void> run(String store, long bytes, String name, CompletableFuture<Void> work) {

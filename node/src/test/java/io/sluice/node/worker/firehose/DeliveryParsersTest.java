@@ -147,6 +147,8 @@ final class DeliveryParsersTest {
         .v | tonumber | gmtime | strftime('%F')         ; '1801383300'           ; 2027-01-31
         .v | split('T')[0]                              ; '2027-01-31T08:15:00Z' ; 2027-01-31
         .w // .v // 'NONE' | ascii_downcase             ; null                   ; none
+        .v | strftime('%F')                             ; 20270131               ; 2027-01-31
+        .v | gmtime | .[0]                              ; 1801383300             ; 2027
         .v | strptime('%F')                             ; '2027-02-30'           ; does not fit the pattern
         .v[0:4]                                         ; 2027                   ; no text
         .v / 0                                          ; 1                      ; divided by zero

@@ -161,6 +161,22 @@ final class ParquetValuesTest {
         timestamp | yyyyMMddHH                    | '2027013108'                 | 2027-01-31 08:00:00
         timestamp | yyyyMMddHHmmss                | 1801011010101                | 2027-01-27 00:50:10.101
         timestamp | millis                        | '86400000'                   | 1970-01-02 00:00:00
+        timestamp | YYYY-MM-DD HH:mm:ss           | '2027-03-15 08:15:00'        | 2027-03-15 08:15:00
+        date      | yyyy-MM-DD                    | '2027-03-15'                 | 2027-03-15
+        date      | yyyy-mm-dd                    | '2027-03-15'                 | 2027-03-15
+        timestamp | yyyy-MM-dd HH:MM:SS           | '2027-03-15 08:03:30'        | 2027-03-15 08:03:30
+        timestamp | dd.MM.yyyy HH:mmxx            | '15.03.2027 18:15+1000'      | 2027-03-15 08:15:00
+        timestamp | yyyy-MM-dd HH:mm:ss.sss       | '2027-03-15 08:15:30.045'    | 2027-03-15 08:15:30.045
+        timestamp | MM/dd/yyyy hh:mm a            | '03/15/2027 08:15 PM'        | 2027-03-15 20:15:00
+        timestamp | dd.MM.yyyy HH:mm z            | '15.07.2027 03:15 EST'       | 2027-07-15 08:15:00
+        timestamp | EEE MMM dd HH:mm z yyyy       | 'Thu Jul 15 10:15 CEST 2027' | 2027-07-15 08:15:00
+        timestamp | dd.MM.yyyy HH:mm z            | '15.07.2027 17:15 Asia/Tokyo' | 2027-07-15 08:15:00
+        timestamp | millis                        | '20270315081500'             | 2027-03-15 08:15:00
+        date      | millis                        | 20849                        | 2027-01-31
+        date      | millis                        | 20270131                     | 2027-01-31
+        timestamp | dd.MM.yyyy HH:mm z            | '15.07.2027 08:15 IST'       | no known format
+        timestamp | MM/dd/yyyy HH:mm a            | '03/15/2027 08:15 PM'        | no known format
+        date      |                               | -719162                      | need a pattern
         timestamp | MM/dd/yyyy                    | '02/30/2027'                 | no such day
         timestamp | dd/MM/yyyy                    | '31/01/27'                   | no known format
         timestamp | MMM dd HH:mm                  | 'Jan 31 08:15'               | no known format

@@ -43,12 +43,14 @@ record ExactTimes(List<TimePattern> patterns, boolean millis) implements JsonTim
     /** With or without seconds, which leaves no doubt. */
     private static final Pattern CALENDAR = Pattern.compile("\\d{8}(\\d{6}(\\.\\d+)?|T.*)?");
 
+    private static final Pattern LIKELY_DAY = Pattern.compile("(19|20)\\d{6}(\\d{6})?");
+
     /** They end with the hour or the minute, and so are as long as seconds or milliseconds. */
     private static final Pattern MAYBE_CALENDAR = Pattern.compile("20\\d{8}|(19|20)\\d{10}");
 
-    /** Seconds from 1973 to 2286, or milliseconds of the same years. Any negative number is before 1970. */
+    /** Seconds from 1973 to 2286, or milliseconds of the same years. Or those before 1970. */
     private static final Pattern SINCE_1970 =
-            Pattern.compile("(\\d{9,10}|\\d{12,13}|-\\d{1,10}|-\\d{12,13})(\\.\\d+)?");
+            Pattern.compile("(\\d{9,10}|\\d{12,13}|-\\d{8,10}|-\\d{12,13})(\\.\\d+)?");
 
     /** Days from 1696 to 2243. */
     private static final Pattern DAYS = Pattern.compile("-?\\d{1,5}");
@@ -87,10 +89,19 @@ record ExactTimes(List<TimePattern> patterns, boolean millis) implements JsonTim
         String text = value.asText();
         return byPattern(text)
                 .map(OffsetDateTime::toLocalDate)
-                .orElseGet(
-                        () -> !millis && value.isNumber() && DAYS.matcher(text).matches()
-                                ? LocalDate.ofEpochDay(value.asLong())
-                                : usual(text).toLocalDate());
+                .orElseGet(() -> value.isNumber() && DAYS.matcher(text).matches()
+                        ? LocalDate.ofEpochDay(value.asLong())
+                        : usual(text).toLocalDate());
+    }
+
+    @Override
+    public Instant timeOrDay(JsonNode value) {
+        return likelyDay(value.asText()).map(OffsetDateTime::toInstant).orElseGet(() -> time(value));
+    }
+
+    /** Counted from 1970, such digits would be in that year or after 2570. */
+    private static Optional<OffsetDateTime> likelyDay(String text) {
+        return LIKELY_DAY.matcher(text).matches() ? TimePattern.read(text, COMPACT) : Optional.empty();
     }
 
     private Optional<OffsetDateTime> byPattern(String text) {
@@ -100,7 +111,7 @@ record ExactTimes(List<TimePattern> patterns, boolean millis) implements JsonTim
     private OffsetDateTime usual(String text) {
         boolean number = NUMBER.matcher(text).matches();
         if (number && millis) {
-            return since1970(text);
+            return likelyDay(text).orElseGet(() -> since1970(text));
         }
         if (CALENDAR.matcher(text).matches()) {
             return TimePattern.read(text, COMPACT).orElseThrow(ExactTimes::unknown);

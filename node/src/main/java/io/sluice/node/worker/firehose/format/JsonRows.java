@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.base.Preconditions;
 import com.google.common.base.Utf8;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multimaps;
 import io.sluice.api.v1.JsonDeserializer;
 import io.sluice.api.v1.OpenXJsonOptions;
 import java.math.BigDecimal;
@@ -14,13 +16,16 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.io.api.RecordConsumer;
@@ -56,6 +61,9 @@ final class JsonRows {
     /** The primitive columns within each field, which all get a null if it is missing. */
     private final IdentityHashMap<Type, Integer> columnCounts = new IdentityHashMap<>();
 
+    /** For each struct, the fields that a normalized key fills. So a record's work follows its keys, not the schema. */
+    private final IdentityHashMap<Type, ListMultimap<String, Integer>> fieldsByKey = new IdentityHashMap<>();
+
     /** @param bytes what its values and nulls take before they are compressed */
     record Row(Consumer<RecordConsumer> writer, long bytes) {}
 
@@ -73,16 +81,22 @@ final class JsonRows {
         this.options = deserializer.getOpenXJsonSerDe();
         this.times = rules.times(deserializer.getHiveJsonSerDe().getTimestampFormatsList());
         this.rules = rules;
-        countColumns(schema);
+        index(schema);
     }
 
-    private int countColumns(Type type) {
+    private int index(Type type) {
         int count = type.isPrimitive()
                 ? 1
-                : type.asGroupType().getFields().stream()
-                        .mapToInt(this::countColumns)
-                        .sum();
+                : type.asGroupType().getFields().stream().mapToInt(this::index).sum();
         columnCounts.put(type, count);
+        if (!type.isPrimitive()) {
+            GroupType group = type.asGroupType();
+            fieldsByKey.put(
+                    type,
+                    Multimaps.index(
+                            IntStream.range(0, group.getFieldCount()).iterator(),
+                            field -> normalized(keyOf(group.getFieldName(field)))));
+        }
         return count;
     }
 
@@ -90,6 +104,10 @@ final class JsonRows {
     Row convert(JsonNode object, long bytesMax) {
         Conversion conversion = new Conversion(bytesMax);
         return new Row(conversion.fields(object, schema), conversion.bits / Byte.SIZE);
+    }
+
+    private String keyOf(String column) {
+        return options.getColumnToJsonKeyMappingsOrDefault(column, column);
     }
 
     private String normalized(String key) {
@@ -115,24 +133,25 @@ final class JsonRows {
         }
 
         Consumer<RecordConsumer> fields(JsonNode object, GroupType type) {
-            Map<String, JsonNode> similar = new HashMap<>();
+            ListMultimap<String, Integer> byKey = Objects.requireNonNull(fieldsByKey.get(type));
+            SortedMap<Integer, JsonNode> similar = new TreeMap<>();
             object.properties()
-                    .forEach(member -> similar.merge(
-                            normalized(member.getKey()),
-                            member.getValue(),
-                            (earlier, later) -> rules == RecordRules.LOOSE ? later : AMBIGUOUS));
+                    .forEach(member -> byKey.get(normalized(member.getKey()))
+                            .forEach(index -> similar.merge(
+                                    index,
+                                    member.getValue(),
+                                    (earlier, later) -> rules == RecordRules.LOOSE ? later : AMBIGUOUS)));
             List<Consumer<RecordConsumer>> fields = new ArrayList<>();
-            for (int i = 0; i < type.getFieldCount(); i++) {
-                String name = type.getFieldName(i);
-                String key = options.getColumnToJsonKeyMappingsOrDefault(name, name);
-                JsonNode value =
-                        rules == RecordRules.EXACT && object.has(key) ? object.get(key) : similar.get(normalized(key));
-                if (value == null) {
-                    countNulls(type.getType(i));
-                } else {
-                    fields.add(column(type, i, value));
-                }
+            int missingColumns = columnsIn(type);
+            for (Map.Entry<Integer, JsonNode> found : similar.entrySet()) {
+                String key = keyOf(type.getFieldName(found.getKey()));
+                fields.add(column(
+                        type,
+                        found.getKey(),
+                        rules == RecordRules.EXACT && object.has(key) ? object.get(key) : found.getValue()));
+                missingColumns -= columnsIn(type.getType(found.getKey()));
             }
+            count((long) NULL_BITS * missingColumns);
             return out -> fields.forEach(field -> field.accept(out));
         }
 
@@ -150,16 +169,19 @@ final class JsonRows {
             }
         }
 
-        private void countNulls(Type type) {
-            count((long) NULL_BITS * columnCounts.getOrDefault(type, 1));
+        private int columnsIn(Type type) {
+            return columnCounts.getOrDefault(type, 1);
         }
 
         private Consumer<RecordConsumer> nullable(GroupType parent, int index, JsonNode value) {
             values++;
-            if (value.isNull() || (value.isContainerNode() && value.isEmpty())) {
-                countNulls(parent.getType(index));
+            Type type = parent.getType(index);
+            // A struct counts its own missing fields.
+            if (value.isNull()
+                    || (value.isContainerNode() && value.isEmpty() && type.getLogicalTypeAnnotation() != null)) {
+                count((long) NULL_BITS * columnsIn(type));
             }
-            return field(parent, index, value.isNull() ? List.of() : List.of(convert(value, parent.getType(index))));
+            return field(parent, index, value.isNull() ? List.of() : List.of(convert(value, type)));
         }
 
         private Consumer<RecordConsumer> convert(JsonNode value, Type type) {

@@ -14,4 +14,9 @@ public interface JsonTimes {
     Instant time(JsonNode value);
 
     LocalDate date(JsonNode value);
+
+    /** For a value without a type, where a number such as 20270131 is a day. */
+    default Instant timeOrDay(JsonNode value) {
+        return time(value);
+    }
 }

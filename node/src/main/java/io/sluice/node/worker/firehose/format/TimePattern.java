@@ -1,5 +1,6 @@
 package io.sluice.node.worker.firehose.format;
 
+import com.google.common.base.Splitter;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -16,16 +17,17 @@ import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalQueries;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.joda.time.DateTime;
-import org.joda.time.DateTimeZone;
 import org.joda.time.format.DateTimeFormat;
 
 /**
- * A pattern of Joda-Time, as on AWS. What Joda-Time cannot read is tried with Java's meaning of the pattern, which has
- * further letters and optional parts. Thread-safe.
+ * A pattern of Joda-Time, as on AWS. What Joda-Time cannot read for sure is tried with Java's meaning of the
+ * pattern, which has further letters and optional parts. Thread-safe.
  */
 public final class TimePattern {
     /** Years of two digits are from 1950 to 2049. Joda-Time's own range moves with the clock. */
@@ -35,15 +37,29 @@ public final class TimePattern {
     private static final int YEAR_MIN = 1000;
 
     private static final int YEAR_MAX = 9999;
-    private static final DateTime SAMPLE = new DateTime(2031, 5, 17, 0, 0, DateTimeZone.UTC);
+    private static final Pattern ZONE_NAME = Pattern.compile("\\b(UTC|MSK|(?!OCT|SAT|SEPT)[A-Z]{2,4}T)\\b(?![+-]\\d)");
+
+    /** Both libraries take such a name for a region, and so guess at IST and add summer time to EST. */
+    private static final Map<String, String> OFFSETS = Splitter.on(' ')
+            .withKeyValueSeparator('=')
+            .split("UTC=+0000 GMT=+0000 EST=-0500 EDT=-0400 CST=-0600 CDT=-0500 MST=-0700"
+                    + " MDT=-0600 PST=-0800 PDT=-0700 AKST=-0900 AKDT=-0800 HST=-1000 WET=+0000"
+                    + " WEST=+0100 CET=+0100 CEST=+0200 EET=+0200 EEST=+0300 MSK=+0300 SGT=+0800"
+                    + " HKT=+0800 JST=+0900 KST=+0900 AEST=+1000 AEDT=+1100 NZST=+1200 NZDT=+1300");
 
     private final Optional<org.joda.time.format.DateTimeFormatter> joda;
     private final Optional<DateTimeFormatter> java;
 
+    /** Present if it has the name of a zone. */
+    private final Optional<TimePattern> withOffset;
+
     /** Throws {@link IllegalArgumentException} if neither library knows the pattern. */
     public TimePattern(String pattern) {
         this.java = javaFormat(pattern);
-        this.joda = jodaFormat(pattern, java.isEmpty()).filter(TimePattern::hasYear);
+        PatternLetters letters = new PatternLetters(pattern);
+        this.joda = jodaFormat(pattern, java.isEmpty()).filter(any -> letters.areConsistent());
+        this.withOffset =
+                letters.hasAny("z") ? Optional.of(new TimePattern(letters.withOffsetForName())) : Optional.empty();
     }
 
     private static Optional<DateTimeFormatter> javaFormat(String pattern) {
@@ -72,14 +88,13 @@ public final class TimePattern {
         }
     }
 
-    /** Joda-Time would invent a missing one. */
-    private static boolean hasYear(org.joda.time.format.DateTimeFormatter format) {
-        // The calendar repeats itself after 28 years.
-        return !format.print(SAMPLE).equals(format.print(SAMPLE.minusYears(28)));
-    }
-
     /** Empty if the text does not fit. */
     public Optional<OffsetDateTime> read(String text) {
+        if (withOffset.isPresent() && ZONE_NAME.matcher(text).find()) {
+            return withOffset
+                    .get()
+                    .read(ZONE_NAME.matcher(text).replaceAll(name -> OFFSETS.getOrDefault(name.group(), "?")));
+        }
         Optional<OffsetDateTime> precise = java.flatMap(format -> read(text, format));
         Optional<OffsetDateTime> meant = joda.flatMap(format -> read(text, format));
         // Joda-Time drops what is finer than a millisecond.

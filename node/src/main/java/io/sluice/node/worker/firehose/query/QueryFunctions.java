@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.LongNode;
+import com.fasterxml.jackson.databind.node.POJONode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
@@ -15,6 +16,7 @@ import io.sluice.node.worker.firehose.format.TimePattern;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
@@ -32,7 +34,7 @@ import java.util.regex.Pattern;
 
 /**
  * The functions of partition queries. Each passes a missing value on, and throws {@link BadRecord} or {@link
- * DateTimeException} for one that it cannot take. A parsed time is its seconds since 1970.
+ * DateTimeException} for one that it cannot take. As in jq, a parsed time is an array of its fields.
  */
 record QueryFunctions(JsonTimes times) {
     static final List<String> NAMES = List.of(
@@ -53,6 +55,7 @@ record QueryFunctions(JsonTimes times) {
     static final Set<String> WITH_TEXT = Set.of("strftime", "strptime", "split");
 
     private static final int TEXT_CHARS_MAX = 4_096;
+    private static final int FIELDS = 8;
     private static final Pattern TIME_PART = Pattern.compile("(?s)%.?|[^%]+");
 
     /** The patterns of Java for those of C. */
@@ -66,7 +69,9 @@ record QueryFunctions(JsonTimes times) {
             case "strftime" -> format(argument);
             case "todate", "todateiso8601" -> format("%FT%TZ");
             case "strptime" -> parse(argument);
-            case "fromdate", "fromdateiso8601", "mktime", "gmtime" -> value -> seconds(times.time(value));
+            case "fromdate", "fromdateiso8601", "mktime" ->
+                value -> LongNode.valueOf(time(value).getEpochSecond());
+            case "gmtime" -> value -> fields(time(value));
             case "floor" -> value -> node(Math.floor(number(value)));
             case "tonumber" -> QueryFunctions::toNumber;
             case "tostring" -> value -> TextNode.valueOf(value.asText());
@@ -104,7 +109,7 @@ record QueryFunctions(JsonTimes times) {
         DateTimeFormatterBuilder builder = new DateTimeFormatterBuilder();
         parts(pattern, builder::appendPattern, builder::appendLiteral);
         DateTimeFormatter format = builder.toFormatter(Locale.ENGLISH).withZone(ZoneOffset.UTC);
-        return value -> TextNode.valueOf(format.format(times.time(value)));
+        return value -> TextNode.valueOf(format.format(time(value)));
     }
 
     private static UnaryOperator<JsonNode> parse(String pattern) {
@@ -115,7 +120,7 @@ record QueryFunctions(JsonTimes times) {
                 letters -> translated.append(letters.replace('u', 'y')),
                 literal -> translated.append(quoted(literal)));
         TimePattern parser = new TimePattern(translated.toString());
-        return value -> seconds(parser.read(bounded(value.asText()))
+        return value -> fields(parser.read(bounded(value.asText()))
                 .orElseThrow(() -> new DateTimeException("it does not fit the pattern of strptime"))
                 .toInstant());
     }
@@ -157,8 +162,26 @@ record QueryFunctions(JsonTimes times) {
         return DecimalNode.valueOf(new BigDecimal(value.asText()));
     }
 
-    private static JsonNode seconds(Instant time) {
-        return LongNode.valueOf(time.getEpochSecond());
+    private Instant time(JsonNode value) {
+        return value.path(FIELDS) instanceof POJONode last && last.getPojo() instanceof Instant time
+                ? time
+                : times.timeOrDay(value);
+    }
+
+    /** The fields of C's struct tm, and then the time itself, which no record can imitate. */
+    private static JsonNode fields(Instant time) {
+        OffsetDateTime utc = time.atOffset(ZoneOffset.UTC);
+        return JsonNodeFactory.instance
+                .arrayNode()
+                .add(utc.getYear())
+                .add(utc.getMonthValue() - 1)
+                .add(utc.getDayOfMonth())
+                .add(utc.getHour())
+                .add(utc.getMinute())
+                .add(utc.getSecond())
+                .add(utc.getDayOfWeek().getValue() % 7)
+                .add(utc.getDayOfYear() - 1)
+                .addPOJO(time);
     }
 
     private static double number(JsonNode value) {
