@@ -22,9 +22,12 @@ import io.sluice.node.worker.firehose.Destinations;
 import io.sluice.node.worker.firehose.FirehoseDestinations;
 import io.sluice.node.worker.outbound.ProviderClients;
 import io.sluice.node.worker.pipe.RunningSteps;
+import io.sluice.node.worker.pipe.StepFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.slf4j.LoggerFactory;
@@ -96,10 +99,17 @@ record PipeSetup(
     /** A node must start on a full disk too. It then cannot tell whether a pipe has ended it. */
     private static RunningSteps runningSteps(Path dataDir) {
         try {
-            return RunningSteps.open(dataDir.resolve("pipe-steps"));
+            // The file stays open, and its thread runs, until the process ends: the last steps end during its stop.
+            return StepFile.open(
+                    FileChannel.open(
+                            dataDir.resolve("pipe-steps"),
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.READ,
+                            StandardOpenOption.WRITE),
+                    Executors.newSingleThreadExecutor(new DefaultThreadFactory("pipe-steps", true)));
         } catch (IOException e) {
             LoggerFactory.getLogger(PipeSetup.class).warn("cannot note the steps of pipes: {}", e.toString());
-            return new RunningSteps(ByteBuffer.allocate(RunningSteps.BYTES));
+            return new RunningSteps(ByteBuffer.allocate(RunningSteps.BYTES), any -> {});
         }
     }
 }

@@ -100,7 +100,7 @@ final class PipeNode {
                 new DeliveryServices(destinations, new DeliveryBudget(parts.memory(), process.threads())),
                 outside.http(),
                 OutboundBudget.of(8_192, parts.memory()),
-                new RunningSteps(outside.steps()),
+                new RunningSteps(outside.steps(), any -> {}),
                 meters,
                 id,
                 () -> TimeUnit.MILLISECONDS.toNanos(cluster.tasks.nowMillis())));

@@ -3,17 +3,14 @@ package io.sluice.node.worker.pipe;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import io.sluice.node.model.stream.Pipe;
-import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
- * Notes in a mapped file which batches this node is parsing or encoding right now. If one of them ends the process, by
- * filling the heap or crashing a library, the next start finds it there. Waiting for a handler or a store is no step,
- * so a kill seldom finds one, and hardly ever the same one twice. Thread-safe.
+ * Notes which batches this node is parsing or encoding right now. If one of them ends the process, by filling the heap
+ * or crashing a library, the next start finds it in a file. Waiting for a handler or a store is no step, so a kill
+ * seldom finds one, and hardly ever the same one twice. Thread-safe.
  */
 public final class RunningSteps {
     /** More than a node has threads for pipes. A step that finds none free is not noted. */
@@ -25,6 +22,7 @@ public final class RunningSteps {
     public static final int BYTES = SLOTS * SLOT_BYTES;
 
     private final ByteBuffer slots;
+    private final Consumer<RunningSteps> changed;
     private final SetMultimap<Long, Long> ended = LinkedHashMultimap.create();
     private long usedSlots;
 
@@ -34,8 +32,13 @@ public final class RunningSteps {
         void close();
     }
 
-    /** Takes over what the last process has left in {@code slots}. */
-    public RunningSteps(ByteBuffer slots) {
+    /**
+     * Takes over what the last process has left in {@code slots}.
+     *
+     * @param changed must not block
+     */
+    public RunningSteps(ByteBuffer slots, Consumer<RunningSteps> changed) {
+        this.changed = changed;
         this.slots = slots;
         for (int offset = 0; offset < BYTES; offset += SLOT_BYTES) {
             if (slots.getLong(offset) != 0) {
@@ -45,16 +48,8 @@ public final class RunningSteps {
         }
     }
 
-    /** Nothing is synced: the kernel keeps the pages of a process that ends. */
-    public static RunningSteps open(Path file) throws IOException {
-        try (FileChannel channel =
-                FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            if (channel.size() < BYTES) {
-                // A write to a mapped hole would fail on a full disk.
-                channel.write(ByteBuffer.allocate(BYTES));
-            }
-            return new RunningSteps(channel.map(FileChannel.MapMode.READ_WRITE, 0, BYTES));
-        }
+    synchronized ByteBuffer snapshot() {
+        return ByteBuffer.wrap(slots.array().clone());
     }
 
     /** The position of a batch that begins at this record or message. Every node computes the same, and never 0. */
@@ -70,12 +65,14 @@ public final class RunningSteps {
         usedSlots |= 1L << slot;
         slots.putLong(slot * SLOT_BYTES + Long.BYTES, position);
         slots.putLong(slot * SLOT_BYTES, hash(pipe));
+        changed.accept(this);
         return () -> end(slot);
     }
 
     private synchronized void end(int slot) {
         slots.putLong(slot * SLOT_BYTES, 0);
         usedSlots &= ~(1L << slot);
+        changed.accept(this);
     }
 
     /** The positions at which a pipe was working when the last process ended. Returns each once. */
