@@ -49,7 +49,7 @@ public final class RunningSteps {
     }
 
     synchronized ByteBuffer snapshot() {
-        return ByteBuffer.wrap(slots.array().clone());
+        return ByteBuffer.allocate(BYTES).put(0, slots, 0, BYTES);
     }
 
     /** The position of a batch that begins at this record or message. Every node computes the same, and never 0. */
