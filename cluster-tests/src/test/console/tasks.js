@@ -22,6 +22,8 @@ import { createShop, hook, trade } from './shop.js';
 const MARKUP = '<img src=x onerror=alert(1)><script>alert(2)</script>';
 
 async function findAndRedriveAPoisonMessage() {
+  // The list of the busiest can be drawn first, and its link leads to another tab.
+  await row('Dead letters').getByRole('link', { name: 'orders-dead' }).waitFor();
   await follow('orders-dead');
   await sees('payment timed out');
   await check('dead-letters');
