@@ -88,8 +88,10 @@ final class ExportRoundTripTest {
         }
 
         JsonNode read(Call call) throws Exception {
-            return comparable(JsonApi.JSON.readTree(
-                    run(call).toString().replace(account, "ACCOUNT").replace(region, "REGION")));
+            return comparable(JsonApi.JSON.readTree(run(call)
+                    .toString()
+                    .replaceAll("\\b" + account + "\\b", "ACCOUNT")
+                    .replace(region, "REGION")));
         }
 
         private String arn(Call call) throws Exception {
