@@ -17,7 +17,6 @@ import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -83,7 +82,7 @@ public final class EmbeddedNode extends Process {
     }
 
     private void run(IntUnaryOperator relays) {
-        List<Runnable> resolvers = List.of(PeerRelayResolver.register(relays), RaftRelayResolver.register(relays));
+        Runnable removeResolver = PeerRelayResolver.register(relays);
         try {
             call(node, "start");
             started.stop();
@@ -97,7 +96,7 @@ public final class EmbeddedNode extends Process {
             // On another thread, because this one may be interrupted.
             CompletableFuture.runAsync(() -> call(node, "stop"), task -> new Thread(task).start())
                     .join();
-            resolvers.forEach(Runnable::run);
+            removeResolver.run();
             call(logBuffer, "close");
         }
     }

@@ -11,7 +11,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 
-/** Takes the place of DNS for a node's calls to the peer ports of others. */
+/** Takes the place of DNS for a node's connections to the others. */
 final class PeerRelayResolver extends NameResolverProvider {
     private final IntUnaryOperator relays;
 

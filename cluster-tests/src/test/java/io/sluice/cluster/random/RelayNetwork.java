@@ -8,7 +8,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -26,6 +28,9 @@ import java.util.stream.Stream;
  * its name can point to a former address for a while, as a cached DNS record does. Thread-safe.
  */
 final class RelayNetwork implements AutoCloseable {
+    /** Tells a Raft connection from those of gRPC. */
+    private static final byte[] LINK_START = "SLK1".getBytes(StandardCharsets.US_ASCII);
+
     private final List<NodeProcess> nodes;
     private final List<Integer> occupants = new ArrayList<>();
     private List<Integer> namedOccupants;
@@ -35,7 +40,7 @@ final class RelayNetwork implements AutoCloseable {
     private final Set<NodeProcess> refusing = new HashSet<>();
     private final Set<NodeProcess> crashed = new HashSet<>();
 
-    private record Route(NodeProcess caller, int address, boolean raft) {}
+    private record Route(NodeProcess caller, int address) {}
 
     private record Direction(NodeProcess from, NodeProcess to) {}
 
@@ -45,13 +50,13 @@ final class RelayNetwork implements AutoCloseable {
         namedOccupants = List.copyOf(occupants);
     }
 
-    /** The port of the relay at which a caller finds what it knows as another node's port. */
+    /** The port of the relay at which a caller finds what it knows as another node's peer port. */
     synchronized int resolve(NodeProcess caller, int port) {
         NodeProcess named = nodes.stream()
-                .filter(node -> node.raftPort() == port || node.peerPort() == port)
+                .filter(node -> node.peerPort() == port)
                 .findFirst()
                 .orElseThrow();
-        Route route = new Route(caller, namedOccupants.indexOf(nodes.indexOf(named)), named.raftPort() == port);
+        Route route = new Route(caller, namedOccupants.indexOf(nodes.indexOf(named)));
         return listeners.computeIfAbsent(route, this::listen).getLocalPort();
     }
 
@@ -184,21 +189,20 @@ final class RelayNetwork implements AutoCloseable {
     private final class Connection {
         private final NodeProcess caller;
         private final NodeProcess callee;
-        private final boolean raft;
         private final Socket incoming;
         private final Socket outgoing = new Socket();
         private volatile boolean losesResponses;
+        private volatile boolean raft;
 
         Connection(Route route, NodeProcess callee, Socket incoming) {
             this.caller = route.caller;
             this.callee = callee;
-            this.raft = route.raft;
+
             this.incoming = incoming;
         }
 
         void open() throws IOException {
-            outgoing.connect(new InetSocketAddress(
-                    InetAddress.getLoopbackAddress(), raft ? callee.raftPort() : callee.peerPort()));
+            outgoing.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), callee.peerPort()));
             connections.add(this);
             daemon(() -> copy(incoming, outgoing, new Direction(caller, callee), () -> false));
             daemon(() -> copy(outgoing, incoming, new Direction(callee, caller), () -> losesResponses));
@@ -209,6 +213,8 @@ final class RelayNetwork implements AutoCloseable {
             try {
                 to.setTcpNoDelay(true);
                 for (int read = 0; read >= 0; read = from.getInputStream().read(buffer)) {
+                    raft |= read >= LINK_START.length
+                            && Arrays.equals(buffer, 0, LINK_START.length, LINK_START, 0, LINK_START.length);
                     awaitOpen(direction, this);
                     if (!lost.getAsBoolean()) {
                         to.getOutputStream().write(buffer, 0, read);

@@ -17,7 +17,6 @@ import io.sluice.node.app.log.RefusalRateLimit;
 import io.sluice.node.app.log.UnknownHostFilter;
 import io.sluice.node.edge.call.AuditLog;
 import java.io.IOException;
-import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
@@ -28,9 +27,6 @@ final class LogSetup {
 
     /** Short stack traces for libraries: the first line is enough. */
     private static final String LIBRARY_LINE = LINE + "%ex{short}";
-
-    /** These loggers warn about every call to a node that is down; metrics and the cluster status already show that. */
-    private static final List<String> ERRORS_ONLY = List.of("org.apache.ratis.grpc");
 
     private LogSetup() {}
 
@@ -55,7 +51,6 @@ final class LogSetup {
         ofLibraries.addFilter(new UnknownHostFilter(host -> unknownHosts.warn("cannot find the address of {}", host)));
         libraries.addAppender(ofLibraries);
         libraries.setLevel(Level.WARN);
-        ERRORS_ONLY.forEach(name -> context.getLogger(name).setLevel(Level.ERROR));
         ch.qos.logback.classic.Logger ours = context.getLogger("io.sluice");
         ours.addAppender(appender(context, buffer, LogBuffer.Kind.ORDINARY, settings.format(), LINE));
         ours.setAdditive(false);

@@ -1,9 +1,8 @@
 package io.sluice.node.app;
 
-import java.util.List;
 
 /**
- * Sizes the buffer pools of gRPC and of Ratis's copy of it. Batches travel in buffers of up to 1 MiB, so gRPC's chunks
+ * Sizes the buffer pools of Netty. Batches travel in buffers of up to 1 MiB, so gRPC's chunks
  * of 2 MiB would be allocated, zeroed and freed all the time. Two arenas keep the larger chunks within the node's
  * direct memory, whatever the number of processors.
  */
@@ -17,9 +16,7 @@ final class NettyPools {
 
     /** Must run before Netty is loaded. Properties from the command line win. */
     static void configure() {
-        for (String netty : List.of("io.netty", "org.apache.ratis.thirdparty.io.netty")) {
-            System.getProperties().putIfAbsent(netty + ".allocator.maxOrder", CHUNK_ORDER);
-            System.getProperties().putIfAbsent(netty + ".allocator.numDirectArenas", ARENAS);
-        }
+        System.getProperties().putIfAbsent("io.netty.allocator.maxOrder", CHUNK_ORDER);
+        System.getProperties().putIfAbsent("io.netty.allocator.numDirectArenas", ARENAS);
     }
 }

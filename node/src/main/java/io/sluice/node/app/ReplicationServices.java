@@ -257,6 +257,7 @@ final class ReplicationServices {
         StoreRepair repair = new StoreRepair(copies::otherHolders, new PeerReplicas(links), meters);
         RaftHost host = startRaft(clusterId, segments, repair, links, leadership, clock);
 
+        peers.serve(host.transport().server());
         CatalogCache catalog = new CatalogCache(host);
         catalogLater.complete(catalog);
         tabletsLater.complete(host);
@@ -334,17 +335,8 @@ final class ReplicationServices {
 
     private void followMembers(Started on, ClockRounds clocks) {
         MemberDiscovery discovery = new MemberDiscovery(members, on.formation, on.links, on.reachability);
-        on.reachability.start(on.links, clocks, on.timer, (node, status) -> {
-            boolean member = discovery.heard(node, status);
-            if (member) {
-                on.host.answers(node);
-            }
-            return member;
-        });
-        on.tasks.every(DISCOVERY_MILLIS, "member-discovery", () -> {
-            discovery.round();
-            on.host.peersChanged();
-        });
+        on.reachability.start(on.links, clocks, on.timer, discovery::heard);
+        on.tasks.every(DISCOVERY_MILLIS, "member-discovery", discovery::round);
         on.tasks.every(
                 KEEPER_MILLIS,
                 "replica-keeper",

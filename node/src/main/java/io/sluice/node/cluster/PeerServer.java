@@ -6,7 +6,6 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.sluice.node.cluster.peer.ClusterClock;
 import io.sluice.node.cluster.peer.Members;
-import io.sluice.node.cluster.peer.PeerContexts;
 import io.sluice.node.cluster.peer.Reachability;
 import io.sluice.node.cluster.peer.RestoreFiles;
 import io.sluice.node.cluster.peer.TargetNodeCheck;
@@ -25,6 +24,8 @@ import io.sluice.node.model.catalog.Membership;
 import io.sluice.node.raft.ReplicaCopies;
 import io.sluice.node.raft.api.PeerTls;
 import io.sluice.node.raft.api.Tablets;
+import io.sluice.node.raft.link.LinkServer;
+import io.sluice.node.raft.link.SharedPort;
 import io.sluice.node.state.Keys;
 import io.sluice.node.storage.SegmentTransfer;
 import io.sluice.node.storage.file.StoreFailure;
@@ -65,6 +66,7 @@ public final class PeerServer implements AutoCloseable {
     private final DiskStatus disk;
     private final PeerService service;
     private final Server server;
+    private final SharedPort port;
     private final CheckpointTransfers checkpointTransfers = new CheckpointTransfers();
     private final CheckpointTransfers throttledTransfers = new CheckpointTransfers();
     private volatile @Nullable Tablets replicas;
@@ -90,18 +92,18 @@ public final class PeerServer implements AutoCloseable {
         this.clock = clock;
         this.reachability = reachability;
         this.service = new PeerService(formation, this::status);
-        this.server = builder(members, bindHost, tls, new RestoreFiles(formation.directory()))
+        this.port = new SharedPort(tls);
+        this.server = builder(members, bindHost, port, new RestoreFiles(formation.directory()))
                 .addService(service)
                 .build();
     }
 
     /** A server on the peer port that so far serves only the files of a restore. */
-    public static NettyServerBuilder builder(
-            Members members, String bindHost, Optional<PeerTls> tls, RestoreFiles files) {
+    public static NettyServerBuilder builder(Members members, String bindHost, SharedPort port, RestoreFiles files) {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(
                 new InetSocketAddress(bindHost, members.address(members.self()).peerPort()));
-        tls.map(PeerContexts::server).ifPresent(builder::sslContext);
-        return builder.addService(files)
+        return port.addTo(builder)
+                .addService(files)
                 .intercept(new TargetNodeCheck(members.self()))
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX)
                 .permitKeepAliveTime(PING_SECONDS_MIN, TimeUnit.SECONDS)
@@ -111,6 +113,11 @@ public final class PeerServer implements AutoCloseable {
 
     public void start() throws IOException {
         server.start();
+    }
+
+    /** Starts to take the Raft connections of other nodes. */
+    public void serve(LinkServer raft) {
+        port.serve(raft);
     }
 
     /** Starts to serve the calls that need replicas. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * more. This blocks the thread that writes the log. It cannot deadlock: it waits only for committed entries, which are
  * applied without any further append, and Ratis's write queue is unbounded, so no append waits for that thread while
  * holding the lock that applying needs. A leader that gets no acknowledgement in time sends more anyway, so appends
- * beyond {@link #BYTES_MAX} are refused, see {@link RaftRequestFilter}. Thread-safe.
+ * beyond {@link #BYTES_MAX} are refused, see {@link RaftRequests}. Thread-safe.
  */
 final class AppendThrottle {
     /** Committed entries that may be unapplied while later ones are fsynced; an entry has at most a few megabytes. */

@@ -19,7 +19,6 @@ import io.sluice.node.raft.api.RaftConfig;
 import io.sluice.node.raft.api.RaftParts;
 import io.sluice.node.raft.api.TabletStore;
 import io.sluice.node.raft.api.Tablets;
-import io.sluice.node.raft.log.Follower;
 import io.sluice.node.raft.log.LogRetention;
 import io.sluice.node.raft.propose.Batch;
 import io.sluice.node.raft.propose.Failures;
@@ -33,7 +32,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -309,18 +307,6 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
         return division == null ? Optional.empty() : node(division.getInfo().getLeaderId());
     }
 
-    /** Time since this leader last heard from a follower; empty if this node does not lead. */
-    OptionalLong silentMillis(NodeId follower) {
-        RaftServer.Division division = stateMachine.division();
-        if (division == null || !division.getInfo().isLeader()) {
-            return OptionalLong.empty();
-        }
-        return Follower.of(division.getInfo()).stream()
-                .filter(each -> each.node().equals(follower))
-                .mapToLong(Follower::silentMillis)
-                .findFirst();
-    }
-
     Optional<Tablets.Replica> replica() {
         RaftServer.Division division = stateMachine.division();
         if (division == null) {
@@ -380,10 +366,6 @@ public final class HostedTablet implements Proposer.ProposalTarget, TabletStateM
         if (division != null && division.getInfo().isLeader() && votingNodes().size() > 2) {
             progress.stepDown(division, reason);
         }
-    }
-
-    boolean isStuckWith(NodeId node) {
-        return isRunning() && progress.isStuckWith(node);
     }
 
     /**

@@ -20,9 +20,8 @@ import io.sluice.node.raft.api.Tablets;
 import io.sluice.node.raft.propose.Failures;
 import io.sluice.node.raft.propose.LogSubmit;
 import io.sluice.node.raft.ratis.GroupIds;
+import io.sluice.node.raft.ratis.LinkTransport;
 import io.sluice.node.raft.ratis.LogLoads;
-import io.sluice.node.raft.ratis.PeerConnections;
-import io.sluice.node.raft.ratis.PeerResolver;
 import io.sluice.node.raft.ratis.RaftSettings;
 import io.sluice.node.raft.ratis.RatisMeters;
 import io.sluice.node.raft.ratis.RatisReplacements;
@@ -56,7 +55,6 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
-import org.apache.ratis.thirdparty.io.grpc.NameResolverRegistry;
 import org.apache.ratis.util.ExitUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -94,8 +92,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
     private final ReadThreads reads;
     private final FreeSpace space;
     private final LogLoads loads = new LogLoads();
-    private final PeerConnections connections = new PeerConnections();
-    private final PeerResolver resolver;
+    private final LinkTransport transport;
     private final RaftServer server;
     private final ReplicaWatchdog watchdog;
     private final ReplicaLifecycle lifecycle;
@@ -112,7 +109,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
         this.config = config;
         this.parts = parts;
         this.groups = new GroupIds(config.clusterId());
-        this.resolver = new PeerResolver(groups.scheme(), config.peers());
+
         this.copies = new ReplicaCopies(this::hosted);
         this.callbackses = IntStream.range(0, config.limits().replyThreads())
                 .mapToObj(number -> new CallbackThread("raft-lane-" + number, parts.fatal()))
@@ -120,11 +117,12 @@ public final class RaftHost implements Tablets, AutoCloseable {
         this.reads = new ReadThreads(parts.meters(), new Processors()::haveRoom);
         this.space = new FreeSpace(config.directory(), config.limits().freeBytesMin(), config.node());
         RaftProperties settings = RaftSettings.of(config);
-        Parameters parameters = RaftSettings.parameters(
-                config, new RaftRequestFilter(config.peers().get().self(), this::stateMachineOf, creating::contains));
-        connections.register(settings, parameters, loads);
+        PeerId self = config.peers().get().self();
+        this.transport = new LinkTransport(
+                config, loads, threads -> new RaftRequests(self, threads, this::stateMachineOf, creating::contains));
+        Parameters parameters = transport.register(settings);
         this.server = RaftServer.newBuilder()
-                .setServerId(GroupIds.peerId(config.peers().get().self()))
+                .setServerId(GroupIds.peerId(self))
                 .setProperties(settings)
                 .setParameters(parameters)
                 .setOption(RaftStorage.StartupOption.RECOVER)
@@ -174,8 +172,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
         RaftHost host = new RaftHost(config, parts, placedVoters, damaged);
         RatisMeters.inUse().attach(config.node(), parts.meters());
         try {
-            NameResolverRegistry.getDefaultRegistry().register(host.resolver);
-            host.peersChanged();
+
             host.server.start();
             host.space.check();
             host.watchdog.start(() -> {
@@ -337,14 +334,8 @@ public final class RaftHost implements Tablets, AutoCloseable {
         return found == null ? notHeld(tablet) : LeadershipTransfer.to(to, found, server, submit);
     }
 
-    /** Records that a node answered on its peer port; Raft's connections to it are replaced if they are stuck. */
-    public void answers(NodeId node) {
-        config.peers().get().find(node).ifPresent(peer -> connections.answered(peer, silentMillis(node)));
-    }
-
-    /** Makes Raft's connections follow the current addresses of the members. */
-    public void peersChanged() {
-        connections.follow(config.peers().get(), groups);
+    public LinkTransport transport() {
+        return transport;
     }
 
     /** Changes the voters of a tablet that this node leads, unless they differ from {@code before}. */
@@ -359,20 +350,6 @@ public final class RaftHost implements Tablets, AutoCloseable {
                 || placedVoters.find(tablet).isPresent()
                 || !peers.voters().contains(peers.self())
                 || peers.addresses().size() > Placement.REPLICAS_DEFAULT;
-    }
-
-    /**
-     * For how long a node has been silent in Raft: towards all tablets that this node leads, beyond the election
-     * timeout with which Ratis begins that count. Unlimited if a single replica is stuck with it.
-     */
-    private OptionalLong silentMillis(NodeId node) {
-        if (hosted.values().stream().anyMatch(tablet -> tablet.isStuckWith(node))) {
-            return OptionalLong.of(Long.MAX_VALUE);
-        }
-        return hosted.values().stream()
-                .flatMapToLong(tablet -> tablet.silentMillis(node).stream())
-                .map(millis -> millis - config.electionMax().toMillis())
-                .min();
     }
 
     public ReplicaCopies copies() {
@@ -399,8 +376,7 @@ public final class RaftHost implements Tablets, AutoCloseable {
         } catch (IOException | RuntimeException e) {
             LOG.warn("the Raft server did not close cleanly", e);
         }
-        connections.close();
-        NameResolverRegistry.getDefaultRegistry().deregister(resolver);
+        transport.close();
         hosted.values().forEach(HostedTablet::close);
         callbackses.forEach(CallbackThread::close);
         reads.close();

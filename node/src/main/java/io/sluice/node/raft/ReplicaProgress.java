@@ -4,7 +4,6 @@ import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.log.Follower;
 import io.sluice.node.raft.log.LeaderStall;
-import io.sluice.node.raft.log.StuckPeers;
 import io.sluice.node.raft.propose.LogSubmit;
 import java.io.IOException;
 import java.util.List;
@@ -20,7 +19,6 @@ final class ReplicaProgress {
     private final TabletId tablet;
     private final LogSubmit submit;
     private final LeaderStall leaderStall = new LeaderStall();
-    private final StuckPeers stuckPeers = new StuckPeers();
 
     ReplicaProgress(TabletId tablet, LogSubmit submit) {
         this.tablet = tablet;
@@ -32,7 +30,7 @@ final class ReplicaProgress {
         RaftLog log = division.getRaftLog();
         long appended = log.getNextIndex() - 1;
         boolean leads = division.getInfo().isLeader();
-        stuckPeers.check(division);
+
         if (leaderStall.check(leads && voters.size() > 1, appended, log.getLastCommittedIndex())) {
             LOG.warn(
                     "nothing commits, giving up the leadership tablet={} followers={}",
@@ -45,9 +43,5 @@ final class ReplicaProgress {
     void stepDown(RaftServer.Division division, String reason) throws IOException {
         LOG.warn("{}, giving up the leadership tablet={}", reason, tablet);
         submit.stepDown(division);
-    }
-
-    boolean isStuckWith(NodeId node) {
-        return stuckPeers.contains(node);
     }
 }

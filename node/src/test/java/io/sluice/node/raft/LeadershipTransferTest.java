@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("ci")
 final class LeadershipTransferTest {
+    private static final String START_ELECTION = "RaftServerImpl.startLeaderElection";
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Query COUNT = new QueueQuery.Peek(new ResourceId(1));
 
@@ -55,7 +55,7 @@ final class LeadershipTransferTest {
     @AfterEach
     void stop() {
         released.complete(true);
-        CodeInjectionForTesting.remove(GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST);
+        CodeInjectionForTesting.remove(START_ELECTION);
         cluster.close();
         assertThat(cluster.fatal).isEmpty();
     }
@@ -157,10 +157,8 @@ final class LeadershipTransferTest {
 
     /** Runs a fault whenever a leader asks a follower to start an election. */
     private static void beforeElectionRequest(Runnable fault) {
-        CodeInjectionForTesting.put(GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST, (local, remote, arguments) -> {
-            if (arguments[0] instanceof StartLeaderElectionRequestProto) {
-                fault.run();
-            }
+        CodeInjectionForTesting.put(START_ELECTION, (local, remote, arguments) -> {
+            fault.run();
             return true;
         });
     }

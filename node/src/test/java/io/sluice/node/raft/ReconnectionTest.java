@@ -27,8 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ReconnectionTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** Like a changed DNS record: no node is told, and only a new connection finds the address. */
-    private final Map<PeerId, String> newAddresses = new ConcurrentHashMap<>();
+    private final Map<PeerId, RaftPeers.Address> newAddresses = new ConcurrentHashMap<>();
 
     @TempDir
     private Path folder;
@@ -42,17 +41,10 @@ final class ReconnectionTest {
             RaftHost formerLeader = cluster.host(cluster.leader());
             NodeId leaving = interruptRemoval(cluster, formerLeader);
             List<RaftHost> candidates = List.copyOf(cluster.hosts.values());
-            await("the leaving voter to count as stuck")
-                    .atMost(TIMEOUT)
-                    .until(() -> formerLeader.hosted(TABLET).orElseThrow().isStuckWith(leaving));
-
-            newAddresses.put(new PeerId(leaving, ""), "127.0.0.1:" + Ports.free());
+            newAddresses.put(new PeerId(leaving, ""), RaftPeers.Address.ofRaftPort("127.0.0.1:" + Ports.free()));
             cluster.start(leaving, LIMITS);
 
-            await("a leader").atMost(TIMEOUT).until(() -> {
-                candidates.forEach(host -> host.answers(leaving));
-                return candidates.stream().anyMatch(host -> host.leads(TABLET));
-            });
+            await("a leader").atMost(TIMEOUT).until(() -> candidates.stream().anyMatch(host -> host.leads(TABLET)));
             assertThat(cluster.proposeAnywhere()).isGreaterThan(acknowledged);
             assertThat(cluster.fatal).isEmpty();
         }
@@ -87,7 +79,7 @@ final class ReconnectionTest {
                 config.node(),
                 config.clusterId(),
                 () -> {
-                    Map<PeerId, String> addresses = new HashMap<>(founders.addresses());
+                    Map<PeerId, RaftPeers.Address> addresses = new HashMap<>(founders.addresses());
                     addresses.putAll(newAddresses);
                     return new RaftPeers(founders.self(), addresses, founders.voters(), false);
                 },

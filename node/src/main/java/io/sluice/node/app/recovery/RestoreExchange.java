@@ -9,6 +9,7 @@ import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.cluster.peer.PeerLinks;
 import io.sluice.node.cluster.peer.RestoreFiles;
 import io.sluice.node.model.NodeId;
+import io.sluice.node.raft.link.SharedPort;
 import io.sluice.node.storage.file.SmallFile;
 import io.sluice.peer.v1.ReadRestoreFileRequest;
 import java.io.BufferedOutputStream;
@@ -45,7 +46,7 @@ final class RestoreExchange implements AutoCloseable {
         this.files = new RestoreFiles(dataDir);
         this.fetched = Staging.in(dataDir).root().resolve("fetched");
         Files.createDirectories(files.directory());
-        this.server = PeerServer.builder(members, network.bindHost(), network.tls(), files)
+        this.server = PeerServer.builder(members, network.bindHost(), new SharedPort(network.tls()), files)
                 .build()
                 .start();
         this.links = new PeerLinks(members, network.tls());

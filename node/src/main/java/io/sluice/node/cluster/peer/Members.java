@@ -116,12 +116,15 @@ public final class Members {
 
     public RaftPeers raftPeers() {
         Membership known = membership;
-        Map<PeerId, String> raft = new HashMap<>();
-        known.members()
-                .forEach(
-                        member -> raft.put(member.peer(), address(member.node()).raft()));
-        raft.put(peer, address(self).raft());
+        Map<PeerId, RaftPeers.Address> raft = new HashMap<>();
+        known.members().forEach(member -> raft.put(member.peer(), raftAddress(member.node())));
+        raft.put(peer, raftAddress(self));
         return new RaftPeers(peer, raft, known.voters(), !known.targetVoters().contains(peer));
+    }
+
+    private RaftPeers.Address raftAddress(NodeId node) {
+        NodeAddress address = address(node);
+        return new RaftPeers.Address(address.host(), address.peerPort(), address.raftPort());
     }
 
     public void incarnate(String incarnation) {

@@ -4,6 +4,7 @@ import io.netty.handler.ssl.SslContext;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.catalog.NodeAddress;
 import io.sluice.node.raft.api.PeerTls;
+import io.sluice.node.raft.link.PeerContexts;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

@@ -57,7 +57,6 @@ public record RaftConfig(
     }
 
     public int port() {
-        String own = peers.get().address(peers.get().self()).orElseThrow();
-        return Integer.parseInt(own.substring(own.lastIndexOf(':') + 1));
+        return peers.get().address(peers.get().self()).orElseThrow().raftPort();
     }
 }

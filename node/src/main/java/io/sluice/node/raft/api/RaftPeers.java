@@ -10,23 +10,38 @@ import java.util.TreeMap;
 /**
  * The members as Raft needs them, at one moment.
  *
- * @param addresses {@code host:port} of this node and of every member
+ * @param addresses those of this node and of every member
  * @param voters as of the last completed change
  * @param leaving whether this node is losing its votes or has lost them
  */
-public record RaftPeers(PeerId self, Map<PeerId, String> addresses, List<PeerId> voters, boolean leaving) {
+public record RaftPeers(PeerId self, Map<PeerId, Address> addresses, List<PeerId> voters, boolean leaving) {
     public RaftPeers {
         addresses = Map.copyOf(addresses);
         voters = List.copyOf(voters);
     }
 
+    /** Links go to the peer port, and Ratis's gRPC to the Raft port. */
+    public record Address(String host, int peerPort, int raftPort) {
+        /** Of a node that runs Raft alone, at {@code host:port}. */
+        public static Address ofRaftPort(String address) {
+            int colon = address.lastIndexOf(':');
+            int port = Integer.parseInt(address.substring(colon + 1));
+            return new Address(address.substring(0, colon), port, port);
+        }
+
+        @Override
+        public String toString() {
+            return host + ":" + peerPort;
+        }
+    }
+
     static RaftPeers founding(NodeId self, Map<NodeId, String> nodes) {
-        Map<PeerId, String> addresses = new TreeMap<>();
-        nodes.forEach((node, address) -> addresses.put(new PeerId(node, ""), address));
+        Map<PeerId, Address> addresses = new TreeMap<>();
+        nodes.forEach((node, address) -> addresses.put(new PeerId(node, ""), Address.ofRaftPort(address)));
         return new RaftPeers(new PeerId(self, ""), addresses, List.copyOf(addresses.keySet()), false);
     }
 
-    public Optional<String> address(PeerId peer) {
+    public Optional<Address> address(PeerId peer) {
         return Optional.ofNullable(addresses.get(peer));
     }
 

@@ -2,60 +2,63 @@ package io.sluice.node.raft.ratis;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /**
  * Keeps a follower's voters those of the last change in its log. Ratis 3.3.0 forgets every configuration from the
  * first index of a request on, even if the log keeps those entries. Once elected, such a replica would bring the former
- * voters back. Thread-safe.
+ * voters back. Entries and snapshot requests must reach a replica one at a time.
  */
 public final class ConfigurationGuard {
     private final ElectionState state = new ElectionState();
 
-    /** After a reconnect, the old stream and the new one can deliver at the same time. */
-    private final Map<RaftGroupId, Object> locks = new ConcurrentHashMap<>();
-
-    /** Hands the request to Ratis, without what would reset the configuration. Heartbeats wait for no lock. */
-    @SuppressWarnings("unchecked") // each copy has the type of the request
-    public <Q> void deliver(RaftServer.Division replica, Q request, ResponseFilter<Q, ?> responses, Consumer<Q> ratis) {
-        if (request instanceof AppendEntriesRequestProto append && append.getEntriesCount() > 0) {
-            synchronized (lock(replica)) {
-                ratis.accept((Q) filter(replica, append, responses));
-                for (LogEntryProto entry : append.getEntriesList()) {
-                    if (entry.hasConfigurationEntry()) {
-                        restore(replica, entry);
-                    }
-                }
+    /** Hands entries to Ratis, without what would reset the configuration. */
+    public CompletableFuture<AppendEntriesReplyProto> append(
+            RaftServer.Division replica, AppendEntriesRequestProto append) throws IOException {
+        if (append.getEntriesCount() > 0) {
+            LogEntryProto last = append.getEntries(append.getEntriesCount() - 1);
+            if (hasConfigurationAfter(replica, last) && replica.getRaftLog().contains(TermIndex.valueOf(last))) {
+                return repeat(replica, append, TermIndex.valueOf(last));
             }
-        } else if (request instanceof InstallSnapshotRequestProto install) {
-            synchronized (lock(replica)) {
-                ratis.accept((Q) filter(replica, install));
-            }
-        } else {
-            ratis.accept(request);
         }
+        CompletableFuture<AppendEntriesReplyProto> reply =
+                replica.getRaftServer().appendEntriesAsync(append);
+        for (LogEntryProto entry : append.getEntriesList()) {
+            if (entry.hasConfigurationEntry()) {
+                restore(replica, entry);
+            }
+        }
+        return reply;
+    }
+
+    public InstallSnapshotReplyProto installSnapshot(RaftServer.Division replica, InstallSnapshotRequestProto install)
+            throws IOException {
+        return replica.getRaftServer().installSnapshot(filter(replica, install));
     }
 
     /** A heartbeat that follows the repeated entries makes the same checks, and removes nothing. */
-    private AppendEntriesRequestProto filter(
-            RaftServer.Division replica, AppendEntriesRequestProto append, ResponseFilter<?, ?> responses) {
-        LogEntryProto last = append.getEntries(append.getEntriesCount() - 1);
-        if (!hasConfigurationAfter(replica, last) || !replica.getRaftLog().contains(TermIndex.valueOf(last))) {
-            return append;
-        }
-        responses.respondAsAppend(append.getServerRequest().getCallId(), last.getIndex());
-        return append.toBuilder()
-                .clearEntries()
-                .setPreviousLog(TermIndex.valueOf(last).toProto())
-                .build();
+    private static CompletableFuture<AppendEntriesReplyProto> repeat(
+            RaftServer.Division replica, AppendEntriesRequestProto append, TermIndex last) throws IOException {
+        return replica.getRaftServer()
+                .appendEntriesAsync(append.toBuilder()
+                        .clearEntries()
+                        .setPreviousLog(last.toProto())
+                        .build())
+                .thenApply(heartbeat -> {
+                    AppendEntriesReplyProto.Builder reply =
+                            heartbeat.toBuilder().setIsHearbeat(false);
+                    if (heartbeat.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS) {
+                        reply.setMatchIndex(last.getIndex()).setNextIndex(last.getIndex() + 1);
+                    }
+                    return reply.build();
+                });
     }
 
     /**
@@ -94,9 +97,5 @@ public final class ConfigurationGuard {
     private static boolean endsInTerm(RaftServer.Division replica, long term) {
         TermIndex last = replica.getRaftLog().getLastEntryTermIndex();
         return last != null && last.getTerm() == term;
-    }
-
-    private Object lock(RaftServer.Division replica) {
-        return locks.computeIfAbsent(replica.getMemberId().getGroupId(), group -> new Object());
     }
 }

@@ -62,29 +62,24 @@ public final class GroupIds {
     }
 
     /**
-     * A voter as it is written to the log. Founding members have their real address there, which the first release
-     * needs; {@link PeerResolver} overrides it.
+     * A voter as it is written to the log. Only earlier releases read its address: the first needs the real one of a
+     * founding member, and the others look up a name.
      */
     public RaftPeer peer(PeerId peer, RaftPeers known) {
         return known.address(peer)
                 .filter(address -> peer.incarnation().isEmpty())
                 .map(address -> RaftPeer.newBuilder()
                         .setId(peerId(peer))
-                        .setAddress(address)
+                        .setAddress(address.host() + ":" + address.raftPort())
                         .build())
-                .orElseGet(() -> resolved(peer));
+                .orElseGet(() -> named(peer));
     }
 
-    /** A peer whose address {@link PeerResolver} looks up. */
-    RaftPeer resolved(PeerId peer) {
+    private RaftPeer named(PeerId peer) {
         return RaftPeer.newBuilder()
                 .setId(peerId(peer))
-                .setAddress(scheme() + ":///" + peer)
+                .setAddress("sluice-" + Long.toHexString(high) + ":///" + peer)
                 .build();
-    }
-
-    public String scheme() {
-        return "sluice-" + Long.toHexString(high);
     }
 
     public static RaftPeerId peerId(PeerId peer) {

@@ -1,22 +1,15 @@
 package io.sluice.node.raft.ratis;
 
-import io.sluice.node.raft.api.PeerTls;
 import io.sluice.node.raft.api.RaftConfig;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys.Log;
 import org.apache.ratis.server.RaftServerConfigKeys.Read;
 import org.apache.ratis.server.RaftServerConfigKeys.Rpc;
 import org.apache.ratis.server.RaftServerConfigKeys.Snapshot;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
@@ -31,59 +24,17 @@ public final class RaftSettings {
     /** Maximum number of entries in an append request. Small entries use far more heap than their encoded size. */
     static final int APPEND_ENTRIES_MAX = 1_000;
 
-    /** Pauses after failed appends, each with the number of attempts that use it. */
-    static final String APPEND_RETRIES =
-            "MultipleLinearRandomRetry,20ms,1,40ms,1,80ms,1,160ms,1,320ms,1,500ms,2147483647";
-
     private RaftSettings() {}
-
-    /**
-     * Settings that Ratis takes as objects: the request filter, sockets and TLS. The property {@code
-     * raft.grpc.tls.enabled} has no effect in 3.3.0.
-     */
-    public static Parameters parameters(RaftConfig config, ServerInterceptor filter) {
-        Parameters parameters = new Parameters();
-        Optional<GrpcTlsConfig> tls = config.tls().map(RaftSettings::mutualTls);
-        tls.ifPresent(used -> GrpcConfigKeys.TLS.setConf(parameters, used));
-        RaftSockets.enlargeWrites();
-        GrpcConfigKeys.Server.setServicesCustomizer(
-                parameters, (server, types) -> RaftSockets.enlargeReads(server.intercept(filter), tls));
-        return parameters;
-    }
-
-    private static GrpcTlsConfig mutualTls(PeerTls tls) {
-        return GrpcTlsConfig.newBuilder()
-                .setName("peers")
-                .setKeyManager(tls.keys())
-                .setTrustManager(tls.trust())
-                .setMutualTls(true)
-                // The native library in Ratis's shaded copy would be one more thing to patch.
-                .setSslProvider(SslProvider.JDK)
-                .build();
-    }
 
     public static RaftProperties of(RaftConfig config) {
         RaftProperties settings = new RaftProperties();
-        network(settings, config);
+        RaftServerConfigKeys.setStorageDir(settings, List.of(config.directory().toFile()));
         elections(settings, config);
         log(settings);
         appending(settings);
         snapshots(settings);
         requests(settings);
         return settings;
-    }
-
-    private static void network(RaftProperties settings, RaftConfig config) {
-        RaftServerConfigKeys.setStorageDir(settings, List.of(config.directory().toFile()));
-        GrpcConfigKeys.Server.setHost(settings, config.bindHost());
-        GrpcConfigKeys.Server.setPort(settings, config.port());
-        // Must exceed the append limit by a megabyte, or the start fails.
-        GrpcConfigKeys.setMessageSizeMax(settings, SizeInBytes.valueOf("16MB"));
-        // All tablets of a pair of nodes share one HTTP/2 window.
-        GrpcConfigKeys.setFlowControlWindow(settings, SizeInBytes.valueOf("4MB"));
-        // Heartbeats must not queue behind appends.
-        GrpcConfigKeys.Server.setHeartbeatChannel(settings, true);
-        // No separate event loops (worker-group.size): each would take two seconds of silence to close.
     }
 
     private static void elections(RaftProperties settings, RaftConfig config) {
@@ -96,8 +47,7 @@ public final class RaftSettings {
         int haste = config.peers().get().addresses().size() == 1 ? 8 : 1;
         Rpc.setFirstElectionTimeoutMin(settings, time(config.electionMin().dividedBy(2L * haste)));
         Rpc.setFirstElectionTimeoutMax(settings, time(config.electionMax().dividedBy(haste)));
-        // An append without an answer is sent again after this time: longer than an fsync on a busy disk, but short
-        // enough that a lost append does not delay a follower by more than 3 s.
+        // Bounds the waits inside Ratis, such as that for a leadership transfer.
         Rpc.setRequestTimeout(settings, millis(2_000));
         // Only triggers notifications about slow followers, which are not used; rare enough not to flood the log file.
         Rpc.setSlownessTimeout(settings, millis(10_000));
@@ -148,14 +98,9 @@ public final class RaftSettings {
 
     private static void appending(RaftProperties settings) {
         Log.Appender.setBufferByteLimit(settings, APPEND_BYTES_MAX);
-        Log.Appender.setBufferElementLimit(settings, APPEND_ENTRIES_MAX);
+
         // Composing append entries is slow (RATIS-2387, RATIS-2505).
         Log.setAppendEntriesComposeEnabled(settings, false);
-        // Any pause between requests would delay every commit.
-        Log.Appender.setWaitTimeMin(settings, millis(0));
-        // The default policy sleeps for up to 5 s after a peer was away, and cannot be woken. Ratis's exponential
-        // policy overflows the stack once a peer has been away for some minutes.
-        Log.Appender.setRetryPolicy(settings, APPEND_RETRIES);
         // Checkpoints are sent over our own peer service, because Ratis would hold the division's lock meanwhile.
         Log.Appender.setInstallSnapshotEnabled(settings, false);
     }

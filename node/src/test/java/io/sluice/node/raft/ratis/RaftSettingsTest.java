@@ -10,23 +10,11 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import org.apache.ratis.retry.RetryPolicy;
 import org.apache.ratis.server.RaftServerConfigKeys.LeaderElection;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class RaftSettingsTest {
-    @ParameterizedTest
-    @ValueSource(ints = {1, 6, 1_024, 1_000_000, Integer.MAX_VALUE})
-    void aLeaderRetriesAppendsWithinASecondHoweverLongAFollowerIsAway(int failures) {
-        RetryPolicy.Action action =
-                RetryPolicy.parse(RaftSettings.APPEND_RETRIES).handleAttemptFailure(() -> failures);
-
-        assertThat(action.shouldRetry()).isTrue();
-        assertThat(action.getSleepTime().toLong(TimeUnit.MILLISECONDS)).isBetween(1L, 1_000L);
-    }
-
     @ParameterizedTest
     @CsvSource({"200, 1000", "900, 1000", "4000, 4000", "120000, 120000"})
     void aLeaderStepsDownOnlyAfterAPauseAboveTheLongestElectionTimeout(long electionMaxMillis, long stepDownMillis) {

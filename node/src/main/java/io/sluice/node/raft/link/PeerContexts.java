@@ -1,4 +1,4 @@
-package io.sluice.node.cluster.peer;
+package io.sluice.node.raft.link;
 
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.ClientAuth;
@@ -22,7 +22,7 @@ public final class PeerContexts {
         return build(SslContextBuilder.forServer(tls.keys()).clientAuth(ClientAuth.REQUIRE), tls);
     }
 
-    static SslContext client(PeerTls tls) {
+    public static SslContext client(PeerTls tls) {
         return build(SslContextBuilder.forClient().keyManager(tls.keys()), tls);
     }
 

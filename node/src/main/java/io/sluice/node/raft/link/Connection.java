@@ -1,0 +1,32 @@
+package io.sluice.node.raft.link;
+
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+
+/** The calling end of a connection. Its methods and those of its listener run on one event loop. */
+interface Connection {
+    /** False during the handshake, and while too many bytes are unwritten. */
+    boolean isWritable();
+
+    void send(long call, Method<?, ?> method, MessageLite request);
+
+    /** Asks for a sign of life. */
+    void ping();
+
+    void close();
+
+    interface Listener {
+        void writable();
+
+        /** The node that was meant has sent something. */
+        void heard();
+
+        void replied(long call, byte[] reply);
+
+        void refused(long call, String reason);
+
+        /** The peer is of a release without frames. The connection is of no further use. */
+        void foundOnlyGrpc();
+
+        void broken(String reason);
+    }
+}

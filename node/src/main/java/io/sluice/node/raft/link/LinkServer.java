@@ -1,0 +1,63 @@
+package io.sluice.node.raft.link;
+
+import io.grpc.Server;
+import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.Channel;
+import io.sluice.node.raft.api.RaftConfig;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Serves the links of other nodes, and Ratis's gRPC on the Raft port for earlier releases. */
+public final class LinkServer implements AutoCloseable {
+    private static final int FLOW_CONTROL_BYTES = 4 << 20;
+    private static final long CLOSE_SECONDS = 5;
+
+    private final RaftConfig config;
+    private final LinkThreads threads;
+    private final RequestHandler handler;
+    private @Nullable Server raftPort;
+
+    public LinkServer(RaftConfig config, LinkThreads threads, RequestHandler handler) {
+        this.config = config;
+        this.threads = threads;
+        this.handler = handler;
+    }
+
+    /** Opens the Raft port. It takes links too, so that Raft can run without the layers above it. */
+    public synchronized void start() throws IOException {
+        SharedPort port = new SharedPort(config.tls());
+        port.serve(this);
+        raftPort = port.addTo(NettyServerBuilder.forAddress(new InetSocketAddress(config.bindHost(), config.port())))
+                .addService(RatisGrpc.service(handler))
+                .maxInboundMessageSize(Frames.BODY_BYTES_MAX)
+                .flowControlWindow(FLOW_CONTROL_BYTES)
+                .directExecutor()
+                .build()
+                .start();
+    }
+
+    /** Moves a connection from gRPC's event loops, where it would wait for forwarded calls. */
+    void adopt(Channel channel, Traffic traffic) {
+        var unused = channel.deregister().addListener(left -> {
+            var alsoUnused = threads.loop(traffic).register(channel).addListener(joined -> {
+                if (joined.isSuccess()) {
+                    IncomingConnection.serve(channel, config.peers().get().self(), handler);
+                }
+            });
+        });
+    }
+
+    /** Returns when the port is free. */
+    @Override
+    public synchronized void close() {
+        try {
+            if (raftPort != null) {
+                raftPort.shutdownNow().awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

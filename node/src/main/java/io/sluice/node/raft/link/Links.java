@@ -1,0 +1,121 @@
+package io.sluice.node.raft.link;
+
+import io.netty.handler.ssl.SslContext;
+import io.sluice.node.model.PeerId;
+import io.sluice.node.raft.api.RaftConfig;
+import io.sluice.node.raft.api.RaftPeers;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A node's connections to the others, and the one timer of its heartbeats. A call opens its connection if there is
+ * none. Thread-safe.
+ */
+public final class Links implements AutoCloseable {
+    private static final long TICK_MILLIS_MAX = 500;
+    private static final Logger LOG = LoggerFactory.getLogger(Links.class);
+
+    private final RaftConfig config;
+    private final LinkThreads threads;
+    private final Optional<SslContext> tls;
+    private final long ticksPerHeartbeat;
+    private final long tickMillis;
+    private final Map<Key, Link> links = new ConcurrentHashMap<>();
+    private final Set<Runnable> heartbeats = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean ticking = new AtomicBoolean();
+    private volatile boolean closed;
+
+    private record Key(PeerId peer, Traffic traffic) {}
+
+    public Links(RaftConfig config, LinkThreads threads) {
+        this.config = config;
+        this.threads = threads;
+        this.tls = config.tls().map(PeerContexts::client);
+        long heartbeatMillis = Math.max(1, config.electionMin().toMillis() / 2);
+        this.ticksPerHeartbeat = (heartbeatMillis + TICK_MILLIS_MAX - 1) / TICK_MILLIS_MAX;
+        this.tickMillis = heartbeatMillis / ticksPerHeartbeat;
+    }
+
+    public LinkThreads threads() {
+        return threads;
+    }
+
+    /** Does not block. The result completes within {@link Link#CALL_MILLIS}, on a thread that must not block. */
+    public <Q extends MessageLite, R extends MessageLite> CompletableFuture<R> call(
+            PeerId peer, Traffic traffic, Method<Q, R> method, Q request) {
+        Key key = new Key(peer, traffic);
+        Link link = links.get(key);
+        if (link == null || link.isClosed()) {
+            link = links.compute(key, (same, known) -> known == null || known.isClosed() ? open(key) : known);
+        }
+        return link == null
+                ? CompletableFuture.failedFuture(new IOException(peer + " is not a known member"))
+                : link.call(method, request);
+    }
+
+    /** Runs a task twice in each shortest election timeout. All run together, so their calls share packets. */
+    public void addHeartbeat(Runnable task) {
+        heartbeats.add(task);
+        startTicks();
+    }
+
+    public void removeHeartbeat(Runnable task) {
+        heartbeats.remove(task);
+    }
+
+    private @Nullable Link open(Key key) {
+        startTicks();
+        return config.peers()
+                .get()
+                .address(key.peer)
+                .filter(address -> !closed)
+                .map(address -> new Route(key.peer, address, key.traffic, threads.loop(key.traffic), tls))
+                .map(route -> new Link(route, tickMillis, threads.blocking()))
+                .orElse(null);
+    }
+
+    private void startTicks() {
+        if (ticking.compareAndSet(false, true)) {
+            threads.schedule(tickMillis, () -> tick(1));
+        }
+    }
+
+    private void tick(long count) {
+        threads.schedule(tickMillis, () -> tick(count + 1));
+        RaftPeers peers = config.peers().get();
+        links.values().removeIf(Link::isClosed);
+        links.forEach((key, link) -> {
+            if (peers.address(key.peer).equals(Optional.of(link.route().address()))) {
+                link.tick();
+            } else {
+                link.close("the member has moved or left");
+            }
+        });
+        if (count % ticksPerHeartbeat == 0) {
+            heartbeats.forEach(Links::runHeartbeat);
+        }
+    }
+
+    private static void runHeartbeat(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException e) {
+            LOG.warn("a heartbeat was not sent", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        links.values().forEach(link -> link.close("the node is stopping"));
+    }
+}

@@ -1,0 +1,49 @@
+package io.sluice.node.raft.link;
+
+import java.io.IOException;
+import java.util.List;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+
+/**
+ * A kind of request between nodes.
+ *
+ * @param code the type of its frames
+ * @param name its name in Ratis's gRPC service
+ * @param isUnary whether that service takes one request for each call
+ */
+public record Method<Q extends MessageLite, R extends MessageLite>(
+        int code, String name, boolean isUnary, Parser<Q> requests, Parser<R> replies) {
+    public static final Method<AppendEntriesRequestProto, AppendEntriesReplyProto> APPEND = new Method<>(
+            16, "appendEntries", false, AppendEntriesRequestProto.parser(), AppendEntriesReplyProto.parser());
+    public static final Method<InstallSnapshotRequestProto, InstallSnapshotReplyProto> SNAPSHOT = new Method<>(
+            17, "installSnapshot", false, InstallSnapshotRequestProto.parser(), InstallSnapshotReplyProto.parser());
+    public static final Method<RequestVoteRequestProto, RequestVoteReplyProto> VOTE =
+            new Method<>(18, "requestVote", true, RequestVoteRequestProto.parser(), RequestVoteReplyProto.parser());
+    public static final Method<StartLeaderElectionRequestProto, StartLeaderElectionReplyProto> START_ELECTION =
+            new Method<>(
+                    19,
+                    "startLeaderElection",
+                    true,
+                    StartLeaderElectionRequestProto.parser(),
+                    StartLeaderElectionReplyProto.parser());
+
+    static final List<Method<?, ?>> ALL = List.of(APPEND, SNAPSHOT, VOTE, START_ELECTION);
+
+    /** The entries of the result refer to the array, and are not copied. */
+    Q parseRequest(byte[] bytes) throws IOException {
+        CodedInputStream input = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
+        input.enableAliasing(true);
+        return requests.parseFrom(input);
+    }
+}

@@ -1,0 +1,46 @@
+package io.sluice.node.raft.link;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the tasks of each key in their order, so that one that blocks delays no other key. Thread-safe. */
+public final class SerialExecutors<K> {
+    private final Executor threads;
+
+    /** A key is present while a thread runs its tasks. */
+    private final Map<K, Deque<Runnable>> waiting = new HashMap<>();
+
+    public SerialExecutors(Executor threads) {
+        this.threads = threads;
+    }
+
+    /** Returns false if so many tasks of the key are waiting already. The task must not throw. */
+    public boolean offer(K key, int waitingMax, Runnable task) {
+        synchronized (this) {
+            Deque<Runnable> tasks = waiting.get(key);
+            if (tasks != null) {
+                return tasks.size() < waitingMax && tasks.add(task);
+            }
+            waiting.put(key, new ArrayDeque<>(0));
+        }
+        threads.execute(() -> {
+            for (Runnable next = task; next != null; next = nextOrEnd(key)) {
+                next.run();
+            }
+        });
+        return true;
+    }
+
+    private synchronized @Nullable Runnable nextOrEnd(K key) {
+        Runnable next = Objects.requireNonNull(waiting.get(key)).poll();
+        if (next == null) {
+            waiting.remove(key);
+        }
+        return next;
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The connections that carry Raft's requests between two nodes. Nothing here waits for a replica or a disk, so the
+ * event loops serve all tablets.
+ */
+@NullMarked
+package io.sluice.node.raft.link;
+
+import org.jspecify.annotations.NullMarked;

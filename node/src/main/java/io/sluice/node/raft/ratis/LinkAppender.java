@@ -1,0 +1,351 @@
+package io.sluice.node.raft.ratis;
+
+import io.sluice.node.model.PeerId;
+import io.sluice.node.raft.link.Links;
+import io.sluice.node.raft.link.Method;
+import io.sluice.node.raft.link.Traffic;
+import io.sluice.node.raft.ratis.FollowerProgress.Heartbeat;
+import io.sluice.node.raft.ratis.FollowerProgress.Position;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppenderBase;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replicates a leader's log to one follower. It has no thread: whoever appends an entry sends it, if it is cached.
+ * Heartbeats and replies run on event loops that all tablets share, so they take neither the replica's lock nor the
+ * log's. What needs one moves to a thread of the pool.
+ */
+final class LinkAppender extends LogAppenderBase {
+    private static final long NO_RETRY = -1;
+
+    /** For entries that wait to be loaded, or for {@link LeavingVoterLast}. */
+    private static final long HELD_RETRY_MILLIS = 5;
+
+    /** After a failed read, and while the follower fetches a snapshot. */
+    private static final long SLOW_RETRY_MILLIS = 100;
+
+    /** A follower learns of a commit with the next entry. If none comes for so long, it gets an early heartbeat. */
+    private static final long COMMIT_NOTICE_MILLIS = 30;
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(LinkAppender.class);
+
+    private final PeerId peer;
+    private final Links links;
+    private final EntryReader reader;
+    private final LeavingVoterLast order;
+    private final FollowerProgress progress;
+    private final AppendMeters meters;
+    private final Runnable periodicHeartbeat = this::sendPeriodicHeartbeat;
+    private final AtomicLong callIds = new AtomicLong();
+    private final AtomicBoolean noticeScheduled = new AtomicBoolean();
+    private final AtomicBoolean steppingDown = new AtomicBoolean();
+    private volatile boolean active;
+
+    LinkAppender(
+            RaftServer.Division replica,
+            LeaderState leader,
+            FollowerInfo follower,
+            Links links,
+            EntryReader reader,
+            LeavingVoterLast order,
+            int inFlightMax) {
+        super(replica, leader, follower);
+        this.peer = PeerId.parse(follower.getId().toString());
+        this.links = links;
+        this.reader = reader;
+        this.order = order;
+        this.progress = new FollowerProgress(follower, inFlightMax);
+        this.meters = new AppendMeters(replica.getMemberId(), follower.getId());
+    }
+
+    @Override
+    public void start() {
+        active = true;
+        links.addHeartbeat(periodicHeartbeat);
+        triggerHeartbeat();
+        notifyLogAppender();
+    }
+
+    @Override
+    public CompletableFuture<LifeCycle.State> stopAsync() {
+        active = false;
+        links.removeHeartbeat(periodicHeartbeat);
+        meters.close();
+        return super.stopAsync();
+    }
+
+    @Override
+    public void run() {
+        throw new UnsupportedOperationException("this appender has no thread");
+    }
+
+    /** Ratis calls this after each append and each commit, on a thread of this replica. */
+    @Override
+    public void notifyLogAppender() {
+        if (active) {
+            progress.appended(getRaftLog().getNextIndex() - 1);
+            if (progress.claim()) {
+                sendAll(false);
+            }
+            scheduleCommitNotice();
+        }
+    }
+
+    /** Reads call this, to have the leadership confirmed. */
+    @Override
+    public void triggerHeartbeat() {
+        sendHeartbeat(false);
+    }
+
+    @Override
+    public long getCallId() {
+        return callIds.get();
+    }
+
+    @Override
+    public Comparator<Long> getCallIdComparator() {
+        return Comparator.naturalOrder();
+    }
+
+    /** Ratis would ask a follower for another snapshot without end, if its own ends right before the leader's log. */
+    @Override
+    public boolean shouldInstallSnapshot(boolean hasSnapshot) {
+        FollowerInfo follower = getFollower();
+        long next = follower.getNextIndex();
+        boolean continuesSnapshot = follower.hasAttemptedToInstallSnapshot()
+                && next == follower.getSnapshotIndex() + 1
+                && next == getRaftLog().getStartIndex();
+        return !continuesSnapshot && super.shouldInstallSnapshot(hasSnapshot);
+    }
+
+    private void sendOnPool() {
+        if (progress.claim()) {
+            links.threads().blocking().execute(() -> sendAll(true));
+        }
+    }
+
+    /** For the thread that has claimed the follower. The claim lasts through a wait. */
+    private void sendAll(boolean mayBlock) {
+        for (var next = progress.nextOrRelease(); active && next.isPresent(); next = progress.nextOrRelease()) {
+            long retryMillis;
+            try {
+                retryMillis = send(next.get(), mayBlock);
+            } catch (RaftLogIOException | RuntimeException e) {
+                // Usually the term has just ended, or the file was purged.
+                LOGGER.debug("cannot build an append appender={}", this, e);
+                retryMillis = SLOW_RETRY_MILLIS;
+            }
+            if (retryMillis != NO_RETRY) {
+                links.threads()
+                        .schedule(retryMillis, () -> links.threads().blocking().execute(() -> sendAll(true)));
+                return;
+            }
+        }
+    }
+
+    /** Returns after how many milliseconds a thread of the pool must try again. */
+    private long send(Position from, boolean mayBlock) throws RaftLogIOException {
+        TermIndex firstAvailable = shouldNotifyToInstallSnapshot();
+        if (!mayBlock && (firstAvailable != null || reader.needsDisk(from.next()))) {
+            return 0;
+        }
+        if (firstAvailable != null) {
+            requestSnapshot(from, newInstallSnapshotNotificationRequest(firstAvailable));
+            return NO_RETRY;
+        }
+        TermIndex previous = getPrevious(from.next());
+        if (from.next() >= getRaftLog().getNextIndex()) {
+            progress.beginAppend(from, previous, 0);
+            return NO_RETRY;
+        }
+        if (previous == null && from.next() > 0 && from.next() != getFollower().getSnapshotIndex() + 1) {
+            return SLOW_RETRY_MILLIS; // purged just now
+        }
+        // Ratis fails to build the request if the term has ended, so the entries are those of this term's log.
+        AppendEntriesRequestProto request = order.filter(
+                newRequest(reader.read(from.next()), previous),
+                getServer().getRaftConf().getCurrentPeers().stream()
+                        .map(RaftPeer::getId)
+                        .toList());
+        int count = request.getEntriesCount();
+        if (count == 0) {
+            return HELD_RETRY_MILLIS;
+        }
+        if (progress.beginAppend(from, previous, count)) {
+            TermIndex last = TermIndex.valueOf(request.getEntries(count - 1));
+            call(request, reply -> appendEnded(from, last, reply));
+        }
+        return NO_RETRY;
+    }
+
+    private void appendEnded(Position from, TermIndex last, Optional<AppendEntriesReplyProto> reply) {
+        AppendResult result = reply.map(AppendEntriesReplyProto::getResult).orElse(AppendResult.UNRECOGNIZED);
+        if (result == AppendResult.SUCCESS && reply.get().getMatchIndex() == last.getIndex()) {
+            progress.acknowledged(from, last);
+        } else if (result == AppendResult.INCONSISTENCY) {
+            rejected(from, reply.get());
+        } else {
+            progress.failed(from);
+        }
+    }
+
+    private void rejected(Position from, AppendEntriesReplyProto reply) {
+        progress.rejected(from, reply.getNextIndex(), Math.max(commitIndex(), reply.getFollowerCommit()));
+    }
+
+    private void sendPeriodicHeartbeat() {
+        sendHeartbeat(true);
+        whileLeading(() -> getLeaderState().checkHealth(getFollower()));
+    }
+
+    /** @param resumes whether a reply ends a pause; reads would make it too short */
+    private void sendHeartbeat(boolean resumes) {
+        Heartbeat heartbeat = progress.heartbeat();
+        whileLeading(() -> call(newRequest(List.of(), heartbeat.previous()), reply -> {
+            if (resumes && reply.isPresent() && reply.get().getResult() != AppendResult.NOT_LEADER) {
+                progress.resume();
+            }
+            reply.filter(refusal -> refusal.getResult() == AppendResult.INCONSISTENCY && heartbeat.previous() != null)
+                    .ifPresent(refusal -> rejected(heartbeat.position(), refusal));
+        }));
+    }
+
+    private void scheduleCommitNotice() {
+        if (active && progress.hasUnannouncedCommit(commitIndex()) && noticeScheduled.compareAndSet(false, true)) {
+            links.threads().schedule(COMMIT_NOTICE_MILLIS - quietMillis(), this::sendCommitNotice);
+        }
+    }
+
+    private void sendCommitNotice() {
+        if (quietMillis() >= COMMIT_NOTICE_MILLIS && progress.hasUnannouncedCommit(commitIndex())) {
+            getFollower().updateLastRpcSendTime(true);
+            sendHeartbeat(false);
+        }
+        noticeScheduled.set(false);
+        scheduleCommitNotice();
+    }
+
+    private AppendEntriesRequestProto newRequest(List<LogEntryProto> entries, @Nullable TermIndex previous) {
+        return getLeaderState()
+                .newAppendEntriesRequestProto(getFollower(), entries, previous, callIds.getAndIncrement());
+    }
+
+    /** @param ended gets the reply, if one came, before anything more is sent */
+    private void call(AppendEntriesRequestProto request, Consumer<Optional<AppendEntriesReplyProto>> ended) {
+        boolean isHeartbeat = request.getEntriesCount() == 0;
+        // Without the previous entry a follower ignores the commit index.
+        if (request.hasPreviousLog()) {
+            progress.announced(request.getLeaderCommit());
+        }
+        getFollower().updateLastRpcSendTime(isHeartbeat);
+        var unused = meters.measure(
+                        isHeartbeat,
+                        links.call(peer, isHeartbeat ? Traffic.CONTROL : Traffic.ENTRIES, Method.APPEND, request))
+                .whenComplete((reply, thrown) -> whileLeading(() -> {
+                    ended.accept(Optional.ofNullable(reply));
+                    if (reply != null) {
+                        heard(reply);
+                    }
+                    sendOnPool();
+                    scheduleCommitNotice();
+                }));
+    }
+
+    /**
+     * What any reply tells, whatever its round. A follower refuses entries that it knows to be committed, so its commit
+     * index takes the place of a lost acknowledgement. That covers only what it has synced.
+     */
+    private void heard(AppendEntriesReplyProto reply) {
+        FollowerInfo follower = getFollower();
+        follower.updateLastRpcResponseTime();
+        if (reply.getResult() == AppendResult.NOT_LEADER) {
+            stepDown(reply.getTerm());
+            return;
+        }
+        follower.updateCommitIndex(reply.getFollowerCommit());
+        if (follower.updateMatchIndex(
+                Math.max(reply.getMatchIndex(), Math.min(reply.getFollowerCommit(), commitIndex())))) {
+            getLeaderState().onFollowerSuccessAppendEntries(follower);
+        }
+        getLeaderState().onAppendEntriesReply(this, reply);
+    }
+
+    private void requestSnapshot(Position from, InstallSnapshotRequestProto request) {
+        if (active && progress.beginSnapshotRequest(from)) {
+            getFollower().updateLastRpcSendTime(false);
+            var unused = links.call(peer, Traffic.CONTROL, Method.SNAPSHOT, request)
+                    .whenComplete((reply, thrown) -> whileLeading(() -> {
+                        if (thrown == null) {
+                            snapshotAnswered(from, reply);
+                        }
+                        progress.failed(from); // unless the round has ended
+                        sendOnPool();
+                    }));
+        }
+    }
+
+    private void snapshotAnswered(Position from, InstallSnapshotReplyProto reply) {
+        getFollower().updateLastRpcResponseTime();
+        switch (reply.getResult()) {
+            case SNAPSHOT_INSTALLED, ALREADY_INSTALLED -> {
+                getFollower().setAttemptedToInstallSnapshot();
+                getFollower().updateCommitIndex(reply.getSnapshotIndex());
+                progress.installedSnapshot(from, reply.getSnapshotIndex());
+            }
+            case SNAPSHOT_UNAVAILABLE -> getFollower().setAttemptedToInstallSnapshot();
+            case NOT_LEADER -> stepDown(reply.getTerm());
+            default -> links.threads().schedule(SLOW_RETRY_MILLIS, () -> sendHeartbeat(true));
+        }
+    }
+
+    private void stepDown(long term) {
+        if (steppingDown.compareAndSet(false, true)) {
+            links.threads().blocking().execute(() -> {
+                whileLeading(() -> onFollowerTerm(term));
+                steppingDown.set(false);
+            });
+        }
+    }
+
+    /** Ratis throws if the term ends meanwhile. */
+    private void whileLeading(Runnable step) {
+        try {
+            if (active) {
+                step.run();
+            }
+        } catch (RuntimeException e) {
+            if (getServer().getInfo().isLeader() && active) {
+                LOGGER.warn("a step of replication failed appender={}", this, e);
+            }
+        }
+    }
+
+    private long commitIndex() {
+        return getRaftLog().getLastCommittedIndex();
+    }
+
+    private long quietMillis() {
+        return getFollower().getLastRpcSendTime().elapsedTimeMs();
+    }
+}

@@ -1,0 +1,208 @@
+package io.sluice.node.raft.ratis;
+
+import io.sluice.node.model.PeerId;
+import io.sluice.node.raft.api.RaftConfig;
+import io.sluice.node.raft.link.LinkServer;
+import io.sluice.node.raft.link.LinkThreads;
+import io.sluice.node.raft.link.Links;
+import io.sluice.node.raft.link.Method;
+import io.sluice.node.raft.link.RequestHandler;
+import io.sluice.node.raft.link.Traffic;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import org.apache.ratis.RaftConfigKeys;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.ReadIndexReplyProto;
+import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.rpc.RpcFactory;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.server.ServerFactory;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+
+/** Plugs the node's links into Ratis, in the place of its gRPC transport. */
+public final class LinkTransport implements ServerFactory, RaftServerRpc, RaftServerAsynchronousProtocol {
+    private static final long VOTE_MILLIS = 2_000;
+
+    private final RaftConfig config;
+    private final LogLoads loads;
+    private final LinkThreads threads;
+    private final Links links;
+    private final LinkServer server;
+
+    /** Those of the latest term in which this node led each group. */
+    private final Map<RaftGroupMemberId, FollowerInfo> followers = new ConcurrentHashMap<>();
+
+    public LinkTransport(RaftConfig config, LogLoads loads, Function<Executor, RequestHandler> newHandler) {
+        this.config = config;
+        this.loads = loads;
+        this.threads = new LinkThreads();
+        this.links = new Links(config, threads);
+        this.server = new LinkServer(config, threads, newHandler.apply(threads.blocking()));
+    }
+
+    /** Makes Ratis use this object, and returns the parameters for its server. */
+    public Parameters register(RaftProperties settings) {
+        RaftConfigKeys.Rpc.setType(settings, getRpcType());
+        Parameters parameters = new Parameters();
+        parameters.put(LinkTransport.class.getName(), this, LinkTransport.class);
+        return parameters;
+    }
+
+    public Links links() {
+        return links;
+    }
+
+    public LinkServer server() {
+        return server;
+    }
+
+    @Override
+    public RpcType getRpcType() {
+        return new Type();
+    }
+
+    @Override
+    public RaftServerRpc newRaftServerRpc(RaftServer raft) {
+        return this;
+    }
+
+    @Override
+    public LogAppender newLogAppender(RaftServer.Division replica, LeaderState leader, FollowerInfo follower) {
+        RaftGroupId group = replica.getMemberId().getGroupId();
+        followers.put(RaftGroupMemberId.valueOf(follower.getId(), group), follower);
+        LeavingVoterLast order = new LeavingVoterLast(
+                peer -> peer.equals(replica.getId()) ? replica.getRaftLog().getFlushIndex() : matchIndex(peer, group));
+        return new LinkAppender(
+                replica,
+                leader,
+                follower,
+                links,
+                new EntryReader(replica, loads),
+                order,
+                config.limits().entriesInFlightMax());
+    }
+
+    private long matchIndex(RaftPeerId peer, RaftGroupId group) {
+        FollowerInfo follower = followers.get(RaftGroupMemberId.valueOf(peer, group));
+        return follower == null ? -1 : follower.getMatchIndex();
+    }
+
+    @Override
+    public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+        return callAndWait(request.getServerRequest(), Method.VOTE, request);
+    }
+
+    @Override
+    public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
+            throws IOException {
+        return callAndWait(request.getServerRequest(), Method.START_ELECTION, request);
+    }
+
+    @Override
+    public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) {
+        throw new UnsupportedOperationException("only LinkAppender sends entries");
+    }
+
+    @Override
+    public CompletableFuture<AppendEntriesReplyProto> appendEntriesAsync(AppendEntriesRequestProto request) {
+        throw new UnsupportedOperationException("only LinkAppender sends entries");
+    }
+
+    @Override
+    public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) {
+        throw new UnsupportedOperationException("only LinkAppender asks for snapshots");
+    }
+
+    /** Refuses the read of a leader that has just stepped down. Its caller routes it again. */
+    @Override
+    public CompletableFuture<ReadIndexReplyProto> readIndexAsync(ReadIndexRequestProto request) {
+        return CompletableFuture.completedFuture(ReadIndexReplyProto.getDefaultInstance());
+    }
+
+    @Override
+    public RaftServerAsynchronousProtocol async() {
+        return this;
+    }
+
+    private <Q extends MessageLite, R extends MessageLite> R callAndWait(
+            RaftRpcRequestProto header, Method<Q, R> method, Q request) throws IOException {
+        PeerId peer = PeerId.parse(header.getReplyId().toStringUtf8());
+        try {
+            return links.call(peer, Traffic.CONTROL, method, request).get(VOTE_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            throw new IOException(method.name() + " failed at " + peer, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException(method.name() + " was interrupted");
+        }
+    }
+
+    /** The links follow the members' addresses, not those in the log. */
+    @Override
+    public void addRaftPeers(Collection<RaftPeer> peers) {}
+
+    /** The links replace their connections themselves. */
+    @Override
+    public void handleException(RaftPeerId peer, Exception cause, boolean reconnect) {}
+
+    @Override
+    public InetSocketAddress getInetSocketAddress() {
+        return new InetSocketAddress(config.port());
+    }
+
+    @Override
+    public void start() throws IOException {
+        server.start();
+    }
+
+    /** Can be repeated. */
+    @Override
+    public void close() {
+        links.close();
+        server.close();
+        threads.close();
+    }
+
+    /** Ratis instantiates this class by name. */
+    static final class Type implements RpcType {
+        @Override
+        public String name() {
+            return Type.class.getName();
+        }
+
+        @Override
+        public RpcFactory newFactory(Parameters parameters) {
+            return parameters.getNonNull(LinkTransport.class.getName(), LinkTransport.class);
+        }
+    }
+}
