@@ -27,6 +27,7 @@ import org.apache.ratis.server.leader.LogAppenderBase;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +49,12 @@ final class LinkAppender extends LogAppenderBase {
     /** A follower learns of a commit with the next entry. If none comes for so long, it gets an early heartbeat. */
     private static final long COMMIT_NOTICE_MILLIS = 30;
 
+    /**
+     * A follower whose acknowledgements come after the commit is not needed for it, and gets its entries this often,
+     * in one append and one sync. If a faster follower pauses, one commit waits so long, and the two change places.
+     */
+    private static final long BATCH_MILLIS = 10;
+
     private static final Logger LOGGER = LoggerFactory.getLogger(LinkAppender.class);
 
     private final PeerId peer;
@@ -61,6 +68,8 @@ final class LinkAppender extends LogAppenderBase {
     private final AtomicBoolean noticeScheduled = new AtomicBoolean();
     private final AtomicBoolean steppingDown = new AtomicBoolean();
     private volatile boolean active;
+    private volatile boolean acknowledgesLate;
+    private volatile Timestamp lastAppend = Timestamp.currentTime();
 
     LinkAppender(
             RaftServer.Division replica,
@@ -90,7 +99,7 @@ final class LinkAppender extends LogAppenderBase {
     @Override
     public CompletableFuture<LifeCycle.State> stopAsync() {
         active = false;
-        links.removeHeartbeat(periodicHeartbeat);
+        links.remove(periodicHeartbeat);
         meters.close();
         return super.stopAsync();
     }
@@ -166,6 +175,10 @@ final class LinkAppender extends LogAppenderBase {
 
     /** Returns after how many milliseconds a thread of the pool must try again. */
     private long send(Position from, boolean mayBlock) throws RaftLogIOException {
+        long batchWaitMillis = acknowledgesLate ? BATCH_MILLIS - lastAppend.elapsedTimeMs() : 0;
+        if (batchWaitMillis > 0) {
+            return batchWaitMillis;
+        }
         TermIndex firstAvailable = shouldNotifyToInstallSnapshot();
         if (!mayBlock && (firstAvailable != null || reader.needsDisk(from.next()))) {
             return 0;
@@ -194,6 +207,7 @@ final class LinkAppender extends LogAppenderBase {
         }
         if (progress.beginAppend(from, previous, count)) {
             TermIndex last = TermIndex.valueOf(request.getEntries(count - 1));
+            lastAppend = Timestamp.currentTime();
             call(request, reply -> appendEnded(from, last, reply));
         }
         return NO_RETRY;
@@ -202,6 +216,7 @@ final class LinkAppender extends LogAppenderBase {
     private void appendEnded(Position from, TermIndex last, Optional<AppendEntriesReplyProto> reply) {
         AppendResult result = reply.map(AppendEntriesReplyProto::getResult).orElse(AppendResult.UNRECOGNIZED);
         if (result == AppendResult.SUCCESS && reply.get().getMatchIndex() == last.getIndex()) {
+            acknowledgesLate = last.getIndex() <= commitIndex();
             progress.acknowledged(from, last);
         } else if (result == AppendResult.INCONSISTENCY) {
             rejected(from, reply.get());
