@@ -11,6 +11,7 @@ import io.sluice.node.model.LaterFormatException;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.raft.api.LogPosition;
 import io.sluice.node.raft.log.EntrySlice;
+import io.sluice.node.raft.log.LogEviction;
 import io.sluice.node.raft.log.LogFile;
 import io.sluice.node.raft.log.LogGuard;
 import io.sluice.node.raft.log.LogPurge;
@@ -89,6 +90,7 @@ public final class TabletStateMachine extends BaseStateMachine {
     private volatile long writtenIndex;
     private final AtomicLong appliedBytes = new AtomicLong();
     private final AtomicLong entriesOverLimit = new AtomicLong();
+    private final LogEviction eviction = new LogEviction();
     private final AppendThrottle throttle = new AppendThrottle();
 
     TabletStateMachine(
@@ -202,6 +204,7 @@ public final class TabletStateMachine extends BaseStateMachine {
             throttle.applied(log.getIndex());
             RaftServer.Division division = opened;
             if (division != null) {
+                eviction.applied(division, log.getIndex(), data.size());
                 loads.prepareNext(division, log.getIndex());
             }
         } catch (Throwable thrown) {

@@ -13,7 +13,21 @@ public final class LogEviction {
     /** A follower that is silent for so long beyond an election timeout is not waited for. */
     private static final long SILENT_MILLIS = 1_000;
 
-    private LogEviction() {}
+    /** Under load, entries that waited for the periodic run would survive collections, and make the heap grow. */
+    private static final long STEP_BYTES = 1 << 20;
+
+    private long bytesSinceStep;
+    private long indexAtStep = -1;
+
+    /** For the thread that applies. The last step's entries stay, because a next leader may have to send them. */
+    public void applied(RaftServer.Division division, long index, int bytes) {
+        bytesSinceStep += bytes;
+        if (bytesSinceStep >= STEP_BYTES) {
+            run(division, indexAtStep);
+            bytesSinceStep = 0;
+            indexAtStep = index;
+        }
+    }
 
     public static void run(RaftServer.Division division, long applied) {
         RaftLog log = division.getRaftLog();
