@@ -6,9 +6,9 @@ import io.sluice.peer.v1.StatusResponse;
 /**
  * A node's place in its cluster, by what the other nodes report.
  *
- * @param restarted whether the node belonged to the cluster before this start; a new cluster has no callers yet
+ * @param founding whether the node founds the cluster with this start
  */
-public record ReportedClusterState(ServingState serving, boolean restarted) implements WarmUp.ClusterState {
+public record ReportedClusterState(ServingState serving, boolean founding) implements WarmUp.ClusterState {
     @Override
     public boolean isServing() {
         return serving.obstacle().isEmpty();
@@ -22,7 +22,7 @@ public record ReportedClusterState(ServingState serving, boolean restarted) impl
     @Override
     public boolean hasNoWarmPeer() {
         var others = serving.reachability().statuses().values();
-        return restarted && !others.isEmpty() && others.stream().allMatch(StatusResponse::getWarmingUp);
+        return founding || (!others.isEmpty() && others.stream().allMatch(StatusResponse::getWarmingUp));
     }
 
     @Override

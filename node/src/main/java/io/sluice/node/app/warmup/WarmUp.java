@@ -54,7 +54,7 @@ public final class WarmUp {
         /** Whether the cluster has a majority only with this node. */
         boolean isNeeded();
 
-        /** Whether callers may be waiting for a cluster that has no warm node, as after a power loss. */
+        /** Whether callers may wait for a cluster without a warm node, as at its founding or after a power loss. */
         boolean hasNoWarmPeer();
 
         /** Whether its replicas have applied what their leaders had committed a moment ago. */

@@ -29,6 +29,13 @@ final class StartWait {
     private String lastSigns = "";
     private long lastSeconds;
     private int warmUpPolls;
+    private boolean awaitsWarmUp = true;
+
+    /** A new cluster is ready while it warms up. */
+    StartWait withWarmUp(boolean awaited) {
+        awaitsWarmUp = awaited;
+        return this;
+    }
 
     /** Returns when the started nodes serve, so many are reachable and warm, and every tablet has a leader. */
     void await(
@@ -85,7 +92,9 @@ final class StartWait {
         try {
             ClusterInfo cluster = client.admin().cluster();
             Readiness readiness = Readiness.of(cluster, client.admin().tablets());
-            return readiness.ready(reachable) ? warmingUp(cluster.warmingUp(), progress) : readiness.toString();
+            return readiness.ready(reachable)
+                    ? warmingUp(awaitsWarmUp ? cluster.warmingUp() : List.of(), progress)
+                    : readiness.toString();
         } catch (SluiceException e) {
             return "no node tells the state of the tablets";
         }

@@ -20,8 +20,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Starts a cluster on this machine.",
-            "Creates it if there is none, starts the nodes that do not run, and waits until they have warmed up and"
-                    + " every tablet has a leader."
+            "Creates it if there is none, starts the nodes that do not run, and waits until every tablet has a leader."
+                    + " It also waits for restarted nodes to warm up."
         })
 public final class UpCommand implements Callable<Integer> {
     private static final int USUAL_NODES = 3;
@@ -68,7 +68,8 @@ public final class UpCommand implements Callable<Integer> {
                 "--nodes is 1 to " + LocalCluster.NODES_MAX + ", not '" + count + "'");
         require(port == null || (port >= 1 && port <= PORT_MAX), "--port is 1 to " + PORT_MAX + ", not '" + port + "'");
         LocalCluster cluster = LocalCluster.of(options);
-        if (cluster.nodes().isEmpty()) {
+        boolean isNew = cluster.nodes().isEmpty();
+        if (isNew) {
             cluster.create(
                     Objects.requireNonNullElse(count, USUAL_NODES),
                     Objects.requireNonNullElse(port, LocalCluster.USUAL_PORT),
@@ -82,7 +83,7 @@ public final class UpCommand implements Callable<Integer> {
         for (LocalNode node : nodes) {
             node.start(jvm, starting > 1);
         }
-        new StartWait().await(cluster, options, nodes, nodes.size(), err);
+        new StartWait().withWarmUp(!isNew).await(cluster, options, nodes, nodes.size(), err);
         long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNanos);
         out.println(nodes.size() + " nodes are up after " + seconds + " s; data in " + cluster.data());
         for (LocalNode node : nodes) {
