@@ -3,6 +3,7 @@ package io.sluice.node.app;
 import io.sluice.node.app.config.AccessSettings;
 import io.sluice.node.app.config.IssuerSettings;
 import io.sluice.node.app.config.NodeConfig;
+import io.sluice.node.app.tasks.PeriodicTasks;
 import io.sluice.node.edge.AccessMode;
 import io.sluice.node.edge.EdgeConfig;
 import io.sluice.node.edge.access.Caller;

@@ -8,6 +8,7 @@ import io.sluice.api.v1.RestoreNeeds;
 import io.sluice.node.app.config.NodeConfig;
 import io.sluice.node.app.config.ProviderSettings;
 import io.sluice.node.app.meters.MemoryMeters;
+import io.sluice.node.app.tasks.PeriodicTasks;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.routing.NearestReplicas;
 import io.sluice.node.command.CatalogReply;
@@ -102,7 +103,7 @@ final class ApiServers {
         EdgeConfig edge = NodeSettings.edge(config, http.bindAddresses(), ConnectionBudget.ofProcess());
         AwsModels models = new AwsModels();
         SecureRandom random = new SecureRandom();
-        PeriodicTasks tasks = new PeriodicTasks(LOG);
+        PeriodicTasks tasks = running.tasks().newGroup();
         shutdown.add("edge-rounds", tasks::close);
         AccessSetup access = AccessSetup.of(config, edge, dataDir, running, random, tasks);
         Authenticator callers = known(
@@ -298,7 +299,10 @@ final class ApiServers {
             ShutdownSequence shutdown) {
         Tablets tablets = running.tablets();
         BacklogPacer pacer = new BacklogPacer(new Processors()::haveRoom);
-        tasks.every(BacklogPacer.TICK_MILLIS, "backlog-pacer", pacer::tick);
+        tasks.every(
+                () -> pacer.isIdle() ? PeriodicTasks.TICK_MILLIS : BacklogPacer.TICK_MILLIS,
+                "backlog-pacer",
+                pacer::tick);
         NearestReplicas nearest = new NearestReplicas(tablets, parts.router());
         LocalShards local = new LocalShards(
                 nearest::query,

@@ -7,6 +7,7 @@ import io.sluice.node.app.meters.GroupLagMeters;
 import io.sluice.node.app.meters.JournalMeters;
 import io.sluice.node.app.meters.QueueMeters;
 import io.sluice.node.app.meters.UsageMeters;
+import io.sluice.node.app.tasks.PeriodicTasks;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.memory.OutboundBudget;
 import io.sluice.node.cluster.routing.CatalogCache;

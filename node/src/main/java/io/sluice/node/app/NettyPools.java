@@ -1,6 +1,5 @@
 package io.sluice.node.app;
 
-
 /**
  * Sizes the buffer pools of Netty. Batches travel in buffers of up to 1 MiB, so gRPC's chunks
  * of 2 MiB would be allocated, zeroed and freed all the time. Two arenas keep the larger chunks within the node's

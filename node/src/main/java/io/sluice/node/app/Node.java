@@ -16,6 +16,7 @@ import io.sluice.node.app.recovery.Recovery;
 import io.sluice.node.app.recovery.RestoreNetwork;
 import io.sluice.node.app.routes.HealthFile;
 import io.sluice.node.app.routes.Preparation;
+import io.sluice.node.app.tasks.PeriodicTasks;
 import io.sluice.node.app.tls.NodeTls;
 import io.sluice.node.app.tls.TlsException;
 import io.sluice.node.app.warmup.ReportedClusterState;
@@ -163,7 +164,8 @@ final class Node {
         deleteOnceAllRun(new RestoreFiles(dataDir.path()).directory(), running);
         reportReadiness(running);
         EdgeServer edge = ApiServers.start(config, tls.edge(), dataDir.path(), running, registry, shutdown, http);
-        warmUp(new ReportedClusterState(running.serving(), restarted), edge);
+        boolean founding = !restarted && members.peer().incarnation().isEmpty();
+        warmUp(new ReportedClusterState(running.serving(), founding), edge);
         shutdown.add("hand-over", () -> handOver(running, edge));
         readiness.started();
         sayStarted(dataDir, began);

@@ -1,6 +1,7 @@
 package io.sluice.node.app;
 
 import io.sluice.node.app.config.ProviderSettings;
+import io.sluice.node.app.tasks.PeriodicTasks;
 import io.sluice.node.app.tls.TrustedAuthorities;
 import io.sluice.node.cluster.peer.Members;
 import io.sluice.node.edge.file.SavedText;

@@ -5,6 +5,7 @@ import io.netty.util.Timer;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sluice.node.app.config.NodeConfig;
 import io.sluice.node.app.meters.StoreMeters;
+import io.sluice.node.app.tasks.PeriodicTasks;
 import io.sluice.node.cluster.Administration;
 import io.sluice.node.cluster.BackupSnapshots;
 import io.sluice.node.cluster.ClusterAdministration;
@@ -112,7 +113,7 @@ final class ReplicationServices {
     private static final long DISK_STATUS_MILLIS = 2_000;
 
     /** How soon each step of a change of members follows the one before. */
-    private static final long MEMBERS_MILLIS = 250;
+    private static final long MEMBERS_MILLIS = 500;
 
     /** As often as the statuses arrive that tell of new members. */
     private static final long DISCOVERY_MILLIS = 500;
@@ -262,7 +263,7 @@ final class ReplicationServices {
         catalogLater.complete(catalog);
         tabletsLater.complete(host);
         joinCatalog(formation, host, members);
-        repair.start(host, reachability, shutdown);
+
         ReplicaDigests digests = new ReplicaDigests(new ReplicaDigestSource(host));
         shutdown.add("replica-digests", digests::close);
         ReplicaVerifier verifier = new ReplicaVerifier(new ReplicaFileCheck(host.copies(), segments, repair));
@@ -280,6 +281,7 @@ final class ReplicationServices {
         shutdown.add("leadership", leadership::close);
         PeriodicTasks tasks = new PeriodicTasks(LOG);
         shutdown.add("rounds", tasks::close);
+        repair.start(host, reachability, tasks);
         tasks.every(DISCOVERY_MILLIS, "tablet-outages", router::checkLeaders);
         duties.startMeasuring(tasks, leadership, host, usage);
         var started =
@@ -335,7 +337,7 @@ final class ReplicationServices {
 
     private void followMembers(Started on, ClockRounds clocks) {
         MemberDiscovery discovery = new MemberDiscovery(members, on.formation, on.links, on.reachability);
-        on.reachability.start(on.links, clocks, on.timer, discovery::heard);
+        on.reachability.start(on.links, on.host.transport().links(), clocks, discovery::heard);
         on.tasks.every(DISCOVERY_MILLIS, "member-discovery", discovery::round);
         on.tasks.every(
                 KEEPER_MILLIS,

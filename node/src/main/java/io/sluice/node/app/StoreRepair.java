@@ -3,6 +3,7 @@ package io.sluice.node.app;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.node.app.tasks.PeriodicTasks;
 import io.sluice.node.cluster.peer.PeerReplicas;
 import io.sluice.node.cluster.peer.Reachability;
 import io.sluice.node.cluster.replica.DamagedReplicas;
@@ -73,10 +74,8 @@ final class StoreRepair implements Repairs {
         stores.remove(store);
     }
 
-    /** Starts the scrubs and repairs, on threads of their own because a copy may take hours. */
-    void start(RaftHost host, Reachability reachability, ShutdownSequence shutdown) {
-        PeriodicTasks tasks = new PeriodicTasks(LOG);
-        shutdown.add("repair", tasks::close);
+    /** Starts the scrubs and repairs. A copy may take hours. */
+    void start(RaftHost host, Reachability reachability, PeriodicTasks tasks) {
         tasks.every(ROUND_MILLIS, "scrub", () -> round(host.copies()));
         tasks.every(
                 ROUND_MILLIS,

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sluice.api.v1.DescribeTierResponse;
 import io.sluice.node.app.config.TierSettings;
+import io.sluice.node.app.tasks.PeriodicTasks;
 import io.sluice.node.leader.stream.tier.ClusterBlocks;
 import io.sluice.node.leader.stream.tier.MeteredStore;
 import io.sluice.node.leader.stream.tier.ObjectOperations;

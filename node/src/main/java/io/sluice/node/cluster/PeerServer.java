@@ -34,6 +34,7 @@ import io.sluice.peer.v1.FetchCheckpointResponse;
 import io.sluice.peer.v1.ForwardRequest;
 import io.sluice.peer.v1.ForwardResponse;
 import io.sluice.peer.v1.ReplicaReport;
+import io.sluice.peer.v1.StatusRequest;
 import io.sluice.peer.v1.StatusResponse;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -117,6 +118,8 @@ public final class PeerServer implements AutoCloseable {
 
     /** Starts to take the Raft connections of other nodes. */
     public void serve(LinkServer raft) {
+        raft.serveStatus(
+                request -> service.status(StatusRequest.parseFrom(request)).toByteArray());
         port.serve(raft);
     }
 
@@ -194,6 +197,7 @@ public final class PeerServer implements AutoCloseable {
                 .setUptimeMillis(uptimeMillis.getAsLong())
                 .setVersion(version)
                 .setFormat(Format.NEWEST)
+                .setHasLinks(true)
                 .setClockMillis(clock.ownMillis())
                 .setClockDifferenceMillis(clock.differenceMillis());
         status.setIncarnation(members.peer().incarnation())

@@ -135,11 +135,15 @@ final class PeerService extends PeerServiceGrpc.PeerServiceImplBase {
 
     @Override
     public void status(StatusRequest request, StreamObserver<StatusResponse> responses) {
+        responses.onNext(status(request));
+        responses.onCompleted();
+    }
+
+    StatusResponse status(StatusRequest request) {
         if (request.hasMember()) {
             formation.calledBy(MembershipCodec.fromRecord(request.getMember()));
         }
-        responses.onNext(status.get());
-        responses.onCompleted();
+        return status.get();
     }
 
     @Override

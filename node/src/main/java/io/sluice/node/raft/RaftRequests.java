@@ -69,16 +69,9 @@ final class RaftRequests implements RequestHandler {
             return refusal("this node has no such replica");
         }
         boolean changesLog = request instanceof InstallSnapshotRequestProto || hasEntries(request);
-        CompletableFuture<CompletableFuture<? extends MessageLite>> delivered = new CompletableFuture<>();
-        boolean taken =
-                lines.offer(new Line(group, changesLog), changesLog ? APPENDS_WAITING_MAX : OTHERS_WAITING_MAX, () -> {
-                    try {
-                        delivered.complete(deliver(group, request));
-                    } catch (IOException | RuntimeException e) {
-                        delivered.completeExceptionally(e);
-                    }
-                });
-        return taken ? delivered.thenCompose(reply -> reply) : refusal("too many requests wait for the replica");
+        int waitingMax = changesLog ? APPENDS_WAITING_MAX : OTHERS_WAITING_MAX;
+        return lines.submit(new Line(group, changesLog), waitingMax, () -> deliver(group, request))
+                .thenCompose(reply -> reply);
     }
 
     private CompletableFuture<? extends MessageLite> deliver(RaftGroupId group, MessageLite request)

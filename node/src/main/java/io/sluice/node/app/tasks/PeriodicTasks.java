@@ -1,75 +1,115 @@
-package io.sluice.node.app;
+package io.sluice.node.app.tasks;
 
-import io.sluice.node.raft.api.ContextThreads;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
-/** Runs tasks periodically, several at the same time. A failed run does not cancel the following ones. */
-final class PeriodicTasks implements AutoCloseable {
-    private static final int THREADS = 15;
+/**
+ * Runs tasks periodically, with a pause between two runs of each. A task may block. A failed run does not cancel the
+ * following ones.
+ */
+public final class PeriodicTasks implements AutoCloseable {
+    /** Pauses of a multiple of this cost least. */
+    public static final long TICK_MILLIS = Ticker.TICK_MILLIS;
+
     private static final long HURRIED_MILLIS = 20;
     private static final int HURRIED_RUNS_MAX = 250;
 
     private final Logger log;
-    private final ScheduledThreadPoolExecutor executor;
+    private final Ticker ticker;
+    private final boolean ownsTicker;
+    private final Set<Thread> running = new HashSet<>();
+    private boolean closed;
 
-    PeriodicTasks(Logger log) {
-        this.log = log;
-        this.executor = new ScheduledThreadPoolExecutor(THREADS, new ContextThreads("rounds"));
+    public PeriodicTasks(Logger log) {
+        this(log, new Ticker(), true);
     }
 
-    void every(long millis, String name, Runnable round) {
-        var unused = executor.scheduleWithFixedDelay(() -> run(name, round), millis, millis, TimeUnit.MILLISECONDS);
+    private PeriodicTasks(Logger log, Ticker ticker, boolean ownsTicker) {
+        this.log = log;
+        this.ticker = ticker;
+        this.ownsTicker = ownsTicker;
+    }
+
+    /** For tasks that share the ticks of these, and can be stopped before them. */
+    public PeriodicTasks newGroup() {
+        return new PeriodicTasks(log, ticker, false);
+    }
+
+    public void every(long millis, String name, Runnable round) {
+        every(() -> millis, name, round);
+    }
+
+    public void every(LongSupplier pauseMillis, String name, Runnable round) {
+        repeat(pauseMillis, () -> false, name, round);
     }
 
     /** The first runs follow each other quickly, as long as the start of the node waits for them. */
-    void every(long millis, String name, Runnable round, BooleanSupplier awaited) {
-        hurry(HURRIED_RUNS_MAX, () -> run(name, round), awaited, () -> every(millis, name, round));
+    public void every(long millis, String name, Runnable round, BooleanSupplier awaited) {
+        AtomicInteger hurriedRuns = new AtomicInteger(awaited.getAsBoolean() ? HURRIED_RUNS_MAX : 0);
+        every(() -> hurriedRuns.get() > 0 ? HURRIED_MILLIS : millis, name, () -> {
+            try {
+                round.run();
+            } finally {
+                int left = hurriedRuns.getAndSet(0);
+                hurriedRuns.set(left > 0 && awaited.getAsBoolean() ? left - 1 : 0);
+            }
+        });
     }
 
-    void until(BooleanSupplier done, long millis, String name, Runnable round) {
-        Runnable step = () -> {
-            run(name, round);
-            if (!done.getAsBoolean()) {
-                until(done, millis, name, round);
-            }
-        };
-        var unused = executor.schedule(step, millis, TimeUnit.MILLISECONDS);
+    public void until(BooleanSupplier done, long millis, String name, Runnable round) {
+        repeat(() -> millis, done, name, round);
     }
 
     /** Runs a round now, beside the periodic ones. */
-    void once(String name, Runnable round) {
-        executor.execute(() -> run(name, round));
+    public void once(String name, Runnable round) {
+        ticker.schedule(0, () -> run(name, round));
     }
 
-    private void hurry(int runsLeft, Runnable round, BooleanSupplier awaited, Runnable afterwards) {
-        if (runsLeft == 0 || !awaited.getAsBoolean()) {
-            afterwards.run();
-            return;
-        }
-        Runnable step = () -> {
-            round.run();
-            hurry(runsLeft - 1, round, awaited, afterwards);
-        };
-        var unused = executor.schedule(step, HURRIED_MILLIS, TimeUnit.MILLISECONDS);
+    private void repeat(LongSupplier pauseMillis, BooleanSupplier done, String name, Runnable round) {
+        ticker.schedule(pauseMillis.getAsLong(), () -> {
+            if (run(name, round) && !done.getAsBoolean()) {
+                repeat(pauseMillis, done, name, round);
+            }
+        });
     }
 
-    private void run(String name, Runnable round) {
+    /** Returns false once these tasks are stopped. */
+    private boolean run(String name, Runnable round) {
         try {
-            round.run();
+            if (begin()) {
+                round.run();
+            }
         } catch (CompletionException e) {
             // The cluster could not answer; the next run retries.
             log.info("periodic task {} did not complete, will retry: {}", name, String.valueOf(e.getCause()));
         } catch (RuntimeException e) {
             log.warn("periodic task {} failed, will retry", name, e);
         }
+        return end();
+    }
+
+    private synchronized boolean begin() {
+        return !closed && running.add(Thread.currentThread());
+    }
+
+    /** The thread goes on to tasks of other groups, which must not see an interrupt. */
+    private synchronized boolean end() {
+        running.remove(Thread.currentThread());
+        Thread.interrupted();
+        return !closed;
     }
 
     @Override
-    public void close() {
-        executor.shutdownNow();
+    public synchronized void close() {
+        closed = true;
+        running.forEach(Thread::interrupt);
+        if (ownsTicker) {
+            ticker.close();
+        }
     }
 }

@@ -58,6 +58,7 @@ public final class PeerLink implements AutoCloseable {
     private final AtomicLong correlations = new AtomicLong();
     private final Object opening = new Object();
     private volatile @Nullable PeerStream connection;
+    private long correlationAtLastCheck;
 
     PeerLink(NodeAddress address, Optional<SslContext> tls) {
         this.address = address;
@@ -133,6 +134,13 @@ public final class PeerLink implements AutoCloseable {
         if (channel.getState(false) == ConnectivityState.CONNECTING) {
             channel.enterIdle();
         }
+    }
+
+    /** Whether it is connected, and no call was forwarded since this was last asked. For one thread. */
+    boolean hasBeenIdle() {
+        long before = correlationAtLastCheck;
+        correlationAtLastCheck = correlations.get();
+        return before == correlationAtLastCheck && channel.getState(false) == ConnectivityState.READY;
     }
 
     NodeAddress address() {

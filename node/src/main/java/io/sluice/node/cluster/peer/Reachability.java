@@ -1,12 +1,9 @@
 package io.sluice.node.cluster.peer;
 
-import io.netty.util.Timeout;
-import io.netty.util.Timer;
-import io.sluice.node.command.codec.MembershipCodec;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.link.Links;
 import io.sluice.peer.v1.ReplicaReport;
-import io.sluice.peer.v1.StatusRequest;
 import io.sluice.peer.v1.StatusResponse;
 import java.util.List;
 import java.util.Map;
@@ -53,27 +50,33 @@ public final class Reachability implements AutoCloseable {
      *
      * @param listener called for each answer, on a thread that must not block; false if another node has answered
      */
-    public void start(PeerLinks links, ClockRounds clocks, Timer timer, BiPredicate<NodeId, StatusResponse> listener) {
-        if (closed) {
-            return;
-        }
-        roundBegins();
-        heardNanos.keySet().retainAll(members.others());
-        statuses.keySet().retainAll(heardNanos.keySet());
-        members.others().stream().filter(asking::add).forEach(node -> ask(node, links, clocks, listener));
-        Timeout unused =
-                timer.newTimeout(timeout -> start(links, clocks, timer, listener), ASK_MILLIS, TimeUnit.MILLISECONDS);
+    public void start(PeerLinks links, Links raft, ClockRounds clocks, BiPredicate<NodeId, StatusResponse> listener) {
+        StatusRequests requests = new StatusRequests(members, raft);
+        Runnable round = () -> {
+            if (!closed) {
+                roundBegins();
+                List<NodeId> others = members.others();
+                heardNanos.keySet().retainAll(others);
+                statuses.keySet().retainAll(heardNanos.keySet());
+                others.stream().filter(asking::add).forEach(node -> ask(node, links, requests, clocks, listener));
+            }
+        };
+        round.run();
+        raft.repeat(round, ASK_MILLIS);
     }
 
-    private void ask(NodeId node, PeerLinks links, ClockRounds clocks, BiPredicate<NodeId, StatusResponse> listener) {
-        StatusRequest request = StatusRequest.newBuilder()
-                .setMember(MembershipCodec.toRecord(members.address(members.self())))
-                .build();
+    private void ask(
+            NodeId node,
+            PeerLinks links,
+            StatusRequests requests,
+            ClockRounds clocks,
+            BiPredicate<NodeId, StatusResponse> listener) {
         PeerLink link = links.to(node);
-        var unused = clocks.observe(node, () -> link.status(request, SILENT_MILLIS))
+        var unused = clocks.observe(node, () -> requests.ask(node, link, SILENT_MILLIS))
                 .whenComplete((status, failure) -> {
                     asking.remove(node);
                     if (failure == null && listener.test(node, status)) {
+                        requests.answered(node, status);
                         statuses.put(node, status);
                         tablets.heard(node, status);
                         answered(node);

@@ -6,23 +6,54 @@ import io.netty.channel.Channel;
 import io.sluice.node.raft.api.RaftConfig;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.thirdparty.com.google.protobuf.BytesValue;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the links of other nodes, and Ratis's gRPC on the Raft port for earlier releases. */
 public final class LinkServer implements AutoCloseable {
     private static final int FLOW_CONTROL_BYTES = 4 << 20;
     private static final long CLOSE_SECONDS = 5;
+    private static final int STATUS_REQUESTS_WAITING_MAX = 256;
 
     private final RaftConfig config;
     private final LinkThreads threads;
-    private final RequestHandler handler;
+    private final RequestHandler replicas;
+    private final SerialExecutors<Method<?, ?>> statusRequests;
+    private volatile @Nullable StatusSource status;
     private @Nullable Server raftPort;
 
-    public LinkServer(RaftConfig config, LinkThreads threads, RequestHandler handler) {
+    /** Answers {@link Method#STATUS}. */
+    public interface StatusSource {
+        byte[] status(byte[] request) throws IOException;
+    }
+
+    public LinkServer(RaftConfig config, LinkThreads threads, RequestHandler replicas) {
         this.config = config;
         this.threads = threads;
-        this.handler = handler;
+        this.replicas = replicas;
+        this.statusRequests = new SerialExecutors<>(threads.blocking());
+    }
+
+    public void serveStatus(StatusSource source) {
+        status = source;
+    }
+
+    private CompletableFuture<? extends MessageLite> handle(MessageLite request) {
+        if (!(request instanceof BytesValue bytes)) {
+            return replicas.handle(request);
+        }
+        StatusSource source = status;
+        return source == null
+                ? CompletableFuture.failedFuture(new IOException("the node is starting"))
+                : statusRequests.submit(
+                        Method.STATUS,
+                        STATUS_REQUESTS_WAITING_MAX,
+                        () -> BytesValue.of(UnsafeByteOperations.unsafeWrap(
+                                source.status(bytes.getValue().toByteArray()))));
     }
 
     /** Opens the Raft port. It takes links too, so that Raft can run without the layers above it. */
@@ -30,7 +61,7 @@ public final class LinkServer implements AutoCloseable {
         SharedPort port = new SharedPort(config.tls());
         port.serve(this);
         raftPort = port.addTo(NettyServerBuilder.forAddress(new InetSocketAddress(config.bindHost(), config.port())))
-                .addService(RatisGrpc.service(handler))
+                .addService(RatisGrpc.service(this::handle))
                 .maxInboundMessageSize(Frames.BODY_BYTES_MAX)
                 .flowControlWindow(FLOW_CONTROL_BYTES)
                 .directExecutor()
@@ -43,7 +74,7 @@ public final class LinkServer implements AutoCloseable {
         var unused = channel.deregister().addListener(left -> {
             var alsoUnused = threads.loop(traffic).register(channel).addListener(joined -> {
                 if (joined.isSuccess()) {
-                    IncomingConnection.serve(channel, config.peers().get().self(), handler);
+                    IncomingConnection.serve(channel, config.peers().get().self(), this::handle);
                 }
             });
         });

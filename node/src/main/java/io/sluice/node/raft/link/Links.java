@@ -7,7 +7,6 @@ import io.sluice.node.raft.api.RaftPeers;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -30,7 +29,7 @@ public final class Links implements AutoCloseable {
     private final long ticksPerHeartbeat;
     private final long tickMillis;
     private final Map<Key, Link> links = new ConcurrentHashMap<>();
-    private final Set<Runnable> heartbeats = ConcurrentHashMap.newKeySet();
+    private final Map<Runnable, Long> ticksByTask = new ConcurrentHashMap<>();
     private final AtomicBoolean ticking = new AtomicBoolean();
     private volatile boolean closed;
 
@@ -62,14 +61,19 @@ public final class Links implements AutoCloseable {
                 : link.call(method, request);
     }
 
-    /** Runs a task twice in each shortest election timeout. All run together, so their calls share packets. */
+    /** Repeats a task that does not block, twice in each shortest election timeout. */
     public void addHeartbeat(Runnable task) {
-        heartbeats.add(task);
+        repeat(task, ticksPerHeartbeat * tickMillis);
+    }
+
+    /** Repeats a task that does not block, about so often. Its calls share packets with the heartbeats. */
+    public void repeat(Runnable task, long millis) {
+        ticksByTask.put(task, Math.max(1, Math.round((double) millis / tickMillis)));
         startTicks();
     }
 
-    public void removeHeartbeat(Runnable task) {
-        heartbeats.remove(task);
+    public void remove(Runnable task) {
+        ticksByTask.remove(task);
     }
 
     private @Nullable Link open(Key key) {
@@ -100,16 +104,18 @@ public final class Links implements AutoCloseable {
                 link.close("the member has moved or left");
             }
         });
-        if (count % ticksPerHeartbeat == 0) {
-            heartbeats.forEach(Links::runHeartbeat);
-        }
+        ticksByTask.forEach((task, ticks) -> {
+            if (count % ticks == 0) {
+                run(task);
+            }
+        });
     }
 
-    private static void runHeartbeat(Runnable task) {
+    private static void run(Runnable task) {
         try {
             task.run();
         } catch (RuntimeException e) {
-            LOG.warn("a heartbeat was not sent", e);
+            LOG.warn("a task of the heartbeat timer failed", e);
         }
     }
 

@@ -10,6 +10,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.BytesValue;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
@@ -38,12 +39,19 @@ public record Method<Q extends MessageLite, R extends MessageLite>(
                     StartLeaderElectionRequestProto.parser(),
                     StartLeaderElectionReplyProto.parser());
 
-    static final List<Method<?, ?>> ALL = List.of(APPEND, SNAPSHOT, VOTE, START_ELECTION);
+    /** Request and reply are messages of the layer above. Ratis has no such call. */
+    public static final Method<BytesValue, BytesValue> STATUS =
+            new Method<>(20, "status", true, BytesValue.parser(), BytesValue.parser());
 
-    /** The entries of the result refer to the array, and are not copied. */
+    static final List<Method<?, ?>> ALL = List.of(APPEND, SNAPSHOT, VOTE, START_ELECTION, STATUS);
+
+    /** A single entry refers to the array. Several are copied, or a row of one would keep all of them on the heap. */
     Q parseRequest(byte[] bytes) throws IOException {
         CodedInputStream input = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
         input.enableAliasing(true);
-        return requests.parseFrom(input);
+        Q request = requests.parseFrom(input);
+        return request instanceof AppendEntriesRequestProto append && append.getEntriesCount() > 1
+                ? requests.parseFrom(bytes)
+                : request;
     }
 }

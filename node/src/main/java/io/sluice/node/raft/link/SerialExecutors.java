@@ -1,10 +1,13 @@
 package io.sluice.node.raft.link;
 
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +22,20 @@ public final class SerialExecutors<K> {
         this.threads = threads;
     }
 
-    /** Returns false if so many tasks of the key are waiting already. The task must not throw. */
-    public boolean offer(K key, int waitingMax, Runnable task) {
+    /** The result fails at once if so many tasks of the key are waiting already. */
+    public <T> CompletableFuture<T> submit(K key, int waitingMax, Callable<T> task) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        boolean taken = offer(key, waitingMax, () -> {
+            try {
+                result.complete(task.call());
+            } catch (Exception e) {
+                result.completeExceptionally(e);
+            }
+        });
+        return taken ? result : CompletableFuture.failedFuture(new IOException("too many requests are waiting"));
+    }
+
+    private boolean offer(K key, int waitingMax, Runnable task) {
         synchronized (this) {
             Deque<Runnable> tasks = waiting.get(key);
             if (tasks != null) {

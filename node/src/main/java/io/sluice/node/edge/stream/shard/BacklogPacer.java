@@ -53,6 +53,11 @@ public final class BacklogPacer {
         }
     }
 
+    /** Whether nobody reads old records, so that ticks may be rarer. */
+    public boolean isIdle() {
+        return ticksToWatch.get() == 0 && held.isEmpty();
+    }
+
     public boolean holds(long ageMillis) {
         if (ageMillis < OLD_MILLIS) {
             return false;

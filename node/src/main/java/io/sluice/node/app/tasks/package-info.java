@@ -1,0 +1,5 @@
+/** Periodic work, and its shared timer. */
+@NullMarked
+package io.sluice.node.app.tasks;
+
+import org.jspecify.annotations.NullMarked;

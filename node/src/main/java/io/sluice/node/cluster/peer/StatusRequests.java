@@ -1,0 +1,62 @@
+package io.sluice.node.cluster.peer;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.sluice.node.command.codec.MembershipCodec;
+import io.sluice.node.model.NodeId;
+import io.sluice.node.model.PeerId;
+import io.sluice.node.raft.link.Links;
+import io.sluice.node.raft.link.Method;
+import io.sluice.node.raft.link.Traffic;
+import io.sluice.peer.v1.StatusRequest;
+import io.sluice.peer.v1.StatusResponse;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.thirdparty.com.google.protobuf.BytesValue;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+
+/**
+ * Chooses the way of each periodic request for a status. It travels with Raft's heartbeats, which costs least. But
+ * while calls are forwarded to a node, and after any failure, it takes their connection, so that it tells whether they
+ * can get through.
+ */
+final class StatusRequests {
+    private final Members members;
+    private final Links raft;
+
+    /** The nodes that have links, and have answered their last request. */
+    private final Map<NodeId, PeerId> linked = new ConcurrentHashMap<>();
+
+    StatusRequests(Members members, Links raft) {
+        this.members = members;
+        this.raft = raft;
+    }
+
+    CompletableFuture<StatusResponse> ask(NodeId node, PeerLink forwarding, long timeoutMillis) {
+        StatusRequest request = StatusRequest.newBuilder()
+                .setMember(MembershipCodec.toRecord(members.address(members.self())))
+                .build();
+        PeerId peer = linked.remove(node);
+        if (!forwarding.hasBeenIdle() || peer == null) {
+            return forwarding.status(request, timeoutMillis);
+        }
+        BytesValue bytes = BytesValue.of(UnsafeByteOperations.unsafeWrap(request.toByteArray()));
+        return raft.call(peer, Traffic.CONTROL, Method.STATUS, bytes).thenApply(StatusRequests::parse);
+    }
+
+    /** Records the answer of the member that was meant. */
+    void answered(NodeId node, StatusResponse status) {
+        if (status.getHasLinks()) {
+            linked.put(node, new PeerId(node, status.getIncarnation()));
+        }
+    }
+
+    private static StatusResponse parse(BytesValue reply) {
+        try {
+            return StatusResponse.parseFrom(reply.getValue().toByteArray());
+        } catch (InvalidProtocolBufferException e) {
+            throw new CompletionException(e);
+        }
+    }
+}
