@@ -11,6 +11,7 @@ COPY deploy/launcher /opt/sluice/lib/launcher
 COPY client/cli/target/lib /opt/sluice/lib/client/lib
 COPY client/cli/target/sluice-cli.jar /opt/sluice/lib/client/
 COPY deploy/sluice deploy/sluice-node /opt/sluice/bin/
+RUN /opt/sluice/bin/sluice-node --archive-classes
 USER 10001:10001
 VOLUME /var/lib/sluice
 # Within a container every address is its own; who reaches it is decided by the published ports.

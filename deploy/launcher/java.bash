@@ -34,6 +34,7 @@ fi
 # Java opens files by names that the locale can write; without one, as under cron, that is ASCII.
 [[ $OSTYPE == darwin* || $(locale charmap 2>/dev/null) == UTF-8 ]] || export LC_ALL=C.UTF-8
 
+archives=${NEW_ARCHIVES:-$archives}
 # With an archive of its classes, a JVM starts with half of the work or less.
 node_archive=$archives/classes-java$release.jsa
 cli_archive=$archives/client-classes-java$release.jsa
@@ -43,31 +44,40 @@ node_options=
 jvm=(-Xlog:cds=off -Xlog:cds+dynamic=off)
 ((release < 24)) || jvm+=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
 
-# Adds the lines of node.options to `jvm`, except those that match a pattern. Takes huge pages where the kernel gives
-# them on request: a virtual machine walks two page tables for each miss.
+# Adds the lines of node.options to `jvm`, except those that match a pattern.
 add_node_options() {
     # shellcheck disable=SC2207 # no option contains a blank
     jvm+=($(grep -Ev "^#|$1" "$launcher/node.options"))
+}
+
+# Where the kernel gives them on request: a virtual machine walks two page tables for each miss.
+add_huge_pages() {
     if grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then jvm+=(-XX:+UseTransparentHugePages); fi
 }
 
-# Takes out of `jvm` what the user's options replace or contradict, and adds `node_options` to it.
-apply_users_options() {
-    local users=" ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-} ${node_options:-} "
-    local max_heap='-Xmx|:MaxHeapSize|MaxRAM' first_heap='-Xms|(Initial|Min)HeapSize|InitialRAM'
-    local collector='\+Use(G1|Parallel|Serial|Shenandoah|Z|Epsilon)GC' option name rivals kept=()
+# Sets `users` to all options of the user, with those in files.
+read_users_options() {
+    local option name
+    users=" ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-} ${node_options:-} "
     for option in $users; do
         name=${option#@} && name=${name#-XX:VMOptionsFile=}
         [[ $name == "$option" || ! -r $name ]] || users+="$(sed 's/#.*//' "$name") "
     done
     users=${users//[[:space:]]/ }
+}
+
+# Takes out of `jvm` what the user's options replace or contradict, and adds `node_options` to it.
+apply_users_options() {
+    local max_heap='-Xmx|:MaxHeapSize|MaxRAM' first_heap='-Xms|(Initial|Min)HeapSize|InitialRAM'
+    local collector='\+Use(G1|Parallel|Serial|Shenandoah|Z|Epsilon)GC' option name rivals kept=()
+    read_users_options
     for option in "${jvm[@]}"; do
         case $option in
             -Xms*) rivals="$max_heap|$first_heap" ;;
             -Xmx*) rivals=$max_heap ;;
             -Xss*) rivals='-Xss|:ThreadStackSize' ;;
             -XX:+Use*GC) rivals=$collector ;;
-            -XX:NewRatio=* | -XX:*TenuringThreshold=*) rivals="$collector|-Xmn|New(Ratio|Size)|TenuringThreshold" ;;
+            -XX:NewRatio=* | -XX:*TenuringThreshold=*) rivals='-Xmn|New(Ratio|Size)|TenuringThreshold' ;;
             -XX:SharedArchiveFile=* | -XX:ArchiveClasses* | -XX:AOT*) rivals='-Xshare|SharedArchive|ArchiveClasses|:AOT' ;;
             -XX:* | -D*)
                 name=${option%%=*} && name=${name#-XX:} && name=${name#[+-]}

@@ -33,10 +33,12 @@ final class LauncherOptionsTest {
             SLUICE_JVM_OPTS   | -Xms1g                        | $sluice-node --check-config | MaxHeapSize 1073741824
             SLUICE_JVM_OPTS   | -Xms64m                       | $sluice-node --check-config | MaxHeapSize 671088640
             SLUICE_JVM_OPTS   | -Xmx256m                      | $sluice-node --check-config | MaxHeapSize 268435456
-            SLUICE_JVM_OPTS   | -XX:MaxTenuringThreshold=0    | $sluice-node --check-config | UseParallelGC true
+            SLUICE_JVM_OPTS   | -XX:MaxTenuringThreshold=0    | $sluice-node --check-config | UseG1GC true
+            SLUICE_JVM_OPTS   | -Xss1m                        | $sluice-node --check-config | InitialHeapSize 50331648
+            SLUICE_JVM_OPTS   | -XX:+UseParallelGC            | $sluice-node --check-config | InitialHeapSize 671088640
+            JAVA_TOOL_OPTIONS | -XX:+UseParallelGC            | $sluice-node --check-config | NewRatio 1
             SLUICE_JVM_OPTS   | -XX:SoftMaxHeapSize=500m      | $sluice-node --check-config | MaxHeapSize 671088640
-            JAVA_TOOL_OPTIONS | -XX:+UseSerialGC              | $sluice-node --check-config | UseParallelGC false
-            JAVA_TOOL_OPTIONS | -XX:-AlwaysPreTouch           | $sluice-node --check-config | AlwaysPreTouch false
+            JAVA_TOOL_OPTIONS | -XX:+UseSerialGC              | $sluice-node --check-config | UseG1GC false
             _JAVA_OPTIONS     | -XX:+UseG1GC -XX:MaxRAM=2g    | $sluice-node --check-config | MaxHeapSize 536870912
             """)
     void theUsersOptionsHold(String variable, String options, String command, String flag) {
@@ -46,6 +48,15 @@ final class LauncherOptionsTest {
 
         assertThat(result.exitCode()).as(result.output()).isZero();
         assertThat(result.output()).containsPattern(" " + flag.replace(" ", " += ") + " ");
+    }
+
+    @Test
+    void theOptionsThatComeWithTheParallelCollectorYieldToo() {
+        theUsersOptionsHold(
+                "JAVA_TOOL_OPTIONS",
+                "-XX:+UseParallelGC -XX:-AlwaysPreTouch",
+                "$sluice-node --check-config",
+                "AlwaysPreTouch false");
     }
 
     @Test

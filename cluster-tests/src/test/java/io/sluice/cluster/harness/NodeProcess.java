@@ -31,9 +31,9 @@ public final class NodeProcess {
     /** Zero unless a test sets it, because few tests need a warm node. */
     public static final String WARM_UP_MAX = "SLUICE_WARM_UP_MAX";
 
-    /** As the launcher starts a node, but without the time that it takes to touch the heap. */
+    /** As the launcher starts a node. */
     private static final List<String> JVM =
-            List.of("@" + Path.of("../deploy/launcher/node.options").toAbsolutePath(), "-XX:-AlwaysPreTouch");
+            List.of("@" + Path.of("../deploy/launcher/node.options").toAbsolutePath(), "-Xms48m");
 
     /** Nodes get this option if the test's JVM has it: not every system knows it. */
     private static final String HUGE_PAGES = "-XX:+UseTransparentHugePages";
