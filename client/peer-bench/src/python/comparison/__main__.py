@@ -16,7 +16,7 @@ from tempfile import TemporaryDirectory
 from . import restarts, single_calls
 from .loads import BROKER_JAR, ROOT, Bench, Load, Result, command_cpu_seconds, idle_percent
 from .report import Phase, Report
-from .servers import ElasticMq, Failure, Kafka, Nats, RabbitMq, Server, Sluice, run
+from .servers import NODES, ElasticMq, Failure, Kafka, Nats, RabbitMq, Server, Sluice, run
 
 FIRST_SECONDS = 10
 # A rate is level when so many turns in a row have not beaten the best before them by this factor.
@@ -58,9 +58,17 @@ class Comparison:
         began = time.monotonic()
         running.enter_context(server)
         self.report.add("seconds from the start until then", server.name, Result(time.monotonic() - began), Phase.COLD)
+        cpu = Result(server.cpu_seconds() / len(NODES))
+        self.report.add("CPU-seconds of a node until then", server.name, cpu, Phase.COLD)
+        self.memory("then", [server], Phase.COLD)
         self.first("queue, batches", replace(QUEUE, warmup=0), server)
         self.warm(QUEUE, [server])
         return server
+
+    def memory(self, when: str, servers: Sequence[Server], phase: Phase = Phase.WARM) -> None:
+        for server in servers:
+            resident = Result(server.resident_megabytes() / len(NODES))
+            self.report.add(f"resident MB of a node {when}", server.name, resident, phase)
 
     def first(self, name: str, load: Load, server: Server) -> None:
         row = f"{name}, first {FIRST_SECONDS} s: messages/s"
@@ -83,14 +91,16 @@ class Comparison:
                 self.report.add(row, server.name, load(server, self.options.secs))
 
     def queues(self) -> None:
-        peers = {
-            "rabbitmq-server": RabbitMq("RabbitMQ", 21200, self.work),
-            "nats-server": Nats("NATS", 21300, self.work),
-        }
+        peers = [
+            ("rabbitmq-server", RabbitMq("RabbitMQ", 21200, self.work)),
+            ("nats-server", Nats("NATS", 21300, self.work, syncs_each_write=False)),
+            ("nats-server", Nats("NATS synced", 21350, self.work, syncs_each_write=True)),
+        ]
         with ExitStack() as running:
-            installed = [peer for program, peer in peers.items() if which(program)]
+            installed = [peer for program, peer in peers if which(program)]
             servers = self.builds + [self.start_for_queues(running, peer) for peer in installed]
             self.turns(servers, "queue, batches: messages/s", QUEUE)
+            self.memory("after the batches", servers)
             for server in servers:
                 PACED(server, self.options.secs)  # its rate is fixed, so one turn warms it up
             self.turns(servers, "1,000 single messages/s: ms to the receiver, 99th percentile", PACED)
@@ -106,11 +116,12 @@ class Comparison:
 
     def streams(self) -> None:
         with ExitStack() as running:
-            servers: list[Server] = [self.sluice]
+            servers = list(self.builds)
             if self.options.kafka:
                 servers.append(running.enter_context(Kafka("Kafka", 21400, self.work, self.options.kafka)))
             self.warm(STREAM, servers)
             self.turns(servers, "stream, batches, two readers: records/s", STREAM)
+            self.memory("after the streams", servers)
 
     def restarts(self) -> None:
         """Comes last, because it leaves the nodes cold."""

@@ -12,6 +12,9 @@ from .servers import HOST, NODES, Server, Sluice, run
 ROOT = Path(__file__).resolve().parents[5]
 BROKER_JAR = ROOT / "client/peer-bench/target/sluice-peer-bench.jar"
 CLIENT_WARMUP_SECONDS = 5
+CLIENT_HEAP = (
+    "-Xms1g -Xmx1g -XX:-UseG1GC -XX:+UseParallelGC -XX:NewRatio=1 -XX:InitialTenuringThreshold=1 -XX:+AlwaysPreTouch"
+)
 
 
 @dataclass(frozen=True)
@@ -43,8 +46,8 @@ class Bench:
             output = server.cli("bench", *self.sluice.split(), *span, "--verify", "-o", "json")
         else:
             jars = f"{ROOT}/client/cli/target/sluice-cli.jar:{BROKER_JAR}:{BROKER_JAR.parent}/lib/*"
-            java = ["java", f"@{ROOT}/deploy/launcher/node.options", "-Xms1g", "-Xmx1g", "-cp", jars]
-            target = [server.name.upper(), f"{HOST}:{server.port}"]
+            java = ["java", f"@{ROOT}/deploy/launcher/node.options", *CLIENT_HEAP.split(), "-cp", jars]
+            target = [type(server).__name__.upper(), f"{HOST}:{server.port}"]
             output = run(*java, "io.sluice.peers.BrokerBench", *target, *self.others.split(), *span)
         report = json.loads(output[output.index("{") :])
         millis = report.get("e2e_ms") or report["end_to_end_ms"]

@@ -38,7 +38,7 @@ class Server:
     def __init__(self, name: str, port: int, work: Path) -> None:
         self.name = name
         self.port = port
-        self.folder = work / name
+        self.folder = work / name.replace(" ", "-")
         self.processes: list[subprocess.Popen[bytes]] = []
 
     def start(self) -> None:
@@ -101,6 +101,14 @@ class Server:
     def cpu_seconds(self) -> float:
         return sum(self.cpu_by_process().values())
 
+    def resident_megabytes(self) -> float:
+        """Of all its processes together."""
+        pages = 0
+        for pid in self.cpu_by_process():
+            with suppress(OSError):
+                pages += int(Path(f"/proc/{pid}/statm").read_text().split()[1])
+        return pages * os.sysconf("SC_PAGE_SIZE") / 2**20
+
 
 class Sluice(Server):
     """`port` is the first node's port for AWS's protocols."""
@@ -153,12 +161,17 @@ class RabbitMq(Server):
 
 
 class Nats(Server):
+    def __init__(self, name: str, port: int, work: Path, syncs_each_write: bool) -> None:
+        super().__init__(name, port, work)
+        self.settings = "jetstream { sync_interval: always }" if syncs_each_write else "jetstream {}"
+
     def start(self) -> None:
+        (self.folder / "settings").write_text(self.settings + "\n")
         routes = [f"nats://{HOST}:{self.port + 3 + node}" for node in NODES]
         for node in NODES:
             own = f"--name n{node} --addr {HOST} --port {self.port + node} --jetstream --store_dir {node}"
             cluster = f"--cluster_name comparison --cluster {routes[node]} --routes {','.join(routes)}"
-            self.launch("nats-server", *own.split(), *cluster.split())
+            self.launch("nats-server", "--config", "settings", *own.split(), *cluster.split())
         self.wait_until(lambda: self.log().count("metadata leader") >= len(NODES))
 
 
