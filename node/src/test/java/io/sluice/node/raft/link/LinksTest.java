@@ -1,0 +1,229 @@
+package io.sluice.node.raft.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.sluice.node.fixture.Ports;
+import io.sluice.node.model.NodeId;
+import io.sluice.node.model.PeerId;
+import io.sluice.node.raft.api.RaftConfig;
+import io.sluice.node.raft.ratis.GroupIds;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.LongStream;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.util.TimeDuration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One node calls another over real sockets. */
+final class LinksTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final PeerId CALLEE = new PeerId(new NodeId("n2"), "");
+    private static final RaftGroupId GROUP = RaftGroupId.randomId();
+
+    /** The callee refuses the call with this id, and never answers the other. */
+    private static final long REFUSED = -1;
+
+    private static final long UNANSWERED = -2;
+
+    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+    private final List<Long> received = new CopyOnWriteArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    @AfterEach
+    void close() throws Exception {
+        while (!opened.isEmpty()) {
+            opened.pop().close();
+        }
+    }
+
+    @Test
+    void callsArriveInOrderAndOneThatFailsOrHangsAffectsNoOther() throws IOException {
+        Links links = caller(serve("n2"));
+
+        CompletableFuture<?> unanswered = append(links, UNANSWERED, 1);
+        CompletableFuture<?> refused = append(links, REFUSED, 1);
+        var replies = LongStream.range(0, 20)
+                .mapToObj(id -> append(links, id, 1 << 20))
+                .toList();
+
+        assertThat(refused).failsWithin(TIMEOUT).withThrowableThat().withMessageContaining("no room");
+        assertThat(replies.stream().map(reply -> reply.join().getServerReply().getCallId()))
+                .containsExactlyElementsOf(LongStream.range(0, 20).boxed().toList());
+        assertThat(received.subList(2, received.size())).hasSize(20).isSorted();
+        assertThat(unanswered).isNotDone();
+    }
+
+    @Test
+    void heartbeatsOvertakeEntriesAndASlowNetworkIsNoSilentOne() throws IOException {
+        Relay relay = open(new Relay(serve("n2")));
+        Links links = caller(relay.port());
+        assertThat(append(links, 0, 1)).succeedsWithin(TIMEOUT);
+        long steps = 200;
+        relay.connections().get(0).slowDown(3 * Link.SILENT_MILLIS / 2 / steps);
+
+        CompletableFuture<?> large = append(links, 1, (int) steps * (16 << 10));
+        assertThat(append(links, 2, 0)).succeedsWithin(TIMEOUT);
+
+        assertThat(large).succeedsWithin(TIMEOUT);
+        assertThat(received).containsExactly(0L, 2L, 1L);
+    }
+
+    @Test
+    void aSilentConnectionIsReplacedButNotOneWithASlowReplica() throws IOException {
+        Relay relay = open(new Relay(serve("n2")));
+        Links links = caller(relay.port());
+        CompletableFuture<?> slow = append(links, UNANSWERED, 1);
+        await().until(() -> !received.isEmpty());
+        assertThat(append(links, 0, 0)).succeedsWithin(TIMEOUT);
+        relay.connections().get(1).loseResponses();
+
+        assertThat(append(links, 1, 0)).failsWithin(TIMEOUT).withThrowableThat().withMessageContaining("no answer");
+
+        assertThat(append(links, 2, 0)).succeedsWithin(TIMEOUT);
+        assertThat(relay.connections()).hasSize(3);
+        assertThat(slow).isNotDone();
+    }
+
+    @Test
+    void anotherNodeAtTheAddressGetsNoRequest() throws IOException {
+        Relay relay = open(new Relay(serve("n3")));
+        Links links = caller(relay.port());
+
+        assertThat(append(links, 0, 1)).failsWithin(TIMEOUT).withThrowableThat().withMessageContaining("n3 listens");
+        relay.redirect(serve("n2"));
+
+        assertThat(append(links, 1, 1)).succeedsWithin(TIMEOUT);
+        assertThat(received).containsExactly(1L);
+    }
+
+    @Test
+    void anEarlierReleaseIsCalledWithGrpcUntilItIsUpgraded() throws IOException {
+        int port = Ports.free();
+        Links links = caller(port);
+        try (RaftServer ratis = plainRatis(port)) {
+            ratis.start();
+            var vote = RequestVoteRequestProto.newBuilder()
+                    .setServerRequest(header(0))
+                    .setCandidateTerm(1);
+
+            assertThat(links.call(CALLEE, Traffic.CONTROL, Method.VOTE, vote.build())
+                            .join()
+                            .getTerm())
+                    .isOne();
+            assertThat(append(links, 7, 1).join().getMatchIndex()).isZero();
+            assertThat(append(links, 8, 0).join().getServerReply().getCallId()).isEqualTo(8);
+        }
+        serve("n2", port);
+
+        // Only a link keeps the text of an exception's class.
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(append(links, REFUSED, 1))
+                        .failsWithin(TIMEOUT)
+                        .withThrowableThat()
+                        .withMessageContaining("IllegalStateException: no room"));
+    }
+
+    private RaftServer plainRatis(int port) throws IOException {
+        RaftProperties settings = new RaftProperties();
+        RaftServerConfigKeys.setStorageDir(settings, List.of(folder.toFile()));
+        RaftServerConfigKeys.Rpc.setTimeoutMin(settings, TimeDuration.ONE_MINUTE);
+        RaftServerConfigKeys.Rpc.setTimeoutMax(settings, TimeDuration.ONE_MINUTE.multiply(2));
+        GrpcConfigKeys.Server.setHost(settings, "127.0.0.1");
+        GrpcConfigKeys.Server.setPort(settings, port);
+        return RaftServer.newBuilder()
+                .setServerId(GroupIds.peerId(CALLEE))
+                .setGroup(RaftGroup.valueOf(GROUP, peer("n1", Ports.free()), peer("n2", port)))
+                .setStateMachine(new BaseStateMachine())
+                .setProperties(settings)
+                .build();
+    }
+
+    private static RaftPeer peer(String id, int port) {
+        return RaftPeer.newBuilder().setId(id).setAddress("127.0.0.1:" + port).build();
+    }
+
+    /** With no bytes it is a heartbeat. */
+    private static CompletableFuture<AppendEntriesReplyProto> append(Links links, long id, int bytes) {
+        var request = AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(header(id))
+                .setLeaderTerm(1)
+                .setLeaderCommit(-1);
+        if (bytes > 0) {
+            request.addEntriesBuilder()
+                    .setTerm(1)
+                    .getStateMachineLogEntryBuilder()
+                    .setLogData(ByteString.copyFrom(new byte[bytes]));
+        }
+        return links.call(CALLEE, bytes > 0 ? Traffic.ENTRIES : Traffic.CONTROL, Method.APPEND, request.build());
+    }
+
+    private static RaftRpcRequestProto header(long id) {
+        var header = RaftRpcRequestProto.newBuilder()
+                .setRequestorId(ByteString.copyFromUtf8("n1"))
+                .setReplyId(ByteString.copyFromUtf8("n2"))
+                .setCallId(id);
+        header.getRaftGroupIdBuilder().setId(GROUP.toByteString());
+        return header.build();
+    }
+
+    private CompletableFuture<? extends MessageLite> answer(MessageLite request) {
+        long id = ((AppendEntriesRequestProto) request).getServerRequest().getCallId();
+        received.add(id);
+        var reply = AppendEntriesReplyProto.newBuilder();
+        reply.getServerReplyBuilder().setCallId(id);
+        if (id == REFUSED) {
+            return CompletableFuture.failedFuture(new IllegalStateException("no room"));
+        }
+        return id == UNANSWERED ? new CompletableFuture<>() : CompletableFuture.completedFuture(reply.build());
+    }
+
+    private int serve(String node) throws IOException {
+        return serve(node, Ports.free());
+    }
+
+    private int serve(String node, int port) throws IOException {
+        open(new LinkServer(config(node, node, port), open(new LinkThreads()), this::answer))
+                .start();
+        return port;
+    }
+
+    private Links caller(int port) {
+        return open(new Links(config("n1", "n2", port), open(new LinkThreads())));
+    }
+
+    private RaftConfig config(String self, String listener, int port) {
+        return RaftConfig.of(
+                new NodeId(self), "test", new TreeMap<>(Map.of(new NodeId(listener), "127.0.0.1:" + port)), folder);
+    }
+
+    private <T extends AutoCloseable> T open(T resource) {
+        opened.push(resource);
+        return resource;
+    }
+}
