@@ -18,7 +18,13 @@ final class UpgradeTest {
     @Test
     @Tag("ci")
     void fromTheNewestRelease() throws Exception {
-        upgrade(Release.newest());
+        upgrade(Release.newest(), ClusterPlan.ofThree(), "");
+    }
+
+    @Test
+    @Tag("operations")
+    void fromTheNewestReleaseWithTls() throws Exception {
+        upgrade(Release.newest(), ClusterPlan.ofThree().withTls(), "-tls");
     }
 
     static Stream<Release> olderReleases() {
@@ -29,12 +35,12 @@ final class UpgradeTest {
     @MethodSource("olderReleases")
     @Tag("release")
     void fromAnOlderRelease(Release release) throws Exception {
-        upgrade(release);
+        upgrade(release, ClusterPlan.ofThree(), "");
     }
 
-    private static void upgrade(Release release) throws Exception {
-        Path directory = Path.of("target", "clusters", "upgrade-from-" + release);
-        try (Cluster cluster = Cluster.start(ClusterPlan.ofThree().running(release.node()), directory)) {
+    private static void upgrade(Release release, ClusterPlan plan, String suffix) throws Exception {
+        Path directory = Path.of("target", "clusters", "upgrade-from-" + release + suffix);
+        try (Cluster cluster = Cluster.start(plan.running(release.node()), directory)) {
             new RollingUpgrade(cluster, release).run();
         }
         Directories.delete(directory);

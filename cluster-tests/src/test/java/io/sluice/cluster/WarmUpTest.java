@@ -87,6 +87,18 @@ final class WarmUpTest {
     }
 
     @Test
+    void aNewClusterIsReadyWhileItWarmsUp() throws IOException {
+        ClusterPlan plan = ClusterPlan.ofThree().with(NodeProcess.WARM_UP_MAX, "10m");
+        try (Cluster cluster = start(plan, "warm-up-founding")) {
+            eventually(() -> cluster.nodes().stream().allMatch(cluster::isReady));
+
+            assertThat(cluster.nodeStatuses()).allMatch(NodeStatus::getWarmingUp);
+            assertThat(Requests.send(cluster.endpoint(cluster.node(1)), cluster.createQueue("early", Map.of()), "x"))
+                    .isNotEmpty();
+        }
+    }
+
+    @Test
     void aNodeThatStopsHandsItsTabletsToAWarmNode() throws IOException {
         try (Cluster cluster = start(ClusterPlan.ofThree(), "warm-up-hand-over")) {
             NodeProcess warming = restartForALongWarmUp(cluster);
