@@ -49,9 +49,9 @@ cluster:
       grpcPort: 4565
       # HTTP port for the AWS protocols, metrics and health checks, 1 to 65535.
       httpPort: 4566
-      # Port for calls between nodes, 1 to 65535. Allow access from the other nodes only.
+      # Port for Raft and other calls between nodes, 1 to 65535. Allow access from the other nodes only.
       peerPort: 4567
-      # Port for Raft replication, 1 to 65535. Allow access from the other nodes only.
+      # Port for Raft with nodes of releases up to 0.3.0, 1 to 65535. Allow access from the other nodes only.
       raftPort: 4568
     - id: n2
       host: 127.0.0.1

@@ -26,7 +26,7 @@ storage:
   # By default the cluster's. Each acknowledgement waits for an fsync, so choose fast disks.
   className: ""
 
-# The heap is a quarter of the memory limit, and at least 640 MB.
+# The heap can grow to a quarter of the memory limit, and to 640 MB at least.
 resources:
   requests: {cpu: "1", memory: 4Gi}
   limits: {memory: 4Gi}

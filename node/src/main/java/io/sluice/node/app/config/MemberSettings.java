@@ -8,8 +8,8 @@ import io.sluice.node.model.NodeId;
  * @param host name or address by which other nodes and clients connect
  * @param grpcPort the public gRPC API
  * @param httpPort metrics, health and the AWS protocols
- * @param peerPort calls between nodes
- * @param raftPort Raft replication
+ * @param peerPort Raft and other calls between nodes
+ * @param raftPort Raft with nodes of releases up to 0.3.0
  */
 public record MemberSettings(NodeId id, String host, int grpcPort, int httpPort, int peerPort, int raftPort)
         implements Section {
