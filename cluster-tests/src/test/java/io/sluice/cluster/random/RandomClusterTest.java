@@ -198,7 +198,8 @@ final class RandomClusterTest {
                 .with("SLUICE_RAFT_CLOSE_MAX", "0ms")
                 .with("SLUICE_EDGE_STOP_TIME", "100ms")
                 .with(TestHandler.ALLOWED_NETWORKS, TestHandler.LOOPBACK)
-                .with("SLUICE_STOP_TIMEOUT", "5m")
+                // A crash waits a third of this for pipes that cannot settle, and the majority waits for the crash.
+                .with("SLUICE_STOP_TIMEOUT", "90s")
                 .with("SLUICE_FIREHOSE_DIRECTORY", directory.resolve("buckets").toString())
                 .with(
                         "SLUICE_ENCRYPTION_KEY_FILE",
