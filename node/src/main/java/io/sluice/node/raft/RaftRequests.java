@@ -70,8 +70,7 @@ final class RaftRequests implements RequestHandler {
         }
         boolean changesLog = request instanceof InstallSnapshotRequestProto || hasEntries(request);
         int waitingMax = changesLog ? APPENDS_WAITING_MAX : OTHERS_WAITING_MAX;
-        return lines.submit(new Line(group, changesLog), waitingMax, () -> deliver(group, request))
-                .thenCompose(reply -> reply);
+        return lines.submit(new Line(group, changesLog), waitingMax, () -> deliver(group, request));
     }
 
     private CompletableFuture<? extends MessageLite> deliver(RaftGroupId group, MessageLite request)

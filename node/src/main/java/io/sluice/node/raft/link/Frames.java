@@ -115,7 +115,7 @@ abstract class Frames extends ChannelInboundHandlerAdapter {
     /** Returns whether the target is full. */
     private static boolean fill(ByteBuffer target, ByteBuf input) {
         int bytes = Math.min(target.remaining(), input.readableBytes());
-        input.readBytes(target.array(), target.position(), bytes);
+        input.readBytes(target.array(), target.arrayOffset() + target.position(), bytes);
         return !target.position(target.position() + bytes).hasRemaining();
     }
 }

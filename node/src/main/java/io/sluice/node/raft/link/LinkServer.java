@@ -23,7 +23,9 @@ public final class LinkServer implements AutoCloseable {
     private final LinkThreads threads;
     private final RequestHandler replicas;
     private final SerialExecutors<Method<?, ?>> statusRequests;
-    private volatile @Nullable StatusSource status;
+    private volatile StatusSource status = request -> {
+        throw new IOException("the node is starting");
+    };
     private @Nullable Server raftPort;
 
     /** Answers {@link Method#STATUS}. */
@@ -46,14 +48,10 @@ public final class LinkServer implements AutoCloseable {
         if (!(request instanceof BytesValue bytes)) {
             return replicas.handle(request);
         }
-        StatusSource source = status;
-        return source == null
-                ? CompletableFuture.failedFuture(new IOException("the node is starting"))
-                : statusRequests.submit(
-                        Method.STATUS,
-                        STATUS_REQUESTS_WAITING_MAX,
-                        () -> BytesValue.of(UnsafeByteOperations.unsafeWrap(
-                                source.status(bytes.getValue().toByteArray()))));
+        return statusRequests.submit(Method.STATUS, STATUS_REQUESTS_WAITING_MAX, () -> {
+            byte[] reply = status.status(bytes.getValue().toByteArray());
+            return CompletableFuture.completedFuture(BytesValue.of(UnsafeByteOperations.unsafeWrap(reply)));
+        });
     }
 
     /** Opens the Raft port. It takes links too, so that Raft can run without the layers above it. */
@@ -71,12 +69,14 @@ public final class LinkServer implements AutoCloseable {
 
     /** Moves a connection from gRPC's event loops, where it would wait for forwarded calls. */
     void adopt(Channel channel, Traffic traffic) {
-        var unused = channel.deregister().addListener(left -> {
-            var alsoUnused = threads.loop(traffic).register(channel).addListener(joined -> {
-                if (joined.isSuccess()) {
-                    IncomingConnection.serve(channel, config.peers().get().self(), this::handle);
-                }
-            });
+        var unused = channel.deregister().addListener(left -> register(channel, traffic));
+    }
+
+    private void register(Channel channel, Traffic traffic) {
+        var unused = threads.loop(traffic).register(channel).addListener(joined -> {
+            if (joined.isSuccess()) {
+                IncomingConnection.serve(channel, config.peers().get().self(), this::handle);
+            }
         });
     }
 

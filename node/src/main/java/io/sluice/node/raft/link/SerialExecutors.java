@@ -22,12 +22,18 @@ public final class SerialExecutors<K> {
         this.threads = threads;
     }
 
-    /** The result fails at once if so many tasks of the key are waiting already. */
-    public <T> CompletableFuture<T> submit(K key, int waitingMax, Callable<T> task) {
+    /** The next task begins when this one has returned. The result fails at once if so many are waiting already. */
+    public <T> CompletableFuture<T> submit(K key, int waitingMax, Callable<CompletableFuture<? extends T>> task) {
         CompletableFuture<T> result = new CompletableFuture<>();
         boolean taken = offer(key, waitingMax, () -> {
             try {
-                result.complete(task.call());
+                var unused = task.call().whenComplete((value, thrown) -> {
+                    if (thrown == null) {
+                        result.complete(value);
+                    } else {
+                        result.completeExceptionally(thrown);
+                    }
+                });
             } catch (Exception e) {
                 result.completeExceptionally(e);
             }

@@ -69,7 +69,10 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
             tls.ifPresent(used -> context.pipeline().addBefore(context.name(), null, used.newHandler(context.alloc())));
-            timeout = context.executor().schedule(() -> context.close(), FIRST_BYTES_SECONDS, TimeUnit.SECONDS);
+            Runnable close = () -> {
+                var unused = context.close();
+            };
+            timeout = context.executor().schedule(close, FIRST_BYTES_SECONDS, TimeUnit.SECONDS);
         }
 
         @Override

@@ -214,11 +214,12 @@ final class LinkAppender extends LogAppenderBase {
     }
 
     private void appendEnded(Position from, TermIndex last, Optional<AppendEntriesReplyProto> reply) {
-        AppendResult result = reply.map(AppendEntriesReplyProto::getResult).orElse(AppendResult.UNRECOGNIZED);
-        if (result == AppendResult.SUCCESS && reply.get().getMatchIndex() == last.getIndex()) {
+        if (reply.isPresent()
+                && reply.get().getResult() == AppendResult.SUCCESS
+                && reply.get().getMatchIndex() == last.getIndex()) {
             acknowledgesLate = last.getIndex() <= commitIndex();
             progress.acknowledged(from, last);
-        } else if (result == AppendResult.INCONSISTENCY) {
+        } else if (reply.isPresent() && reply.get().getResult() == AppendResult.INCONSISTENCY) {
             rejected(from, reply.get());
         } else {
             progress.failed(from);

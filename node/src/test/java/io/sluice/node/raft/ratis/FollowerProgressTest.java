@@ -62,7 +62,7 @@ final class FollowerProgressTest {
             followerLog.addAll(leaderLog);
             random.ints(random.nextInt(9)).forEach(any -> followerLog.add(2L));
             random.ints(random.nextInt(6)).forEach(any -> leaderLog.add(3L));
-            leaderCommit = random.nextInt(leaderLog.size() + 1) - 1;
+            leaderCommit = random.nextInt(leaderLog.size() + 1) - 1L;
             this.progress = new FollowerProgress(followerAt(leaderLog.size()), 1 + random.nextInt(3));
             append();
         }
