@@ -59,6 +59,14 @@ final class LauncherOptionsTest {
                 "AlwaysPreTouch false");
     }
 
+    @ParameterizedTest
+    @CsvSource({"Diagnostic", "Experimental"})
+    void theUserMayUnlockOptionsThatTheLauncherUnlocksToo(String kind) {
+        String name = "Unlock" + kind + "VMOptions";
+
+        theUsersOptionsHold("SLUICE_JVM_OPTS", "-XX:+" + name, "$sluice-node --check-config", name + " true");
+    }
+
     @Test
     void optionsInAFileHoldToo() throws IOException {
         Path file = Files.writeString(folder.resolve("options"), "-XX:+UseG1GC\r\n");
