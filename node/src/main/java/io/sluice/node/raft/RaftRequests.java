@@ -31,7 +31,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
  * one for heartbeats and votes.
  */
 final class RaftRequests implements RequestHandler {
-    /** Leaders of earlier releases have this many appends in flight. */
+    /** A leader has this many appends in flight. */
     private static final int APPENDS_WAITING_MAX = 8;
 
     private static final int OTHERS_WAITING_MAX = 64;

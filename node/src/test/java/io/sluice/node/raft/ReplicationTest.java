@@ -8,21 +8,33 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.PeerId;
 import io.sluice.node.model.TabletId;
+import io.sluice.node.raft.api.RaftConfig;
 import io.sluice.node.raft.link.Method;
 import io.sluice.node.raft.link.Traffic;
+import io.sluice.node.raft.ratis.LinkTransport;
+import io.sluice.node.raft.ratis.LogLoads;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.AutoCloseableLock;
 import org.apache.ratis.util.CodeInjectionForTesting;
+import org.apache.ratis.util.Timestamp;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ReplicationTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final TabletId OTHER = new TabletId(2);
-    private static final String BEFORE_LOG_WRITE = "SegmentedRaftLogWorker.runWorker";
+    private static final String START_OF_LOG_WRITER = "SegmentedRaftLogWorker.runWorker";
 
     @TempDir
     private Path folder;
@@ -76,12 +88,12 @@ final class ReplicationTest {
         try (TestCluster cluster = new TestCluster(folder)) {
             cluster.start(follower, LIMITS);
             cluster.start(leader, LIMITS);
-            cluster.host(follower)
-                    .create(TABLET, List.copyOf(cluster.peers.keySet()))
-                    .join();
-            AppendEntriesRequestProto append = append(cluster.division(follower), 5, leader);
-            CodeInjectionForTesting.put(BEFORE_LOG_WRITE, (local, remote, arguments) -> mayWrite.join() == null);
+            CodeInjectionForTesting.put(START_OF_LOG_WRITER, (local, remote, arguments) -> mayWrite.join() == null);
             try {
+                cluster.host(follower)
+                        .create(TABLET, List.copyOf(cluster.peers.keySet()))
+                        .join();
+                AppendEntriesRequestProto append = append(cluster.division(follower), 5, leader);
                 CompletableFuture<AppendEntriesReplyProto> first = send(cluster, leader, follower, append);
 
                 assertThat(send(cluster, leader, follower, append).join().getMatchIndex())
@@ -93,9 +105,89 @@ final class ReplicationTest {
                         .isZero();
             } finally {
                 mayWrite.complete(null);
-                CodeInjectionForTesting.remove(BEFORE_LOG_WRITE);
+                CodeInjectionForTesting.remove(START_OF_LOG_WRITER);
             }
         }
+    }
+
+    @Test
+    void aFollowerGetsFurtherAppendsWhileItSyncs() throws IOException {
+        CompletableFuture<Void> mayWrite = new CompletableFuture<>();
+        try (TestCluster cluster = new TestCluster(folder).startAll(LIMITS.withEntriesInFlightMax(1))) {
+            cluster.proposeAnywhere();
+            NodeId slow = cluster.followers().get(0);
+            cluster.stop(slow);
+            CodeInjectionForTesting.put(START_OF_LOG_WRITER, (local, remote, arguments) -> mayWrite.join() == null);
+            try {
+                cluster.start(slow, LIMITS);
+                for (int entry = 0; entry < 4; entry++) {
+                    cluster.proposeAnywhere();
+                    long next = cluster.log(cluster.leader()).getNextIndex();
+                    // Sooner than an unanswered append is repeated, together with the later entries.
+                    await().atMost(Duration.ofSeconds(8))
+                            .until(() -> cluster.log(slow).getNextIndex() >= next);
+                }
+                assertThat(cluster.flushedIndex(slow))
+                        .isLessThan(cluster.log(slow).getNextIndex() - 4);
+            } finally {
+                mayWrite.complete(null);
+                CodeInjectionForTesting.remove(START_OF_LOG_WRITER);
+            }
+        }
+    }
+
+    @Test
+    void afterAFailureAnAppenderAsksLongBeforeItsNextHeartbeatButAStoppedOneNever() throws IOException {
+        try (TestCluster cluster = new TestCluster(folder).startAll(LIMITS)) {
+            cluster.proposeAnywhere();
+            RaftServer.Division leader = cluster.division(cluster.leader());
+            RaftConfig patient = TestCluster.withElectionTimeout(
+                    RaftConfig.of(cluster.leader(), "test", cluster.peers, folder),
+                    Duration.ofHours(1),
+                    Duration.ofHours(2));
+            try (var transport =
+                    new LinkTransport(patient, new LogLoads(), threads -> CompletableFuture::completedFuture)) {
+                AtomicInteger ofStopped = new AtomicInteger();
+                AtomicInteger ofRunning = new AtomicInteger();
+                LogAppender stopped = toUnknownFollower(transport, leader, ofStopped);
+                stopped.stopAsync().join();
+
+                stopped.start();
+                toUnknownFollower(transport, leader, ofRunning).start();
+
+                await().atMost(TIMEOUT).until(() -> ofRunning.get() >= 5);
+                assertThat(ofStopped).hasValue(0);
+            }
+        }
+    }
+
+    /** All its calls fail, because the follower has no address. */
+    private static LogAppender toUnknownFollower(
+            LinkTransport transport, RaftServer.Division leader, AtomicInteger requests) {
+        LeaderState state = stub(LeaderState.class, (method, arguments) -> switch (method) {
+            case "newAppendEntriesRequestProto" -> {
+                requests.incrementAndGet();
+                var request = AppendEntriesRequestProto.newBuilder().setLeaderCommit(Long.MAX_VALUE);
+                ((List<?>) arguments[1]).forEach(entry -> request.addEntries((LogEntryProto) entry));
+                yield request.build();
+            }
+            default -> false;
+        });
+        FollowerInfo follower = stub(FollowerInfo.class, (method, arguments) -> switch (method) {
+            case "getId" -> RaftPeerId.valueOf("n9");
+            case "getName" -> "n9";
+            case "getNextIndex", "getSnapshotIndex", "getMatchIndex" -> 0L;
+            case "getLastRpcSendTime" -> Timestamp.currentTime();
+            default -> false;
+        });
+        return transport.newLogAppender(leader, state, follower);
+    }
+
+    private static <T> T stub(Class<T> type, BiFunction<String, Object[], Object> answers) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, method, arguments) -> answers.apply(method.getName(), arguments)));
     }
 
     /** The first entry of a log. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.slf4j.Logger;
@@ -41,6 +42,7 @@ final class Link implements Connection.Listener {
     private final Route route;
     private final long tickMillis;
     private volatile boolean closed;
+    private volatile boolean keepsOrder;
 
     /** False only if the next ticks have nothing to check, so that they need not wake the event loop. */
     private volatile boolean busy = true;
@@ -62,6 +64,10 @@ final class Link implements Connection.Listener {
 
     private record Call<R extends MessageLite>(
             Method<?, R> method, MessageLite request, CompletableFuture<R> reply, long deadlineMillis) {
+        Call<R> withoutRequest() {
+            return new Call<>(method, Empty.getDefaultInstance(), reply, deadlineMillis);
+        }
+
         void complete(byte[] bytes) {
             try {
                 reply.complete(method.replies().parseFrom(bytes));
@@ -85,6 +91,11 @@ final class Link implements Connection.Listener {
 
     Route route() {
         return route;
+    }
+
+    /** False until the other node is known to take frames. */
+    boolean keepsOrder() {
+        return keepsOrder && !closed;
     }
 
     boolean isClosed() {
@@ -151,7 +162,8 @@ final class Link implements Connection.Listener {
         while (!closed && !unsent.isEmpty() && connection.isWritable()) {
             Call<?> call = unsent.removeFirst();
             long number = ++calls;
-            unanswered.put(number, call);
+            // The entries need not stay on the heap until the reply.
+            unanswered.put(number, call.withoutRequest());
             try {
                 connection.send(number, call.method, call.request);
             } catch (RuntimeException e) {
@@ -162,6 +174,7 @@ final class Link implements Connection.Listener {
 
     @Override
     public void heard() {
+        keepsOrder = connection instanceof FrameConnection;
         hasAnswered = true;
         owesAnswer = false;
         silentMillis = 0;

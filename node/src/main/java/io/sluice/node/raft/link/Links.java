@@ -31,6 +31,7 @@ public final class Links implements AutoCloseable {
     private final Map<Key, Link> links = new ConcurrentHashMap<>();
     private final Map<Runnable, Long> ticksByTask = new ConcurrentHashMap<>();
     private final AtomicBoolean ticking = new AtomicBoolean();
+    private volatile long ticks;
     private volatile boolean closed;
 
     private record Key(PeerId peer, Traffic traffic) {}
@@ -61,12 +62,18 @@ public final class Links implements AutoCloseable {
                 : link.call(method, request);
     }
 
-    /** Repeats a task that does not block, twice in each shortest election timeout. */
-    public void addHeartbeat(Runnable task) {
-        repeat(task, ticksPerHeartbeat * tickMillis);
+    /** Whether entries reach the node in the order of their calls. Those to an earlier release do not. */
+    public boolean keepsOrder(PeerId peer) {
+        Link link = links.get(new Key(peer, Traffic.ENTRIES));
+        return link != null && link.keepsOrder();
     }
 
-    /** Repeats a task that does not block, about so often. Its calls share packets with the heartbeats. */
+    /** For a repeated task: true twice in each shortest election timeout. */
+    public boolean isHeartbeatDue() {
+        return ticks % ticksPerHeartbeat == 0;
+    }
+
+    /** Repeats a task that does not block, at most at each tick. Its calls share packets with the heartbeats. */
     public void repeat(Runnable task, long millis) {
         ticksByTask.put(task, Math.max(1, Math.round((double) millis / tickMillis)));
         startTicks();
@@ -89,12 +96,14 @@ public final class Links implements AutoCloseable {
 
     private void startTicks() {
         if (ticking.compareAndSet(false, true)) {
-            threads.schedule(tickMillis, () -> tick(1));
+            threads.schedule(tickMillis, this::tick);
         }
     }
 
-    private void tick(long count) {
-        threads.schedule(tickMillis, () -> tick(count + 1));
+    private void tick() {
+        long count = ticks + 1;
+        ticks = count;
+        threads.schedule(tickMillis, this::tick);
         RaftPeers peers = config.peers().get();
         links.values().removeIf(Link::isClosed);
         links.forEach((key, link) -> {
@@ -104,8 +113,8 @@ public final class Links implements AutoCloseable {
                 link.close("the member has moved or left");
             }
         });
-        ticksByTask.forEach((task, ticks) -> {
-            if (count % ticks == 0) {
+        ticksByTask.forEach((task, period) -> {
+            if (count % period == 0) {
                 run(task);
             }
         });

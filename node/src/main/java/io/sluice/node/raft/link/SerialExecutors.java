@@ -34,7 +34,7 @@ public final class SerialExecutors<K> {
                         result.completeExceptionally(thrown);
                     }
                 });
-            } catch (Exception e) {
+            } catch (Throwable e) {
                 result.completeExceptionally(e);
             }
         });
@@ -49,12 +49,24 @@ public final class SerialExecutors<K> {
             }
             waiting.put(key, new ArrayDeque<>(0));
         }
-        threads.execute(() -> {
-            for (Runnable next = task; next != null; next = nextOrEnd(key)) {
-                next.run();
+        boolean begun = false;
+        try {
+            threads.execute(() -> {
+                for (Runnable next = task; next != null; next = nextOrEnd(key)) {
+                    next.run();
+                }
+            });
+            begun = true;
+        } finally {
+            if (!begun) {
+                end(key);
             }
-        });
+        }
         return true;
+    }
+
+    private synchronized void end(K key) {
+        waiting.remove(key);
     }
 
     private synchronized @Nullable Runnable nextOrEnd(K key) {

@@ -5,7 +5,7 @@ package io.sluice.node.raft.log;
  * become ready, because its first entry waits. Time is counted in checks, one a second. For one thread only.
  */
 public final class LeaderStall {
-    /** Longer than a lost append takes to time out and be sent again. */
+    /** Longer than it takes to replace a silent connection, and to send its appends again. */
     static final int CHECKS_MIN = 5;
 
     static final int CHECKS_MAX = 40;

@@ -1,6 +1,7 @@
 package io.sluice.node.raft.ratis;
 
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FollowerProgress {
     private final FollowerInfo follower;
-    private final int inFlightMax;
+    private final IntSupplier inFlightMax;
 
     private long round;
 
@@ -45,7 +46,7 @@ final class FollowerProgress {
     /** A heartbeat's position, and the entry before it if that is known. */
     record Heartbeat(Position position, @Nullable TermIndex previous) {}
 
-    FollowerProgress(FollowerInfo follower, int inFlightMax) {
+    FollowerProgress(FollowerInfo follower, IntSupplier inFlightMax) {
         this.follower = follower;
         this.inFlightMax = inFlightMax;
     }
@@ -67,7 +68,9 @@ final class FollowerProgress {
     }
 
     private boolean isDue() {
-        return !paused && inFlight < inFlightMax && (!probed || follower.getNextIndex() <= lastIndex);
+        return !paused
+                && (!probed || follower.getNextIndex() <= lastIndex)
+                && (inFlight == 0 || inFlight < inFlightMax.getAsInt());
     }
 
     /** Records an append of {@code count} entries, or that there are none. False if it must not be sent. */
@@ -88,7 +91,7 @@ final class FollowerProgress {
             return false;
         }
         previous = null;
-        inFlight = inFlightMax;
+        inFlight = Integer.MAX_VALUE;
         return true;
     }
 
@@ -122,6 +125,14 @@ final class FollowerProgress {
             follower.setSnapshotIndex(index);
             restart(from, index + 1, false);
         }
+    }
+
+    synchronized boolean hasInFlight() {
+        return inFlight > 0;
+    }
+
+    synchronized boolean isPaused() {
+        return paused;
     }
 
     synchronized void resume() {

@@ -35,9 +35,13 @@ import org.slf4j.LoggerFactory;
 /**
  * Replicates a leader's log to one follower. It has no thread: whoever appends an entry sends it, if it is cached.
  * Heartbeats and replies run on event loops that all tablets share, so they take neither the replica's lock nor the
- * log's. What needs one moves to a thread of the pool.
+ * log's. What needs one moves to a thread of the pool. Only during a leadership transfer does Ratis look at the log
+ * when it gets an acknowledgement.
  */
 final class LinkAppender extends LogAppenderBase {
+    /** Lets a follower with a slow disk or a long round trip keep up. A follower lets as many wait. */
+    private static final int APPENDS_IN_FLIGHT_MAX = 8;
+
     private static final long NO_RETRY = -1;
 
     /** For entries that wait to be loaded, or for {@link LeavingVoterLast}. */
@@ -63,11 +67,11 @@ final class LinkAppender extends LogAppenderBase {
     private final LeavingVoterLast order;
     private final FollowerProgress progress;
     private final AppendMeters meters;
-    private final Runnable periodicHeartbeat = this::sendPeriodicHeartbeat;
+    private final Runnable tick = this::tick;
     private final AtomicLong callIds = new AtomicLong();
     private final AtomicBoolean noticeScheduled = new AtomicBoolean();
     private final AtomicBoolean steppingDown = new AtomicBoolean();
-    private volatile boolean active;
+    private volatile boolean started;
     private volatile boolean acknowledgesLate;
     private volatile Timestamp lastAppend = Timestamp.currentTime();
 
@@ -77,29 +81,27 @@ final class LinkAppender extends LogAppenderBase {
             FollowerInfo follower,
             Links links,
             EntryReader reader,
-            LeavingVoterLast order,
-            int inFlightMax) {
+            LeavingVoterLast order) {
         super(replica, leader, follower);
         this.peer = PeerId.parse(follower.getId().toString());
         this.links = links;
         this.reader = reader;
         this.order = order;
-        this.progress = new FollowerProgress(follower, inFlightMax);
+        this.progress = new FollowerProgress(follower, () -> links.keepsOrder(peer) ? APPENDS_IN_FLIGHT_MAX : 1);
         this.meters = new AppendMeters(replica.getMemberId(), follower.getId());
     }
 
     @Override
     public void start() {
-        active = true;
-        links.addHeartbeat(periodicHeartbeat);
+        started = true;
+        links.repeat(tick, 0);
         triggerHeartbeat();
         notifyLogAppender();
     }
 
     @Override
     public CompletableFuture<LifeCycle.State> stopAsync() {
-        active = false;
-        links.remove(periodicHeartbeat);
+        links.remove(tick);
         meters.close();
         return super.stopAsync();
     }
@@ -112,7 +114,7 @@ final class LinkAppender extends LogAppenderBase {
     /** Ratis calls this after each append and each commit, on a thread of this replica. */
     @Override
     public void notifyLogAppender() {
-        if (active) {
+        if (isActive()) {
             progress.appended(getRaftLog().getNextIndex() - 1);
             if (progress.claim()) {
                 sendAll(false);
@@ -156,7 +158,7 @@ final class LinkAppender extends LogAppenderBase {
 
     /** For the thread that has claimed the follower. The claim lasts through a wait. */
     private void sendAll(boolean mayBlock) {
-        for (var next = progress.nextOrRelease(); active && next.isPresent(); next = progress.nextOrRelease()) {
+        for (var next = progress.nextOrRelease(); isActive() && next.isPresent(); next = progress.nextOrRelease()) {
             long retryMillis;
             try {
                 retryMillis = send(next.get(), mayBlock);
@@ -186,6 +188,9 @@ final class LinkAppender extends LogAppenderBase {
         if (firstAvailable != null) {
             requestSnapshot(from, newInstallSnapshotNotificationRequest(firstAvailable));
             return NO_RETRY;
+        }
+        if (progress.hasInFlight() && reader.needsDisk(from.next())) {
+            return HELD_RETRY_MILLIS; // one file at a time is loaded for a follower
         }
         TermIndex previous = getPrevious(from.next());
         if (from.next() >= getRaftLog().getNextIndex()) {
@@ -230,9 +235,14 @@ final class LinkAppender extends LogAppenderBase {
         progress.rejected(from, reply.getNextIndex(), Math.max(commitIndex(), reply.getFollowerCommit()));
     }
 
-    private void sendPeriodicHeartbeat() {
-        sendHeartbeat(true);
-        whileLeading(() -> getLeaderState().checkHealth(getFollower()));
+    /** A paused follower is asked at each tick, because heartbeats are rare under long election timeouts. */
+    private void tick() {
+        if (!isActive()) {
+            links.remove(tick);
+        } else if (links.isHeartbeatDue() || progress.isPaused()) {
+            sendHeartbeat(true);
+            whileLeading(() -> getLeaderState().checkHealth(getFollower()));
+        }
     }
 
     /** @param resumes whether a reply ends a pause; reads would make it too short */
@@ -248,7 +258,7 @@ final class LinkAppender extends LogAppenderBase {
     }
 
     private void scheduleCommitNotice() {
-        if (active && progress.hasUnannouncedCommit(commitIndex()) && noticeScheduled.compareAndSet(false, true)) {
+        if (isActive() && progress.hasUnannouncedCommit(commitIndex()) && noticeScheduled.compareAndSet(false, true)) {
             links.threads().schedule(COMMIT_NOTICE_MILLIS - quietMillis(), this::sendCommitNotice);
         }
     }
@@ -289,8 +299,8 @@ final class LinkAppender extends LogAppenderBase {
     }
 
     /**
-     * What any reply tells, whatever its round. A follower refuses entries that it knows to be committed, so its commit
-     * index takes the place of a lost acknowledgement. That covers only what it has synced.
+     * What any reply tells, whatever its round. A follower refuses entries that it has committed, and so synced. That
+     * refusal takes the place of a lost acknowledgement. Cut to the leader's own commit index, it commits nothing.
      */
     private void heard(AppendEntriesReplyProto reply) {
         FollowerInfo follower = getFollower();
@@ -300,15 +310,17 @@ final class LinkAppender extends LogAppenderBase {
             return;
         }
         follower.updateCommitIndex(reply.getFollowerCommit());
-        if (follower.updateMatchIndex(
-                Math.max(reply.getMatchIndex(), Math.min(reply.getFollowerCommit(), commitIndex())))) {
+        long synced = reply.getResult() == AppendResult.SUCCESS
+                ? reply.getMatchIndex()
+                : Math.min(reply.getFollowerCommit(), commitIndex());
+        if (follower.updateMatchIndex(synced)) {
             getLeaderState().onFollowerSuccessAppendEntries(follower);
         }
         getLeaderState().onAppendEntriesReply(this, reply);
     }
 
     private void requestSnapshot(Position from, InstallSnapshotRequestProto request) {
-        if (active && progress.beginSnapshotRequest(from)) {
+        if (isActive() && progress.beginSnapshotRequest(from)) {
             getFollower().updateLastRpcSendTime(false);
             var unused = links.call(peer, Traffic.CONTROL, Method.SNAPSHOT, request)
                     .whenComplete((reply, thrown) -> whileLeading(() -> {
@@ -347,14 +359,19 @@ final class LinkAppender extends LogAppenderBase {
     /** Ratis throws if the term ends meanwhile. */
     private void whileLeading(Runnable step) {
         try {
-            if (active) {
+            if (isActive()) {
                 step.run();
             }
         } catch (RuntimeException e) {
-            if (getServer().getInfo().isLeader() && active) {
+            if (isActive()) {
                 LOGGER.warn("a step of replication failed appender={}", this, e);
             }
         }
+    }
+
+    /** Ratis can stop an appender before it starts it, when a replica closes during its election. */
+    private boolean isActive() {
+        return started && isRunning();
     }
 
     private long commitIndex() {

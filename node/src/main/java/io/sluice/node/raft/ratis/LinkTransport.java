@@ -102,14 +102,7 @@ public final class LinkTransport implements ServerFactory, RaftServerRpc, RaftSe
         followers.put(RaftGroupMemberId.valueOf(follower.getId(), group), follower);
         LeavingVoterLast order = new LeavingVoterLast(
                 peer -> peer.equals(replica.getId()) ? replica.getRaftLog().getFlushIndex() : matchIndex(peer, group));
-        return new LinkAppender(
-                replica,
-                leader,
-                follower,
-                links,
-                new EntryReader(replica, loads),
-                order,
-                config.limits().entriesInFlightMax());
+        return new LinkAppender(replica, leader, follower, links, new EntryReader(replica, loads), order);
     }
 
     private long matchIndex(RaftPeerId peer, RaftGroupId group) {

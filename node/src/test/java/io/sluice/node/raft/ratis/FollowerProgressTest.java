@@ -63,7 +63,8 @@ final class FollowerProgressTest {
             random.ints(random.nextInt(9)).forEach(any -> followerLog.add(2L));
             random.ints(random.nextInt(6)).forEach(any -> leaderLog.add(3L));
             leaderCommit = random.nextInt(leaderLog.size() + 1) - 1L;
-            this.progress = new FollowerProgress(followerAt(leaderLog.size()), 1 + random.nextInt(3));
+            int inFlightMax = 1 << random.nextInt(4);
+            this.progress = new FollowerProgress(followerAt(leaderLog.size()), () -> inFlightMax);
             append();
         }
 
