@@ -1,5 +1,6 @@
 package io.sluice.cluster;
 
+import io.sluice.cluster.harness.Certificates;
 import io.sluice.cluster.harness.Cluster;
 import io.sluice.cluster.harness.ClusterPlan;
 import io.sluice.cluster.harness.Directories;
@@ -9,6 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -23,8 +25,18 @@ final class UpgradeTest {
 
     @Test
     @Tag("operations")
-    void fromTheNewestReleaseWithTls() throws Exception {
-        upgrade(Release.newest(), ClusterPlan.ofThree().withTls(), "-tls");
+    void fromTheNewestReleaseWithTlsBetweenTheNodes(@TempDir Path folder) throws Exception {
+        Certificates certificates = Certificates.in(folder);
+        certificates.issue();
+        // One certificate does for all, because they have the same host.
+        ClusterPlan plan = ClusterPlan.ofThree()
+                .with(
+                        "SLUICE_TLS_PEER_CERTIFICATE_FILE",
+                        certificates.file("n1.pem").toString())
+                .with("SLUICE_TLS_PEER_KEY_FILE", certificates.file("n1.key").toString())
+                .with("SLUICE_TLS_PEER_CA_FILE", certificates.authorities().toString());
+
+        upgrade(Release.newest(), plan, "-tls");
     }
 
     static Stream<Release> olderReleases() {

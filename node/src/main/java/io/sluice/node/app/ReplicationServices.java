@@ -247,12 +247,7 @@ final class ReplicationServices {
         if (members.isRemoved()) {
             throw removed(members);
         }
-        StoreEngine engine = new StoreEngine(
-                NodeSettings.store(config.storage()),
-                config.raft().freeBytesMin().bytes());
-        shutdown.add("storage", engine::close);
-        disk.reportGarbage(() -> engine.garbageBytes(dataDir));
-        SegmentTransfer segments = new SegmentTransfer(engine, Machines.TABLES);
+        SegmentTransfer segments = new SegmentTransfer(startStorage(), Machines.TABLES);
         DutySetup duties = new DutySetup(catalogLater::join, routerLater::join, meters, shutdown);
         Leadership leadership = leadership(duties, timer);
         StoreRepair repair = new StoreRepair(copies::otherHolders, new PeerReplicas(links), meters);
@@ -289,6 +284,15 @@ final class ReplicationServices {
         followMembers(started, clocks);
         BackupSnapshots snapshots = new BackupSnapshots(dataDir.resolve("snapshots"), host, segments, repair);
         return startDuties(started, new StatusPoll(members, links, peers, reachability), snapshots, digests, clock);
+    }
+
+    private StoreEngine startStorage() {
+        StoreEngine engine = new StoreEngine(
+                NodeSettings.store(config.storage()),
+                config.raft().freeBytesMin().bytes());
+        shutdown.add("storage", engine::close);
+        disk.reportGarbage(() -> engine.garbageBytes(dataDir));
+        return engine;
     }
 
     private RaftHost startRaft(

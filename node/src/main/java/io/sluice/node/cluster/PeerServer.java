@@ -120,7 +120,7 @@ public final class PeerServer implements AutoCloseable {
     public void serve(LinkServer raft) {
         raft.serveStatus(
                 request -> service.status(StatusRequest.parseFrom(request)).toByteArray());
-        port.serve(raft);
+        port.serve(raft::adopt);
     }
 
     /** Starts to serve the calls that need replicas. */

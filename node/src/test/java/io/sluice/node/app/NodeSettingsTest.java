@@ -14,6 +14,7 @@ import io.sluice.node.model.PeerId;
 import io.sluice.node.model.catalog.NodeAddress;
 import io.sluice.node.raft.api.RaftConfig;
 import io.sluice.node.raft.api.RaftLimits;
+import io.sluice.node.raft.api.RaftPeers;
 import io.sluice.node.storage.rocks.StoreConfig;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,12 +56,12 @@ class NodeSettingsTest {
     }
 
     @Test
-    void everyMemberIsAPeerAtItsRaftPort() {
+    void everyMemberIsAPeerAtItsPeerAndRaftPorts() {
         assertThat(raft().peers().get().addresses())
                 .isEqualTo(Map.of(
-                        new PeerId(new NodeId("n1"), ""), "127.0.0.1:4568",
-                        new PeerId(new NodeId("n2"), ""), "127.0.0.1:4578",
-                        new PeerId(new NodeId("n3"), ""), "127.0.0.1:4588"));
+                        new PeerId(new NodeId("n1"), ""), new RaftPeers.Address("127.0.0.1", 4567, 4568),
+                        new PeerId(new NodeId("n2"), ""), new RaftPeers.Address("127.0.0.1", 4577, 4578),
+                        new PeerId(new NodeId("n3"), ""), new RaftPeers.Address("127.0.0.1", 4587, 4588)));
         assertThat(raft().bindHost()).isEqualTo("127.0.0.1");
     }
 

@@ -4,6 +4,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
 /** The calling end of a connection. Its methods and those of its listener run on one event loop. */
 interface Connection {
+    /** Ends a call that its replica never answers. Far above a sync on a bad disk, or its entries would be repeated. */
+    long CALL_MILLIS = 10_000;
+
     /** False during the handshake, and while too many bytes are unwritten. */
     boolean isWritable();
 

@@ -54,7 +54,7 @@ final class GrpcConnection implements Connection {
         unansweredBytes += bytes;
         ClientCall<byte[], byte[]> call = channel.newCall(
                 RatisGrpc.descriptor(method),
-                CallOptions.DEFAULT.withDeadlineAfter(Link.CALL_MILLIS, TimeUnit.MILLISECONDS));
+                CallOptions.DEFAULT.withDeadlineAfter(CALL_MILLIS, TimeUnit.MILLISECONDS));
         call.start(
                 new ClientCall.Listener<>() {
                     @Override

@@ -25,8 +25,6 @@ import org.slf4j.event.Level;
  * loop answers no ping. Time is counted in ticks, so that a pause of this process is not taken for the other's silence.
  */
 final class Link implements Connection.Listener {
-    /** Ends a call that its replica never answers. Far above a sync on a bad disk, or its entries would be repeated. */
-    static final long CALL_MILLIS = 10_000;
 
     /** After a partition, TCP's next retransmission can be as far away as the partition was long. */
     static final long SILENT_MILLIS = 2_000;
@@ -105,7 +103,7 @@ final class Link implements Connection.Listener {
     /** For any thread. The result completes on the event loop, unless the node is stopping. */
     <Q extends MessageLite, R extends MessageLite> CompletableFuture<R> call(Method<Q, R> method, Q request) {
         CompletableFuture<R> reply = new CompletableFuture<>();
-        if (!onLoop(() -> add(new Call<>(method, request, reply, ageMillis + CALL_MILLIS)))) {
+        if (!onLoop(() -> add(new Call<>(method, request, reply, ageMillis + Connection.CALL_MILLIS)))) {
             reply.completeExceptionally(new IOException("the node is stopping"));
         }
         return reply;

@@ -57,7 +57,7 @@ public final class LinkServer implements AutoCloseable {
     /** Opens the Raft port. It takes links too, so that Raft can run without the layers above it. */
     public synchronized void start() throws IOException {
         SharedPort port = new SharedPort(config.tls());
-        port.serve(this);
+        port.serve(this::adopt);
         raftPort = port.addTo(NettyServerBuilder.forAddress(new InetSocketAddress(config.bindHost(), config.port())))
                 .addService(RatisGrpc.service(this::handle))
                 .maxInboundMessageSize(Frames.BODY_BYTES_MAX)
@@ -68,7 +68,7 @@ public final class LinkServer implements AutoCloseable {
     }
 
     /** Moves a connection from gRPC's event loops, where it would wait for forwarded calls. */
-    void adopt(Channel channel, Traffic traffic) {
+    public void adopt(Channel channel, Traffic traffic) {
         var unused = channel.deregister().addListener(left -> register(channel, traffic));
     }
 

@@ -49,7 +49,7 @@ public final class Links implements AutoCloseable {
         return threads;
     }
 
-    /** Does not block. The result completes within {@link Link#CALL_MILLIS}, on a thread that must not block. */
+    /** Does not block. The result completes within {@link Connection#CALL_MILLIS}, on a thread that must not block. */
     public <Q extends MessageLite, R extends MessageLite> CompletableFuture<R> call(
             PeerId peer, Traffic traffic, Method<Q, R> method, Q request) {
         Key key = new Key(peer, traffic);

@@ -18,6 +18,7 @@ import io.sluice.node.raft.api.PeerTls;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Lets a gRPC server's port take links too. Both begin with the same TLS, and the first bytes after it decide. */
@@ -27,7 +28,7 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
 
     private final InternalProtocolNegotiator.ProtocolNegotiator grpc = InternalProtocolNegotiators.serverPlaintext();
     private final Optional<SslContext> tls;
-    private volatile @Nullable LinkServer links;
+    private volatile @Nullable BiConsumer<Channel, Traffic> links;
 
     public SharedPort(Optional<PeerTls> tls) {
         this.tls = tls.map(PeerContexts::server);
@@ -39,7 +40,7 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
     }
 
     /** Until this call, links are closed at once. */
-    public void serve(LinkServer server) {
+    public void serve(BiConsumer<Channel, Traffic> server) {
         links = server;
     }
 
@@ -103,7 +104,7 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
         }
 
         private void startLink(Channel channel, Traffic traffic) {
-            LinkServer server = links;
+            BiConsumer<Channel, Traffic> server = links;
             if (server == null) {
                 var unused = channel.close();
                 return;
@@ -111,7 +112,7 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
             channel.pipeline().toMap().values().stream()
                     .filter(handler -> !(handler instanceof SslHandler))
                     .forEach(channel.pipeline()::remove);
-            server.adopt(channel, traffic);
+            server.accept(channel, traffic);
         }
     }
 }
