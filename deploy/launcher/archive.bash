@@ -5,13 +5,13 @@
 archive_folders=("${node_jar%/*}" ${CACHE_DIRECTORY:+"$CACHE_DIRECTORY"})
 
 # Prints the first archive that this Java accepts. It would ignore one of an earlier update in silence, and crash on
-# one that is cut short.
+# one that is damaged.
 find_archive() {
     local folder file
     for folder in "${archive_folders[@]}" "$archives"; do
         file=$folder/${node_archive##*/}
         if [[ $file -nt $node_jar ]] && env -i "$java" -Xshare:on -Xmx64m -XX:-UsePerfData -XX:+SuppressFatalErrorMessage \
-            "-XX:SharedArchiveFile=$file" -cp "$node_jar" -version >/dev/null 2>&1; then
+            -XX:+VerifySharedSpaces "-XX:SharedArchiveFile=$file" -cp "$node_jar" -version >/dev/null 2>&1; then
             echo "$file"
             return
         fi
@@ -55,6 +55,7 @@ write_archive() {
         [[ -f $file ]] || continue
         chmod 644 "$file"
         cp -p "$file" "$folder/${file##*/}.$$"
+        sync "$folder/${file##*/}.$$"
         mv -f "$folder/${file##*/}.$$" "$folder/${file##*/}"
     done
     [[ -f $folder/${node_archive##*/} ]] || { echo "sluice-node: this Java has written no archive" >&2 && return 1; }

@@ -79,6 +79,7 @@ apply_users_options() {
             -XX:+Use*GC) rivals=$collector ;;
             -XX:NewRatio=* | -XX:*TenuringThreshold=*) rivals='-Xmn|New(Ratio|Size)|TenuringThreshold' ;;
             -XX:SharedArchiveFile=* | -XX:ArchiveClasses* | -XX:AOT*) rivals='-Xshare|SharedArchive|ArchiveClasses|:AOT' ;;
+            -XX:G1NewSizePercent=*) rivals='G1(Max)?NewSizePercent' ;;
             -XX:+Unlock*) rivals='^$' ;; # must come before our options that need it
             -XX:* | -D*)
                 name=${option%%=*} && name=${name#-XX:} && name=${name#[+-]}

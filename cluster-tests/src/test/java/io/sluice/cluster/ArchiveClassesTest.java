@@ -22,7 +22,7 @@ final class ArchiveClassesTest {
     private Path release;
 
     @Test
-    void itIsWrittenWithoutTheNodesSettingsAndIgnoredOnceItIsCutShort() {
+    void itIsWrittenWithoutTheNodesSettingsAndIgnoredOnceItIsDamaged() {
         run("""
                 tree=$(dirname $sluice)/..
                 mkdir -p bin lib/node lib/client
@@ -37,6 +37,8 @@ final class ArchiveClassesTest {
         assertThat(release.resolve("data")).doesNotExist();
         assertThat(run(ARCHIVE_IN_USE)).contains("/lib/node/classes-java");
         assertThat(run("bin/sluice-node --archive-classes")).contains("is up to date");
+        run("dd if=/dev/zero of=$(ls lib/node/classes-*.jsa) bs=1M seek=20 count=1 conv=notrunc");
+        assertThat(run(ARCHIVE_IN_USE)).doesNotContain("/lib/node/classes-java");
         run("truncate -s 20M lib/node/classes-*.jsa");
         assertThat(run(ARCHIVE_IN_USE)).doesNotContain("/lib/node/classes-java");
     }
