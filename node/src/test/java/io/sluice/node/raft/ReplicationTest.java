@@ -149,13 +149,16 @@ final class ReplicationTest {
                     new LinkTransport(patient, new LogLoads(), threads -> CompletableFuture::completedFuture)) {
                 AtomicInteger ofStopped = new AtomicInteger();
                 AtomicInteger ofRunning = new AtomicInteger();
-                LogAppender stopped = toUnknownFollower(transport, leader, ofStopped);
+                LogAppender stopped = toUnknownFollower(transport, leader, 0, ofStopped);
                 stopped.stopAsync().join();
 
                 stopped.start();
-                toUnknownFollower(transport, leader, ofRunning).start();
+                toUnknownFollower(transport, leader, 0, ofRunning).start();
+                AtomicInteger withoutEntries = new AtomicInteger();
+                toUnknownFollower(transport, leader, leader.getRaftLog().getNextIndex(), withoutEntries)
+                        .start();
 
-                await().atMost(TIMEOUT).until(() -> ofRunning.get() >= 5);
+                await().atMost(TIMEOUT).until(() -> ofRunning.get() >= 5 && withoutEntries.get() >= 4);
                 assertThat(ofStopped).hasValue(0);
             }
         }
@@ -163,7 +166,7 @@ final class ReplicationTest {
 
     /** All its calls fail, because the follower has no address. */
     private static LogAppender toUnknownFollower(
-            LinkTransport transport, RaftServer.Division leader, AtomicInteger requests) {
+            LinkTransport transport, RaftServer.Division leader, long nextIndex, AtomicInteger requests) {
         LeaderState state = stub(LeaderState.class, (method, arguments) -> switch (method) {
             case "newAppendEntriesRequestProto" -> {
                 requests.incrementAndGet();
@@ -176,7 +179,8 @@ final class ReplicationTest {
         FollowerInfo follower = stub(FollowerInfo.class, (method, arguments) -> switch (method) {
             case "getId" -> RaftPeerId.valueOf("n9");
             case "getName" -> "n9";
-            case "getNextIndex", "getSnapshotIndex", "getMatchIndex" -> 0L;
+            case "getNextIndex" -> nextIndex;
+            case "getSnapshotIndex", "getMatchIndex" -> 0L;
             case "getLastRpcSendTime" -> Timestamp.currentTime();
             default -> false;
         });

@@ -47,7 +47,7 @@ final class LinkAppender extends LogAppenderBase {
     /** For entries that wait to be loaded, or for {@link LeavingVoterLast}. */
     private static final long HELD_RETRY_MILLIS = 5;
 
-    /** After a failed read, and while the follower fetches a snapshot. */
+    /** After a failed read. */
     private static final long SLOW_RETRY_MILLIS = 100;
 
     /** A follower learns of a commit with the next entry. If none comes for so long, it gets an early heartbeat. */
@@ -72,6 +72,7 @@ final class LinkAppender extends LogAppenderBase {
     private final AtomicBoolean noticeScheduled = new AtomicBoolean();
     private final AtomicBoolean steppingDown = new AtomicBoolean();
     private volatile boolean started;
+    private volatile boolean lostHeartbeat;
     private volatile boolean acknowledgesLate;
     private volatile Timestamp lastAppend = Timestamp.currentTime();
 
@@ -235,11 +236,11 @@ final class LinkAppender extends LogAppenderBase {
         progress.rejected(from, reply.getNextIndex(), Math.max(commitIndex(), reply.getFollowerCommit()));
     }
 
-    /** A paused follower is asked at each tick, because heartbeats are rare under long election timeouts. */
+    /** After a failure the follower is asked at each tick. Under long election timeouts heartbeats are rare. */
     private void tick() {
         if (!isActive()) {
             links.remove(tick);
-        } else if (links.isHeartbeatDue() || progress.isPaused()) {
+        } else if (links.isHeartbeatDue() || progress.isPaused() || lostHeartbeat) {
             sendHeartbeat(true);
             whileLeading(() -> getLeaderState().checkHealth(getFollower()));
         }
@@ -249,6 +250,7 @@ final class LinkAppender extends LogAppenderBase {
     private void sendHeartbeat(boolean resumes) {
         Heartbeat heartbeat = progress.heartbeat();
         whileLeading(() -> call(newRequest(List.of(), heartbeat.previous()), reply -> {
+            lostHeartbeat = reply.isEmpty();
             if (resumes && reply.isPresent() && reply.get().getResult() != AppendResult.NOT_LEADER) {
                 progress.resume();
             }
@@ -343,7 +345,7 @@ final class LinkAppender extends LogAppenderBase {
             }
             case SNAPSHOT_UNAVAILABLE -> getFollower().setAttemptedToInstallSnapshot();
             case NOT_LEADER -> stepDown(reply.getTerm());
-            default -> links.threads().schedule(SLOW_RETRY_MILLIS, () -> sendHeartbeat(true));
+            default -> {} // it is asked again after the next tick
         }
     }
 
