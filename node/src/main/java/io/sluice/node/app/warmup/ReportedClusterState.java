@@ -20,7 +20,7 @@ public record ReportedClusterState(ServingState serving, boolean founding) imple
     }
 
     @Override
-    public boolean hasNoWarmPeer() {
+    public boolean isColdStart() {
         var others = serving.reachability().statuses().values();
         return founding || (!others.isEmpty() && others.stream().allMatch(StatusResponse::getWarmingUp));
     }

@@ -55,7 +55,7 @@ public final class WarmUp {
         boolean isNeeded();
 
         /** Whether callers may wait for a cluster without a warm node, as at its founding or after a power loss. */
-        boolean hasNoWarmPeer();
+        boolean isColdStart();
 
         /** Whether its replicas have applied what their leaders had committed a moment ago. */
         boolean hasCaughtUp();
@@ -142,7 +142,7 @@ public final class WarmUp {
         do {
             long elapsedNanos = clockNanos.getAsLong() - beganNanos;
             boolean needed = cluster.isNeeded();
-            setReady(needed || cluster.hasNoWarmPeer());
+            setReady(needed || cluster.isColdStart());
             lastNotNeededNanos = needed ? lastNotNeededNanos : elapsedNanos;
             if (elapsedNanos - lastNotNeededNanos >= NEEDED_NANOS) {
                 return Optional.of("the cluster needs this node for a majority");

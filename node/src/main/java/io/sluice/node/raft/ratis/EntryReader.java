@@ -11,6 +11,9 @@ import org.apache.ratis.server.raftlog.segmented.CachedEntries;
 
 /** Reads the entries of a leader's next append to one follower. For one thread at a time. */
 final class EntryReader {
+    /** Small entries use far more heap than their encoded size. */
+    private static final int ENTRIES_MAX = 1_000;
+
     /** A read also fails while its file is being purged, so only this many in a row prove damage. */
     private static final int FAILED_READS_MAX = 50;
 
@@ -47,7 +50,7 @@ final class EntryReader {
     private List<LogEntryProto> cached(long first) throws RaftLogIOException {
         RaftLog log = replica.getRaftLog();
         List<LogEntryProto> entries = new ArrayList<>();
-        long end = Math.min(log.getNextIndex(), first + RaftSettings.APPEND_ENTRIES_MAX);
+        long end = Math.min(log.getNextIndex(), first + ENTRIES_MAX);
         long bytes = 0;
         for (long index = first; index < end && (index == first || !needsDisk(index)); index++) {
             LogEntryProto entry = log.get(index);

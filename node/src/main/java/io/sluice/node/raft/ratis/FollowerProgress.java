@@ -7,8 +7,8 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader may send to one follower next. A <i>round</i> is a run of appends, each of which continues the one
- * before. Any failure ends the round, and replies from earlier rounds no longer move the next index. So entries that
+ * What a leader may send to one follower next. An <i>epoch</i> is a run of appends, each of which continues the one
+ * before. Any failure ends the epoch, and replies from earlier epochs no longer move the next index. So entries that
  * are not committed are sent again until they are acknowledged.
  *
  * <p>Thread-safe. No method waits for anything but this object.
@@ -17,15 +17,15 @@ final class FollowerProgress {
     private final FollowerInfo follower;
     private final IntSupplier inFlightMax;
 
-    private long round;
+    private long epoch;
 
-    /** Unanswered requests of this round, without heartbeats. */
+    /** Unanswered requests of this epoch, without heartbeats. */
     private int inFlight;
 
     /** The leader's last entry, as far as it was reported. */
     private long lastIndex = -1;
 
-    /** Whether the log has been looked at in this round. The follower may need a snapshot, but no entries. */
+    /** Whether the log has been looked at in this epoch. The follower may need a snapshot, but no entries. */
     private boolean probed;
 
     /** While set, the follower gets only heartbeats. Then no entries are kept or read for one that is away. */
@@ -41,7 +41,7 @@ final class FollowerProgress {
     private long announcedCommit = -1;
 
     /** Where a request begins. */
-    record Position(long round, long next) {}
+    record Position(long epoch, long next) {}
 
     /** A heartbeat's position, and the entry before it if that is known. */
     record Heartbeat(Position position, @Nullable TermIndex previous) {}
@@ -64,7 +64,7 @@ final class FollowerProgress {
 
     synchronized Optional<Position> nextOrRelease() {
         claimed = isDue();
-        return claimed ? Optional.of(new Position(round, follower.getNextIndex())) : Optional.empty();
+        return claimed ? Optional.of(new Position(epoch, follower.getNextIndex())) : Optional.empty();
     }
 
     private boolean isDue() {
@@ -75,7 +75,7 @@ final class FollowerProgress {
 
     /** Records an append of {@code count} entries, or that there are none. False if it must not be sent. */
     synchronized boolean beginAppend(Position from, @Nullable TermIndex before, int count) {
-        if (from.round != round) {
+        if (from.epoch != epoch) {
             return false;
         }
         probed = true;
@@ -85,9 +85,9 @@ final class FollowerProgress {
         return count > 0;
     }
 
-    /** Nothing else is sent in this round. False if the request must not be sent either. */
+    /** Nothing else is sent in this epoch. False if the request must not be sent either. */
     synchronized boolean beginSnapshotRequest(Position from) {
-        if (from.round != round) {
+        if (from.epoch != epoch) {
             return false;
         }
         previous = null;
@@ -96,11 +96,11 @@ final class FollowerProgress {
     }
 
     synchronized Heartbeat heartbeat() {
-        return new Heartbeat(new Position(round, previous == null ? -1 : previous.getIndex() + 1), previous);
+        return new Heartbeat(new Position(epoch, previous == null ? -1 : previous.getIndex() + 1), previous);
     }
 
     synchronized void acknowledged(Position from, TermIndex last) {
-        if (from.round == round) {
+        if (from.epoch == epoch) {
             inFlight--;
             previous = previous == null || previous.getIndex() < last.getIndex() ? last : previous;
         }
@@ -121,7 +121,7 @@ final class FollowerProgress {
     }
 
     synchronized void installedSnapshot(Position from, long index) {
-        if (from.round == round) {
+        if (from.epoch == epoch) {
             follower.setSnapshotIndex(index);
             restart(from, index + 1, false);
         }
@@ -149,8 +149,8 @@ final class FollowerProgress {
     }
 
     private void restart(Position from, long next, boolean pause) {
-        if (from.round == round) {
-            round++;
+        if (from.epoch == epoch) {
+            epoch++;
             inFlight = 0;
             probed = false;
             paused = pause;

@@ -301,7 +301,7 @@ final class LinkAppender extends LogAppenderBase {
     }
 
     /**
-     * What any reply tells, whatever its round. A follower refuses entries that it has committed, and so synced. That
+     * What any reply tells, whatever its epoch. A follower refuses entries that it has committed, and so synced. That
      * refusal takes the place of a lost acknowledgement. Cut to the leader's own commit index, it commits nothing.
      */
     private void heard(AppendEntriesReplyProto reply) {
@@ -329,7 +329,7 @@ final class LinkAppender extends LogAppenderBase {
                         if (thrown == null) {
                             snapshotAnswered(from, reply);
                         }
-                        progress.failed(from); // unless the round has ended
+                        progress.failed(from); // unless the epoch has ended
                         sendOnPool();
                     }));
         }

@@ -21,9 +21,6 @@ public final class RaftSettings {
     /** Largest entry and largest append request; a larger entry would make the leader step down. */
     public static final SizeInBytes APPEND_BYTES_MAX = SizeInBytes.valueOf("4MB");
 
-    /** Maximum number of entries in an append request. Small entries use far more heap than their encoded size. */
-    static final int APPEND_ENTRIES_MAX = 1_000;
-
     private RaftSettings() {}
 
     public static RaftProperties of(RaftConfig config) {

@@ -196,7 +196,7 @@ final class WarmUpTest {
         }
 
         @Override
-        public boolean hasNoWarmPeer() {
+        public boolean isColdStart() {
             return awaited.get();
         }
 

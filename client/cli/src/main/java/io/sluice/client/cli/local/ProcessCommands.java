@@ -168,7 +168,7 @@ public final class ProcessCommands {
             if (2 * running <= all) {
                 say("starts; with " + running + " of " + all + " nodes there is no majority yet");
             } else {
-                new StartWait().await(cluster, options(), List.of(node), running, err());
+                new StartWait(true).await(cluster, options(), List.of(node), running, err());
                 say("is ready");
             }
         }

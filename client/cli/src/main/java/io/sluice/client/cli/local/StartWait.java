@@ -26,15 +26,14 @@ final class StartWait {
 
     private static final Duration CALL = Duration.ofSeconds(5);
 
+    private final boolean awaitsWarmUp;
     private String lastSigns = "";
     private long lastSeconds;
     private int warmUpPolls;
-    private boolean awaitsWarmUp = true;
 
-    /** A new cluster is ready while it warms up. */
-    StartWait withWarmUp(boolean awaited) {
-        awaitsWarmUp = awaited;
-        return this;
+    /** @param awaitsWarmUp false for a new cluster, which is ready while it warms up */
+    StartWait(boolean awaitsWarmUp) {
+        this.awaitsWarmUp = awaitsWarmUp;
     }
 
     /** Returns when the started nodes serve, so many are reachable and warm, and every tablet has a leader. */

@@ -83,7 +83,7 @@ public final class UpCommand implements Callable<Integer> {
         for (LocalNode node : nodes) {
             node.start(jvm, starting > 1);
         }
-        new StartWait().withWarmUp(!isNew).await(cluster, options, nodes, nodes.size(), err);
+        new StartWait(!isNew).await(cluster, options, nodes, nodes.size(), err);
         long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNanos);
         out.println(nodes.size() + " nodes are up after " + seconds + " s; data in " + cluster.data());
         for (LocalNode node : nodes) {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 final class StartWaitTest {
     @Test
     void waitsForNodesForAsLongAsTheyMakeProgress() {
-        StartWait wait = new StartWait();
+        StartWait wait = new StartWait(true);
 
         assertThat(wait.goesOn("no node answers", 0)).isTrue();
         assertThat(wait.goesOn("1 of 3 nodes reachable", 59)).isTrue();
