@@ -29,4 +29,12 @@ public record ReportedClusterState(ServingState serving, boolean founding) imple
     public boolean hasCaughtUp() {
         return !serving.reachability().cutOff() && serving.hasCaughtUp();
     }
+
+    @Override
+    public long appliedEntries() {
+        return serving.tablets().held().stream()
+                .flatMap(tablet -> serving.tablets().replica(tablet).stream())
+                .mapToLong(replica -> replica.appliedIndex())
+                .sum();
+    }
 }

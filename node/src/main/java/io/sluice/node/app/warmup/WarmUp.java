@@ -23,6 +23,12 @@ public final class WarmUp {
     /** A node that is needed is ready at once, but gives up its load only after this: a peer may just be slow. */
     private static final long NEEDED_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+    /** More than an idle cluster writes, or one that gets a few resources. Real work then takes over the warm-up. */
+    private static final long REAL_ENTRIES = 50;
+
+    /** The load's own start is its largest cost, so a cluster that starts cold first waits for callers. */
+    private static final long CALLERS_NANOS = TimeUnit.SECONDS.toNanos(6);
+
     private final Duration max;
     private final LongSupplier clockNanos;
     private final CountDownLatch stopping = new CountDownLatch(1);
@@ -54,11 +60,14 @@ public final class WarmUp {
         /** Whether the cluster has a majority only with this node. */
         boolean isNeeded();
 
-        /** Whether callers may wait for a cluster without a warm node, as at its founding or after a power loss. */
+        /** Whether the whole cluster starts, as at its founding or after a power loss. */
         boolean isColdStart();
 
         /** Whether its replicas have applied what their leaders had committed a moment ago. */
         boolean hasCaughtUp();
+
+        /** The sum of its replicas' applied indexes. */
+        long appliedEntries();
     }
 
     /**
@@ -139,10 +148,12 @@ public final class WarmUp {
         boolean started = false;
         boolean loaded = false;
         long lastNotNeededNanos = 0;
+        long entriesAtFirst = Long.MAX_VALUE;
         do {
             long elapsedNanos = clockNanos.getAsLong() - beganNanos;
             boolean needed = cluster.isNeeded();
-            setReady(needed || cluster.isColdStart());
+            boolean coldStart = cluster.isColdStart();
+            setReady(needed || coldStart);
             lastNotNeededNanos = needed ? lastNotNeededNanos : elapsedNanos;
             if (elapsedNanos - lastNotNeededNanos >= NEEDED_NANOS) {
                 return Optional.of("the cluster needs this node for a majority");
@@ -153,7 +164,15 @@ public final class WarmUp {
             if (late && caughtUp) {
                 return Optional.of("warmUpMax has passed");
             }
-            if (!started && !needed && !late && (caughtUp || elapsedNanos >= max.toNanos() / 2)) {
+            if (coldStart && caughtUp) {
+                entriesAtFirst = Math.min(entriesAtFirst, cluster.appliedEntries());
+                if (cluster.appliedEntries() - entriesAtFirst >= REAL_ENTRIES) {
+                    return Optional.of("callers need the CPU");
+                }
+            }
+            long delayNanos =
+                    !caughtUp ? max.toNanos() / 2 : coldStart ? Math.min(max.toNanos() / 3, CALLERS_NANOS) : 0;
+            if (!started && !needed && !late && elapsedNanos >= delayNanos) {
                 started = true;
                 load.start();
             }

@@ -22,6 +22,7 @@ final class WarmUpTest {
     private final AtomicBoolean needed = new AtomicBoolean();
     private final AtomicBoolean caughtUp = new AtomicBoolean(true);
     private final AtomicInteger catchUpChecks = new AtomicInteger();
+    private final AtomicLong appliedEntries = new AtomicLong(5_000);
     private final AtomicBoolean warm = new AtomicBoolean();
 
     @Test
@@ -72,10 +73,46 @@ final class WarmUpTest {
         awaited.set(true);
         WarmUp warmUp = start(LONG);
 
-        await().until(() -> load.started);
+        passTimeUntil(() -> load.started);
 
         assertThat(warmUp.obstacle()).isEmpty();
         assertThat(warmUp.isRunning()).isTrue();
+        warmUp.stop();
+    }
+
+    @Test
+    void earlyCallersOfAClusterThatStartsColdPreventTheLoad() {
+        awaited.set(true);
+        WarmUp warmUp = start(LONG);
+        applyAndAwaitChecks(0);
+
+        appliedEntries.addAndGet(1_000);
+
+        await().until(() -> !warmUp.isRunning());
+        assertThat(load.started).isFalse();
+    }
+
+    @Test
+    void laterCallersOfAClusterThatStartsColdEndTheLoad() {
+        awaited.set(true);
+        WarmUp warmUp = start(LONG);
+        passTimeUntil(() -> load.started);
+        applyAndAwaitChecks(20);
+        assertThat(load.stopped).isFalse();
+
+        appliedEntries.addAndGet(1_000);
+
+        await().until(() -> load.stopped && !warmUp.isRunning());
+    }
+
+    @Test
+    void callersOfWarmNodesDoNotEndIt() {
+        WarmUp warmUp = start(LONG);
+        await().until(() -> load.started);
+
+        applyAndAwaitChecks(1_000);
+
+        assertThat(load.stopped).isFalse();
         warmUp.stop();
     }
 
@@ -176,6 +213,12 @@ final class WarmUpTest {
         return warmUp;
     }
 
+    private void applyAndAwaitChecks(int entries) {
+        appliedEntries.addAndGet(entries);
+        int checksBefore = catchUpChecks.get();
+        await().until(() -> catchUpChecks.get() > checksBefore + 1);
+    }
+
     /** Lets a second pass for each look. */
     private void passTimeUntil(Callable<Boolean> condition) {
         await().until(() -> {
@@ -204,6 +247,11 @@ final class WarmUpTest {
         public boolean hasCaughtUp() {
             catchUpChecks.incrementAndGet();
             return caughtUp.get();
+        }
+
+        @Override
+        public long appliedEntries() {
+            return appliedEntries.get();
         }
     }
 
