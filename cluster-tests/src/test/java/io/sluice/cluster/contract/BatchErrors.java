@@ -114,9 +114,9 @@ final class BatchErrors {
                         GARBAGE_TEXT),
                 ErrorCase.ofEntry(
                         HIDE,
-                        INVALID_PARAMETER_VALUE,
+                        RECEIPT_HANDLE_IS_INVALID,
                         entries("'ReceiptHandle':'<deleted>','VisibilityTimeout':5", "e"),
-                        "…Reason: Message does not exist or is not available for visibility timeout change."),
+                        "Message does not exist or is not available for visibility timeout change"),
                 ErrorCase.ofEntry(
                         HIDE,
                         INVALID_PARAMETER_VALUE,

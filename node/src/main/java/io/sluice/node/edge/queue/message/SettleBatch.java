@@ -8,6 +8,7 @@ import io.sluice.node.command.RejectionCode;
 import io.sluice.node.command.Reply;
 import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.ApiFailure;
+import io.sluice.node.edge.call.ErrorShape;
 import io.sluice.node.edge.call.Validated;
 import io.sluice.node.edge.queue.routing.QueueErrors;
 import io.sluice.node.edge.queue.routing.QueueRouting;
@@ -23,6 +24,9 @@ import java.util.List;
  */
 public final class SettleBatch {
     private static final long MILLIS_PER_SECOND = 1000;
+    private static final ApiError GONE_IN_A_BATCH = new ApiError(
+            ErrorShape.RECEIPT_HANDLE_IS_INVALID,
+            "Message does not exist or is not available for visibility timeout change");
 
     private final LocatedResource queue;
     private final Receipts receipts;
@@ -39,7 +43,7 @@ public final class SettleBatch {
     private record Entry(String id, String handle, Receipt receipt, int seconds) {}
 
     /** An entry that is invalid or was rejected. */
-    private record Failed(String id, ApiError error) {}
+    private record Failed(String id, ApiError error, boolean gone) {}
 
     /** Adds a message to delete. */
     public void add(String id, String handle) {
@@ -58,7 +62,7 @@ public final class SettleBatch {
 
     /** Adds an entry that has already failed. */
     void fail(String id, ApiError error) {
-        failed.add(new Failed(id, error));
+        failed.add(new Failed(id, error, false));
     }
 
     /** Whether there are no valid entries to send. */
@@ -102,13 +106,20 @@ public final class SettleBatch {
         return settled(reply, false);
     }
 
+    /** In ChangeMessageVisibilityBatch, AWS has another code for a message that is gone than in the single call. */
+    SettleBatch withCodesOfBatches() {
+        failed.replaceAll(entry -> entry.gone() ? new Failed(entry.id(), GONE_IN_A_BATCH, true) : entry);
+        return this;
+    }
+
     private SettleBatch settled(Reply reply, boolean goneIsDone) {
         QueueReply.Settled settled = QueueRouting.expect(QueueReply.Settled.class, reply, queue.name());
         for (int i = 0; i < sent.size(); i++) {
             Entry entry = sent.get(i);
             if (settled.receipts().get(i) instanceof Reply.Rejected rejected
                     && !(goneIsDone && rejected.code() == RejectionCode.MESSAGE_GONE)) {
-                fail(entry.id(), error(entry, rejected));
+                failed.add(
+                        new Failed(entry.id(), error(entry, rejected), rejected.code() == RejectionCode.MESSAGE_GONE));
             } else {
                 succeeded.add(entry.id());
             }

@@ -149,7 +149,7 @@ public final class SettleOperations {
                     }
                     return hide(call, begun, batch, request.getReason());
                 })
-                .thenApply(SettleOperations::hidden);
+                .thenApply(batch -> hidden(batch.withCodesOfBatches()));
     }
 
     /** AWS's model declares the timeout optional, but there is no sensible default, so it is required. */
