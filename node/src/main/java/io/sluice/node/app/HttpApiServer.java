@@ -26,7 +26,7 @@ import io.sluice.node.app.routes.MetricsAccess;
 import io.sluice.node.app.routes.Preparation;
 import io.sluice.node.edge.EdgeTls;
 import io.sluice.node.edge.wire.AllowedOrigins;
-import io.sluice.node.edge.wire.WireDates;
+import io.sluice.node.edge.wire.codec.WireDates;
 import io.sluice.node.raft.api.ContextThreads;
 import io.sluice.node.worker.topic.EnvelopeSigner;
 import java.net.InetSocketAddress;

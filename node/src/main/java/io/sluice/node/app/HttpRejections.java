@@ -12,8 +12,8 @@ import com.linecorp.armeria.server.ServerErrorHandler;
 import com.linecorp.armeria.server.ServiceConfig;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.sluice.node.edge.wire.UnavailableResponse;
-import io.sluice.node.edge.wire.WireDates;
 import io.sluice.node.edge.wire.WireIds;
+import io.sluice.node.edge.wire.codec.WireDates;
 import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;
 

@@ -65,7 +65,15 @@ final class QueueLifecycle {
             ResourceName name, SortedMap<String, String> attributes, SortedMap<String, String> tags, CallId id) {}
 
     CompletableFuture<CreateQueueResponse> create(ApiCall call, CreateQueueRequest request) {
-        return plan(call, request)
+        // Tools for ElasticMQ send all properties of a template's queue as attributes.
+        boolean lenient = call.caller().identity().trusted() && !call.isGrpc();
+        return plan(
+                        call,
+                        lenient
+                                ? request.toBuilder()
+                                        .removeAttributes("QueueName")
+                                        .build()
+                                : request)
                 .compose(plan -> routing.permit(call, plan.name())
                         .thenCompose(allowed -> targets.find(call, plan.attributes(), plan.name()))
                         .thenCompose(redrive -> reserve(call, plan)

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.zip.CRC32;
 
 /**
  * The protocols awsJson 1.0 and 1.1, and the CBOR variant of the latter.
@@ -57,7 +58,7 @@ record DocumentProtocol(DocumentCodec codec, String contentType, ServiceModel mo
         // Without output, Kinesis sends an empty body, and SQS an empty structure.
         boolean silent = output.isEmpty() && model.json() == Json.V1_1;
         Structure said = output.orElseGet(() -> new Structure(new StructureShape("Nothing", List.of())));
-        return WireResponse.of(OK, contentType, silent ? NOTHING : codec.write(said));
+        return response(OK, silent ? NOTHING : codec.write(said));
     }
 
     @Override
@@ -70,15 +71,25 @@ record DocumentProtocol(DocumentCodec codec, String contentType, ServiceModel mo
         }
         boolean own = queryMode || fault.status() >= INTERNAL || fault.type().endsWith(MISSING_RESOURCE);
         int status = own ? fault.status() : BAD_REQUEST;
-        Optional<String> queryError = !model.namespace().isEmpty()
-                ? Optional.of(fault.code() + (fault.sender() ? ";Sender" : ";Receiver"))
-                : Optional.empty();
-        return new WireResponse(
+        WireResponse response = response(
                 status,
-                contentType,
-                HttpData.wrap(codec.write(
-                        fault.details().map(details -> joined(said, details)).orElse(said))),
-                queryError);
+                codec.write(
+                        fault.details().map(details -> joined(said, details)).orElse(said)));
+        // For clients that expect the error codes of the query protocol.
+        return model.namespace().isEmpty()
+                ? response
+                : response.withHeader("x-amzn-query-error", fault.code() + (fault.sender() ? ";Sender" : ";Receiver"));
+    }
+
+    /** DynamoDB's clients check each body against a header. */
+    private WireResponse response(int status, byte[] content) {
+        WireResponse response = WireResponse.of(status, contentType, content);
+        if (!model.name().equals("DynamoDB")) {
+            return response;
+        }
+        CRC32 checksum = new CRC32();
+        checksum.update(content);
+        return response.withHeader("x-amz-crc32", Long.toString(checksum.getValue()));
     }
 
     /** Replaces unpaired surrogates, which a text can contain because it quotes client input. */

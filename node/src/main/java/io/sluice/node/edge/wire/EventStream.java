@@ -36,7 +36,7 @@ record EventStream(BoundOperation operation, ErrorNames errors, ApiMetrics.Measu
                 HttpStatus.OK.code(),
                 CONTENT_TYPE,
                 frame("event", "initial-response", "{}".getBytes(StandardCharsets.UTF_8)),
-                Optional.empty(),
+                Map.of(),
                 Optional.of(writer -> {
                     var unused = events.run(event -> send(writer, event))
                             .whenComplete((done, thrown) -> end(writer, thrown));

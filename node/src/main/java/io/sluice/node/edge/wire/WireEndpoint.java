@@ -23,6 +23,7 @@ import io.sluice.node.edge.call.AuditLog;
 import io.sluice.node.edge.call.CallMemory;
 import io.sluice.node.edge.call.Failures;
 import io.sluice.node.edge.wire.codec.MalformedInputException;
+import io.sluice.node.edge.wire.codec.WireDates;
 import io.sluice.node.edge.wire.shape.ServiceModel;
 import io.sluice.node.edge.wire.sign.UnverifiedRequest;
 import io.sluice.node.edge.wire.sign.Verifier;
@@ -42,7 +43,6 @@ import java.util.random.RandomGenerator;
  */
 public final class WireEndpoint implements HttpService {
     private static final String REQUEST_ID = WireIds.HEADER;
-    private static final String QUERY_ERROR = "x-amzn-query-error";
     /** Id that an SDK repeats on every attempt of a call. */
     private static final String INVOCATION = "amz-sdk-invocation-id";
 
@@ -58,6 +58,7 @@ public final class WireEndpoint implements HttpService {
     private final ContentEncodings encodings;
     private final AllowedOrigins origins;
     private final CallerRegions regions;
+    private final OtherServices otherServices;
 
     /** An AWS service and the gRPC service that implements it. */
     public record Served(ServiceModel model, List<ServerServiceDefinition> by) {
@@ -98,6 +99,8 @@ public final class WireEndpoint implements HttpService {
         this.router = new RequestRouter(parts.services().stream()
                 .map(one -> BoundService.of(one.model(), one.by()))
                 .toList());
+        this.otherServices =
+                new OtherServices(parts.services().stream().map(Served::model).toList());
         this.ids = new WireIds(parts.random());
         this.encodings = new ContentEncodings(parts.bodyBytesMax());
         this.origins = new AllowedOrigins(parts.verifier().isPresent());
@@ -254,9 +257,11 @@ public final class WireEndpoint implements HttpService {
             }
             return running.response();
         }
-        WireResponse wireResponse = routed instanceof RoutedRequest.Refused refused
-                ? refused.protocol().failure(refused.fault(), id)
-                : ((RoutedRequest.Unroutable) routed).response();
+        WireResponse wireResponse = otherServices
+                .refusal(came.headers())
+                .orElseGet(() -> routed instanceof RoutedRequest.Refused refused
+                        ? refused.protocol().failure(refused.fault(), id)
+                        : ((RoutedRequest.Unroutable) routed).response());
         return CompletableFuture.completedFuture(wireResponse);
     }
 
@@ -265,7 +270,10 @@ public final class WireEndpoint implements HttpService {
      * of its most likely service.
      */
     private WireResponse refusal(WireRequest request, Function<ErrorNames, WireError> fault, String id) {
-        return router.guess(request).failure(fault.apply(router.meant(request).errors()), id);
+        return otherServices
+                .refusal(request.headers())
+                .orElseGet(() -> router.guess(request)
+                        .failure(fault.apply(router.meant(request).errors()), id));
     }
 
     private WireResponse failed(HttpRequest request, Throwable thrown, String id) {
@@ -305,7 +313,7 @@ public final class WireEndpoint implements HttpService {
                 .set(REQUEST_ID, id)
                 .set(HttpHeaderNames.DATE, dates.now())
                 .set("content-type", wireResponse.contentType());
-        wireResponse.queryError().ifPresent(error -> headers.set(QUERY_ERROR, error));
+        wireResponse.headers().forEach(headers::set);
         if (wireResponse.streamed().isEmpty()) {
             return HttpResponse.of(headers.build(), wireResponse.body());
         }

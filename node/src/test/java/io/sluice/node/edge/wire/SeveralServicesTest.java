@@ -160,4 +160,17 @@ final class SeveralServicesTest {
         assertThat(text(signed("kinesis", "", form, "Action=ListQueues&Version=2012-11-05")))
                 .contains("Credential should be scoped to correct service");
     }
+
+    @Test
+    void aServiceThatSluiceLacksIsNamedInItsOwnProtocol() throws Exception {
+        HttpResponse<byte[]> s3 = signed("s3", "", "text/plain", "an object");
+
+        assertThat(s3.statusCode()).isEqualTo(400);
+        assertThat(text(s3)).contains("<Error><Code>UnsupportedService</Code><Message>Sluice does not serve 's3'");
+        assertThat(text(signed("iam", "", "application/x-www-form-urlencoded", "Action=CreateRole")))
+                .contains("<ErrorResponse><Error><Code>UnsupportedService</Code>");
+        assertThat(text(signed("ssm", "AmazonSSM.GetParameter", JSON, "{}")))
+                .startsWith("{\"__type\":\"UnsupportedService\",\"message\":\"Sluice does not serve 'ssm'");
+        assertThat(text(signed("s3", PUT, JSON, "{}"))).contains("scoped to correct service: 'kinesis'");
+    }
 }

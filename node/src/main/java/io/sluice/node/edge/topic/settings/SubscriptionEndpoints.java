@@ -117,7 +117,8 @@ public record SubscriptionEndpoints(TopicArns arns, EndpointRules providers) {
             }
             case "lambda" ->
                 throw TopicErrors.invalid(
-                        "Protocol Reason: Sluice has no " + protocol + "; subscribe a URL, a queue or a stream");
+                        "Protocol Reason: Sluice has no lambda; subscribe a queue, and give that a handler with the"
+                                + " format lambda-sns");
             default -> throw TopicErrors.invalid("Amazon SNS does not support this protocol string: " + protocol);
         }
         return endpoint;

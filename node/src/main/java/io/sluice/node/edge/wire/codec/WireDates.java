@@ -1,4 +1,4 @@
-package io.sluice.node.edge.wire;
+package io.sluice.node.edge.wire.codec;
 
 import java.time.Clock;
 import java.time.Instant;

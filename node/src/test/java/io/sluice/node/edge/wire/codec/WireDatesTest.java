@@ -1,4 +1,4 @@
-package io.sluice.node.edge.wire;
+package io.sluice.node.edge.wire.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
