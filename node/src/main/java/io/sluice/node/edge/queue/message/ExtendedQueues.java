@@ -13,7 +13,6 @@ import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.TabletId;
 import io.sluice.node.model.quota.QueueLimits;
 import io.sluice.node.raft.api.ProposeFailure;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,15 +24,13 @@ import java.util.function.LongSupplier;
  */
 public final class ExtendedQueues {
     private static final int KEPT_MAX = 10_000;
+    private static final long KEPT_MILLIS = 1_000;
 
     private final QueueRouting routing;
     private final LongSupplier clockMillis;
 
-    /** Whether each has content-based deduplication. */
-    private final Cache<ResourceId, Boolean> extended = CacheBuilder.newBuilder()
-            .maximumSize(KEPT_MAX)
-            .expireAfterWrite(Duration.ofSeconds(1))
-            .build();
+    private final Cache<ResourceId, Extensions> extended =
+            CacheBuilder.newBuilder().maximumSize(KEPT_MAX).build();
 
     /** What a send to a queue with extensions needs to know. */
     record Extensions(long nowMillis, boolean contentBasedDeduplication) {}
@@ -56,9 +53,12 @@ public final class ExtendedQueues {
 
     /** @param needed false if the send uses no extension, which saves the query */
     CompletableFuture<Optional<Extensions>> of(ApiCall call, LocatedResource queue, boolean needed) {
-        Boolean known = needed ? extended.getIfPresent(queue.id()) : null;
-        if (!needed || known != null) {
-            return CompletableFuture.completedFuture(Optional.ofNullable(known).map(this::extensions));
+        if (!needed) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        Extensions known = extended.getIfPresent(queue.id());
+        if (known != null && Math.abs(clockMillis.getAsLong() - known.nowMillis) < KEPT_MILLIS) {
+            return CompletableFuture.completedFuture(Optional.of(extensions(known.contentBasedDeduplication)));
         }
         return routing.query(call, queue.tablet(), new QueueQuery.DescribeQueue(queue.id()))
                 .thenApply(reply -> note(
@@ -72,8 +72,9 @@ public final class ExtendedQueues {
             return Optional.empty();
         }
         boolean contentBased = QueueAttribute.CONTENT_BASED_DEDUPLICATION.isTrueIn(attributes);
-        extended.put(queue.id(), contentBased);
-        return Optional.of(extensions(contentBased));
+        Extensions found = extensions(contentBased);
+        extended.put(queue.id(), found);
+        return Optional.of(found);
     }
 
     private Extensions extensions(boolean contentBased) {
