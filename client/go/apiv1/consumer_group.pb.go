@@ -988,7 +988,8 @@ type StreamPipe struct {
 	PipeName string `protobuf:"bytes,1,opt,name=pipe_name,json=pipeName,proto3" json:"pipe_name,omitempty"`
 	// The target: a queue of the same account. Empty if there is a handler.
 	QueueName string `protobuf:"bytes,2,opt,name=queue_name,json=queueName,proto3" json:"queue_name,omitempty"`
-	// A filter policy of SNS for records that are JSON objects, of at most 4096 bytes; empty passes all records.
+	// A filter policy of SNS for records or messages that are JSON objects, of at most 4096 bytes; empty passes all. A
+	// queue's other messages are deleted.
 	FilterPolicy string `protobuf:"bytes,3,opt,name=filter_policy,json=filterPolicy,proto3" json:"filter_policy,omitempty"`
 	// The target, instead of a queue.
 	Handler *PipeHandler `protobuf:"bytes,4,opt,name=handler,proto3" json:"handler,omitempty"`
@@ -999,6 +1000,8 @@ type StreamPipe struct {
 	// The key of its calls' signatures, as libraries for Standard Webhooks take it; listed only on request. If it is
 	// empty, a new pipe gets a random one, and an update keeps the old one.
 	SigningSecret string `protobuf:"bytes,7,opt,name=signing_secret,json=signingSecret,proto3" json:"signing_secret,omitempty"`
+	// Makes the pipe of a queue a link, instead of a handler.
+	Link          *PipeLink `protobuf:"bytes,8,opt,name=link,proto3" json:"link,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1082,6 +1085,77 @@ func (x *StreamPipe) GetSigningSecret() string {
 	return ""
 }
 
+func (x *StreamPipe) GetLink() *PipeLink {
+	if x != nil {
+		return x.Link
+	}
+	return nil
+}
+
+// The remote queue that a pipe pulls from or pushes to, as REMOTE:QUEUE. The operator lists the remotes.
+type PipeLink struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Its messages move into the pipe's queue.
+	RemoteSource string `protobuf:"bytes,1,opt,name=remote_source,json=remoteSource,proto3" json:"remote_source,omitempty"`
+	// Instead: it gets the messages of the pipe's queue.
+	RemoteTarget string `protobuf:"bytes,2,opt,name=remote_target,json=remoteTarget,proto3" json:"remote_target,omitempty"`
+	// Of a pull: for how long a message that comes again is recognized. Up to 604,800, and 3,600 by default.
+	KeyWindowSeconds int32 `protobuf:"varint,3,opt,name=key_window_seconds,json=keyWindowSeconds,proto3" json:"key_window_seconds,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
+}
+
+func (x *PipeLink) Reset() {
+	*x = PipeLink{}
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[17]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PipeLink) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PipeLink) ProtoMessage() {}
+
+func (x *PipeLink) ProtoReflect() protoreflect.Message {
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[17]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PipeLink.ProtoReflect.Descriptor instead.
+func (*PipeLink) Descriptor() ([]byte, []int) {
+	return file_sluice_api_v1_consumer_group_proto_rawDescGZIP(), []int{17}
+}
+
+func (x *PipeLink) GetRemoteSource() string {
+	if x != nil {
+		return x.RemoteSource
+	}
+	return ""
+}
+
+func (x *PipeLink) GetRemoteTarget() string {
+	if x != nil {
+		return x.RemoteTarget
+	}
+	return ""
+}
+
+func (x *PipeLink) GetKeyWindowSeconds() int32 {
+	if x != nil {
+		return x.KeyWindowSeconds
+	}
+	return 0
+}
+
 // Request of ListPipes.
 type ListPipesRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1097,7 +1171,7 @@ type ListPipesRequest struct {
 
 func (x *ListPipesRequest) Reset() {
 	*x = ListPipesRequest{}
-	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[17]
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1109,7 +1183,7 @@ func (x *ListPipesRequest) String() string {
 func (*ListPipesRequest) ProtoMessage() {}
 
 func (x *ListPipesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[17]
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1122,7 +1196,7 @@ func (x *ListPipesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListPipesRequest.ProtoReflect.Descriptor instead.
 func (*ListPipesRequest) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_consumer_group_proto_rawDescGZIP(), []int{17}
+	return file_sluice_api_v1_consumer_group_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *ListPipesRequest) GetStreamName() string {
@@ -1157,7 +1231,7 @@ type ListPipesResponse struct {
 
 func (x *ListPipesResponse) Reset() {
 	*x = ListPipesResponse{}
-	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[18]
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1169,7 +1243,7 @@ func (x *ListPipesResponse) String() string {
 func (*ListPipesResponse) ProtoMessage() {}
 
 func (x *ListPipesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[18]
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1182,7 +1256,7 @@ func (x *ListPipesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListPipesResponse.ProtoReflect.Descriptor instead.
 func (*ListPipesResponse) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_consumer_group_proto_rawDescGZIP(), []int{18}
+	return file_sluice_api_v1_consumer_group_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *ListPipesResponse) GetPipes() []*StreamPipe {
@@ -1209,7 +1283,7 @@ type DeletePipeRequest struct {
 
 func (x *DeletePipeRequest) Reset() {
 	*x = DeletePipeRequest{}
-	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[19]
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1221,7 +1295,7 @@ func (x *DeletePipeRequest) String() string {
 func (*DeletePipeRequest) ProtoMessage() {}
 
 func (x *DeletePipeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[19]
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1234,7 +1308,7 @@ func (x *DeletePipeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeletePipeRequest.ProtoReflect.Descriptor instead.
 func (*DeletePipeRequest) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_consumer_group_proto_rawDescGZIP(), []int{19}
+	return file_sluice_api_v1_consumer_group_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *DeletePipeRequest) GetStreamName() string {
@@ -1274,7 +1348,7 @@ type DeletePipeResponse struct {
 
 func (x *DeletePipeResponse) Reset() {
 	*x = DeletePipeResponse{}
-	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[20]
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1286,7 +1360,7 @@ func (x *DeletePipeResponse) String() string {
 func (*DeletePipeResponse) ProtoMessage() {}
 
 func (x *DeletePipeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[20]
+	mi := &file_sluice_api_v1_consumer_group_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1299,7 +1373,7 @@ func (x *DeletePipeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeletePipeResponse.ProtoReflect.Descriptor instead.
 func (*DeletePipeResponse) Descriptor() ([]byte, []int) {
-	return file_sluice_api_v1_consumer_group_proto_rawDescGZIP(), []int{20}
+	return file_sluice_api_v1_consumer_group_proto_rawDescGZIP(), []int{21}
 }
 
 var File_sluice_api_v1_consumer_group_proto protoreflect.FileDescriptor
@@ -1385,7 +1459,7 @@ const file_sluice_api_v1_consumer_group_proto_rawDesc = "" +
 	"\x06paused\x18\x04 \x01(\bR\x06paused\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x05 \x01(\tR\trequestId\"\x17\n" +
-	"\x15SetPipePausedResponse\"\x81\x02\n" +
+	"\x15SetPipePausedResponse\"\xae\x02\n" +
 	"\n" +
 	"StreamPipe\x12\x1b\n" +
 	"\tpipe_name\x18\x01 \x01(\tR\bpipeName\x12\x1d\n" +
@@ -1396,7 +1470,12 @@ const file_sluice_api_v1_consumer_group_proto_rawDesc = "" +
 	"\x06paused\x18\x05 \x01(\bR\x06paused\x12\x1d\n" +
 	"\n" +
 	"last_error\x18\x06 \x01(\tR\tlastError\x12%\n" +
-	"\x0esigning_secret\x18\a \x01(\tR\rsigningSecret\"\x82\x01\n" +
+	"\x0esigning_secret\x18\a \x01(\tR\rsigningSecret\x12+\n" +
+	"\x04link\x18\b \x01(\v2\x17.sluice.api.v1.PipeLinkR\x04link\"\x82\x01\n" +
+	"\bPipeLink\x12#\n" +
+	"\rremote_source\x18\x01 \x01(\tR\fremoteSource\x12#\n" +
+	"\rremote_target\x18\x02 \x01(\tR\fremoteTarget\x12,\n" +
+	"\x12key_window_seconds\x18\x03 \x01(\x05R\x10keyWindowSeconds\"\x82\x01\n" +
 	"\x10ListPipesRequest\x12\x1f\n" +
 	"\vstream_name\x18\x01 \x01(\tR\n" +
 	"streamName\x12*\n" +
@@ -1440,7 +1519,7 @@ func file_sluice_api_v1_consumer_group_proto_rawDescGZIP() []byte {
 	return file_sluice_api_v1_consumer_group_proto_rawDescData
 }
 
-var file_sluice_api_v1_consumer_group_proto_msgTypes = make([]protoimpl.MessageInfo, 21)
+var file_sluice_api_v1_consumer_group_proto_msgTypes = make([]protoimpl.MessageInfo, 22)
 var file_sluice_api_v1_consumer_group_proto_goTypes = []any{
 	(*ListConsumerGroupsRequest)(nil),     // 0: sluice.api.v1.ListConsumerGroupsRequest
 	(*ListConsumerGroupsResponse)(nil),    // 1: sluice.api.v1.ListConsumerGroupsResponse
@@ -1459,49 +1538,51 @@ var file_sluice_api_v1_consumer_group_proto_goTypes = []any{
 	(*SetPipePausedRequest)(nil),          // 14: sluice.api.v1.SetPipePausedRequest
 	(*SetPipePausedResponse)(nil),         // 15: sluice.api.v1.SetPipePausedResponse
 	(*StreamPipe)(nil),                    // 16: sluice.api.v1.StreamPipe
-	(*ListPipesRequest)(nil),              // 17: sluice.api.v1.ListPipesRequest
-	(*ListPipesResponse)(nil),             // 18: sluice.api.v1.ListPipesResponse
-	(*DeletePipeRequest)(nil),             // 19: sluice.api.v1.DeletePipeRequest
-	(*DeletePipeResponse)(nil),            // 20: sluice.api.v1.DeletePipeResponse
-	(*StartingPosition)(nil),              // 21: sluice.api.v1.StartingPosition
-	(*PipeHandler)(nil),                   // 22: sluice.api.v1.PipeHandler
-	(*ConsumeStreamRequest)(nil),          // 23: sluice.api.v1.ConsumeStreamRequest
-	(*ConsumeStreamResponse)(nil),         // 24: sluice.api.v1.ConsumeStreamResponse
+	(*PipeLink)(nil),                      // 17: sluice.api.v1.PipeLink
+	(*ListPipesRequest)(nil),              // 18: sluice.api.v1.ListPipesRequest
+	(*ListPipesResponse)(nil),             // 19: sluice.api.v1.ListPipesResponse
+	(*DeletePipeRequest)(nil),             // 20: sluice.api.v1.DeletePipeRequest
+	(*DeletePipeResponse)(nil),            // 21: sluice.api.v1.DeletePipeResponse
+	(*StartingPosition)(nil),              // 22: sluice.api.v1.StartingPosition
+	(*PipeHandler)(nil),                   // 23: sluice.api.v1.PipeHandler
+	(*ConsumeStreamRequest)(nil),          // 24: sluice.api.v1.ConsumeStreamRequest
+	(*ConsumeStreamResponse)(nil),         // 25: sluice.api.v1.ConsumeStreamResponse
 }
 var file_sluice_api_v1_consumer_group_proto_depIdxs = []int32{
 	4,  // 0: sluice.api.v1.DescribeConsumerGroupResponse.shards:type_name -> sluice.api.v1.GroupShard
-	21, // 1: sluice.api.v1.ResetConsumerGroupRequest.position:type_name -> sluice.api.v1.StartingPosition
+	22, // 1: sluice.api.v1.ResetConsumerGroupRequest.position:type_name -> sluice.api.v1.StartingPosition
 	7,  // 2: sluice.api.v1.ResetConsumerGroupResponse.shards:type_name -> sluice.api.v1.ShardReset
 	16, // 3: sluice.api.v1.CreatePipeRequest.pipe:type_name -> sluice.api.v1.StreamPipe
-	21, // 4: sluice.api.v1.CreatePipeRequest.starting_position:type_name -> sluice.api.v1.StartingPosition
+	22, // 4: sluice.api.v1.CreatePipeRequest.starting_position:type_name -> sluice.api.v1.StartingPosition
 	16, // 5: sluice.api.v1.UpdatePipeRequest.pipe:type_name -> sluice.api.v1.StreamPipe
-	22, // 6: sluice.api.v1.StreamPipe.handler:type_name -> sluice.api.v1.PipeHandler
-	16, // 7: sluice.api.v1.ListPipesResponse.pipes:type_name -> sluice.api.v1.StreamPipe
-	23, // 8: sluice.api.v1.ConsumerGroupService.ConsumeStream:input_type -> sluice.api.v1.ConsumeStreamRequest
-	0,  // 9: sluice.api.v1.ConsumerGroupService.ListConsumerGroups:input_type -> sluice.api.v1.ListConsumerGroupsRequest
-	2,  // 10: sluice.api.v1.ConsumerGroupService.DescribeConsumerGroup:input_type -> sluice.api.v1.DescribeConsumerGroupRequest
-	5,  // 11: sluice.api.v1.ConsumerGroupService.ResetConsumerGroup:input_type -> sluice.api.v1.ResetConsumerGroupRequest
-	8,  // 12: sluice.api.v1.ConsumerGroupService.DeleteConsumerGroup:input_type -> sluice.api.v1.DeleteConsumerGroupRequest
-	10, // 13: sluice.api.v1.ConsumerGroupService.CreatePipe:input_type -> sluice.api.v1.CreatePipeRequest
-	12, // 14: sluice.api.v1.ConsumerGroupService.UpdatePipe:input_type -> sluice.api.v1.UpdatePipeRequest
-	14, // 15: sluice.api.v1.ConsumerGroupService.SetPipePaused:input_type -> sluice.api.v1.SetPipePausedRequest
-	17, // 16: sluice.api.v1.ConsumerGroupService.ListPipes:input_type -> sluice.api.v1.ListPipesRequest
-	19, // 17: sluice.api.v1.ConsumerGroupService.DeletePipe:input_type -> sluice.api.v1.DeletePipeRequest
-	24, // 18: sluice.api.v1.ConsumerGroupService.ConsumeStream:output_type -> sluice.api.v1.ConsumeStreamResponse
-	1,  // 19: sluice.api.v1.ConsumerGroupService.ListConsumerGroups:output_type -> sluice.api.v1.ListConsumerGroupsResponse
-	3,  // 20: sluice.api.v1.ConsumerGroupService.DescribeConsumerGroup:output_type -> sluice.api.v1.DescribeConsumerGroupResponse
-	6,  // 21: sluice.api.v1.ConsumerGroupService.ResetConsumerGroup:output_type -> sluice.api.v1.ResetConsumerGroupResponse
-	9,  // 22: sluice.api.v1.ConsumerGroupService.DeleteConsumerGroup:output_type -> sluice.api.v1.DeleteConsumerGroupResponse
-	11, // 23: sluice.api.v1.ConsumerGroupService.CreatePipe:output_type -> sluice.api.v1.CreatePipeResponse
-	13, // 24: sluice.api.v1.ConsumerGroupService.UpdatePipe:output_type -> sluice.api.v1.UpdatePipeResponse
-	15, // 25: sluice.api.v1.ConsumerGroupService.SetPipePaused:output_type -> sluice.api.v1.SetPipePausedResponse
-	18, // 26: sluice.api.v1.ConsumerGroupService.ListPipes:output_type -> sluice.api.v1.ListPipesResponse
-	20, // 27: sluice.api.v1.ConsumerGroupService.DeletePipe:output_type -> sluice.api.v1.DeletePipeResponse
-	18, // [18:28] is the sub-list for method output_type
-	8,  // [8:18] is the sub-list for method input_type
-	8,  // [8:8] is the sub-list for extension type_name
-	8,  // [8:8] is the sub-list for extension extendee
-	0,  // [0:8] is the sub-list for field type_name
+	23, // 6: sluice.api.v1.StreamPipe.handler:type_name -> sluice.api.v1.PipeHandler
+	17, // 7: sluice.api.v1.StreamPipe.link:type_name -> sluice.api.v1.PipeLink
+	16, // 8: sluice.api.v1.ListPipesResponse.pipes:type_name -> sluice.api.v1.StreamPipe
+	24, // 9: sluice.api.v1.ConsumerGroupService.ConsumeStream:input_type -> sluice.api.v1.ConsumeStreamRequest
+	0,  // 10: sluice.api.v1.ConsumerGroupService.ListConsumerGroups:input_type -> sluice.api.v1.ListConsumerGroupsRequest
+	2,  // 11: sluice.api.v1.ConsumerGroupService.DescribeConsumerGroup:input_type -> sluice.api.v1.DescribeConsumerGroupRequest
+	5,  // 12: sluice.api.v1.ConsumerGroupService.ResetConsumerGroup:input_type -> sluice.api.v1.ResetConsumerGroupRequest
+	8,  // 13: sluice.api.v1.ConsumerGroupService.DeleteConsumerGroup:input_type -> sluice.api.v1.DeleteConsumerGroupRequest
+	10, // 14: sluice.api.v1.ConsumerGroupService.CreatePipe:input_type -> sluice.api.v1.CreatePipeRequest
+	12, // 15: sluice.api.v1.ConsumerGroupService.UpdatePipe:input_type -> sluice.api.v1.UpdatePipeRequest
+	14, // 16: sluice.api.v1.ConsumerGroupService.SetPipePaused:input_type -> sluice.api.v1.SetPipePausedRequest
+	18, // 17: sluice.api.v1.ConsumerGroupService.ListPipes:input_type -> sluice.api.v1.ListPipesRequest
+	20, // 18: sluice.api.v1.ConsumerGroupService.DeletePipe:input_type -> sluice.api.v1.DeletePipeRequest
+	25, // 19: sluice.api.v1.ConsumerGroupService.ConsumeStream:output_type -> sluice.api.v1.ConsumeStreamResponse
+	1,  // 20: sluice.api.v1.ConsumerGroupService.ListConsumerGroups:output_type -> sluice.api.v1.ListConsumerGroupsResponse
+	3,  // 21: sluice.api.v1.ConsumerGroupService.DescribeConsumerGroup:output_type -> sluice.api.v1.DescribeConsumerGroupResponse
+	6,  // 22: sluice.api.v1.ConsumerGroupService.ResetConsumerGroup:output_type -> sluice.api.v1.ResetConsumerGroupResponse
+	9,  // 23: sluice.api.v1.ConsumerGroupService.DeleteConsumerGroup:output_type -> sluice.api.v1.DeleteConsumerGroupResponse
+	11, // 24: sluice.api.v1.ConsumerGroupService.CreatePipe:output_type -> sluice.api.v1.CreatePipeResponse
+	13, // 25: sluice.api.v1.ConsumerGroupService.UpdatePipe:output_type -> sluice.api.v1.UpdatePipeResponse
+	15, // 26: sluice.api.v1.ConsumerGroupService.SetPipePaused:output_type -> sluice.api.v1.SetPipePausedResponse
+	19, // 27: sluice.api.v1.ConsumerGroupService.ListPipes:output_type -> sluice.api.v1.ListPipesResponse
+	21, // 28: sluice.api.v1.ConsumerGroupService.DeletePipe:output_type -> sluice.api.v1.DeletePipeResponse
+	19, // [19:29] is the sub-list for method output_type
+	9,  // [9:19] is the sub-list for method input_type
+	9,  // [9:9] is the sub-list for extension type_name
+	9,  // [9:9] is the sub-list for extension extendee
+	0,  // [0:9] is the sub-list for field type_name
 }
 
 func init() { file_sluice_api_v1_consumer_group_proto_init() }
@@ -1518,7 +1599,7 @@ func file_sluice_api_v1_consumer_group_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_sluice_api_v1_consumer_group_proto_rawDesc), len(file_sluice_api_v1_consumer_group_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   21,
+			NumMessages:   22,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

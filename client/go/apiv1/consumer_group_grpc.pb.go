@@ -50,6 +50,7 @@ type ConsumerGroupServiceClient interface {
 	// Sends each record of a stream to a queue, once, and each key in order; or posts a stream's records or a queue's
 	// messages to a handler. The caller must be allowed to read the source, and to send to the queue or
 	// sluice:CreateHandler.
+	// A link needs sluice:CreateHandler too.
 	CreatePipe(ctx context.Context, in *CreatePipeRequest, opts ...grpc.CallOption) (*CreatePipeResponse, error)
 	// Replaces the target and the filter of a pipe, which keeps its progress. Needs the permissions of CreatePipe. A
 	// queue cannot replace a handler, nor a handler a queue.
@@ -193,6 +194,7 @@ type ConsumerGroupServiceServer interface {
 	// Sends each record of a stream to a queue, once, and each key in order; or posts a stream's records or a queue's
 	// messages to a handler. The caller must be allowed to read the source, and to send to the queue or
 	// sluice:CreateHandler.
+	// A link needs sluice:CreateHandler too.
 	CreatePipe(context.Context, *CreatePipeRequest) (*CreatePipeResponse, error)
 	// Replaces the target and the filter of a pipe, which keeps its progress. Needs the permissions of CreatePipe. A
 	// queue cannot replace a handler, nor a handler a queue.

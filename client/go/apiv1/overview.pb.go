@@ -436,8 +436,8 @@ type ResourceLink struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// `dead letters`, `subscription` or `pipe`.
 	Type string `protobuf:"bytes,1,opt,name=type,proto3" json:"type,omitempty"`
-	// `queue` or `stream` of the same account; for a pipe also `handler`, `firehose`, `channel` or `stream queue`;
-	// otherwise the protocol of the subscription.
+	// `queue` or `stream` of the same account; for a pipe also `handler`, `remote`, `firehose`, `channel` or
+	// `stream queue`; otherwise the protocol of the subscription.
 	Kind string `protobuf:"bytes,2,opt,name=kind,proto3" json:"kind,omitempty"`
 	// A name, or an endpoint without its password.
 	Name string `protobuf:"bytes,3,opt,name=name,proto3" json:"name,omitempty"`
