@@ -12,6 +12,7 @@ import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpMethod;
 import com.linecorp.armeria.common.HttpRequest;
 import com.linecorp.armeria.common.HttpResponse;
+import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.common.RequestHeaders;
 import com.linecorp.armeria.common.ResponseHeaders;
@@ -25,6 +26,7 @@ import io.grpc.Status;
 import io.sluice.node.cluster.memory.MemoryBudget;
 import io.sluice.node.cluster.memory.MemoryBudget.Reservation;
 import io.sluice.node.edge.access.Caller;
+import io.sluice.node.edge.bucket.BucketRoute;
 import io.sluice.node.edge.call.ApiCall;
 import io.sluice.node.edge.call.ApiError;
 import io.sluice.node.edge.call.ApiFailure;
@@ -39,12 +41,14 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * Serves the unary methods of the gRPC API as JSON, for the console and for curl: a POST to the method's gRPC path,
@@ -97,6 +101,26 @@ public final class JsonApi implements HttpService {
     @Override
     public HttpResponse serve(ServiceRequestContext context, HttpRequest request) {
         Method method = Objects.requireNonNull(byPath.get(request.path()));
+        return serve(context, request, method, body -> List.of(parse(method, body)));
+    }
+
+    /** Answers with status 200 only when all events are stored, so that the store repeats its call otherwise. */
+    public HttpResponse serveBucketEvents(
+            ServiceRequestContext context, HttpRequest request, BucketRoute route, String region) {
+        if (request.method() != HttpMethod.POST) {
+            // Older releases of MinIO try the URL with HEAD.
+            return HttpResponse.of(request.method() == HttpMethod.HEAD ? HttpStatus.OK : HttpStatus.METHOD_NOT_ALLOWED);
+        }
+        Method method = Objects.requireNonNull(byPath.get("/" + route.method().getFullMethodName()));
+        return serve(context, request, method, body -> route.requests(body.array(), region, Instant.now()));
+    }
+
+    /** Makes the calls in their order, and answers with the last reply. */
+    private HttpResponse serve(
+            ServiceRequestContext context,
+            HttpRequest request,
+            Method method,
+            Function<HttpData, List<Message>> requests) {
         ApiMetrics.Measure measure = parts.metrics().begin(method.descriptor);
         Reservation memory = parts.memory().open("");
         var unused = context.log().whenComplete().thenRun(memory::close);
@@ -107,8 +131,14 @@ public final class JsonApi implements HttpService {
                         BODY_BYTES_MAX,
                         memory,
                         caller.thenAccept(known -> memory.assignTo(known.account())))
-                .thenCombine(caller, (body, known) -> method.calls.beginAsGrpc(parse(method, body), known, memory))
-                .thenCompose(begun -> await(context, begun))
+                .thenCompose(body -> caller.thenCompose(known -> {
+                    CompletableFuture<String> last = CompletableFuture.completedFuture("{}");
+                    for (Message next : requests.apply(body)) {
+                        last = last.thenCompose(
+                                earlier -> await(context, method.calls.beginAsGrpc(next, known, memory)));
+                    }
+                    return last;
+                }))
                 .handle((json, thrown) ->
                         thrown == null ? respond(measure, Status.Code.OK, json) : refuse(measure, thrown)));
     }
