@@ -418,6 +418,21 @@ firehose:
   # For a single machine: any other bucket of the cluster's own account is a folder in this directory.
   directory: ""
 
+# The servers of SQS's protocol that links may pull from and push to, the same on every node.
+remotes: []
+#   # What users call it, as in aws:orders.
+#   - name: aws
+#     # The region of its signatures. For another Sluice, its edge.region.
+#     region: eu-west-1
+#     # Its URL. Empty for AWS.
+#     endpoint: ""
+#     # Certificates of further authorities to trust, in PEM.
+#     caFile: ""
+#     # A profile in AWS's credentials file. If empty, credentials come from AWS's default chain.
+#     profile: ""
+#     # The accounts that may use it, and so all that its credentials allow. By default only the cluster's own.
+#     accounts: ["111122223333"]
+
 logging:
   # text: one readable line per event. json: one JSON object per line, for log collectors. Logs go to standard output.
   format: text

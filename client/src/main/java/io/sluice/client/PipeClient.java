@@ -8,6 +8,7 @@ import io.sluice.api.v1.DefinitionServiceGrpc;
 import io.sluice.api.v1.DeletePipeRequest;
 import io.sluice.api.v1.ListPipesRequest;
 import io.sluice.api.v1.ListPipesResponse;
+import io.sluice.api.v1.PipeLink;
 import io.sluice.api.v1.SetPipePausedRequest;
 import io.sluice.api.v1.StreamPipe;
 import io.sluice.api.v1.UpdatePipeRequest;
@@ -34,29 +35,44 @@ public final class PipeClient {
      * What a pipe does.
      *
      * @param queue the target; empty if there is a handler
-     * @param filterPolicy a filter policy of SNS for a stream's records; empty passes all
+     * @param filterPolicy a filter policy of SNS for JSON records or messages; empty passes all
      * @param signingSecret the key of a handler's signatures, {@code whsec_} and base64. If it is empty, as in
      *     listings, a new pipe gets a random one, and an update keeps the old one
+     * @param link the remote queue that the pipe of a queue pulls from or pushes to, instead of a handler
      */
     public record Definition(
-            String name, String queue, Optional<HttpHandler> handler, String filterPolicy, String signingSecret) {
+            String name,
+            String queue,
+            Optional<HttpHandler> handler,
+            String filterPolicy,
+            String signingSecret,
+            Optional<PipeLink> link) {
+        public Definition(
+                String name, String queue, Optional<HttpHandler> handler, String filterPolicy, String signingSecret) {
+            this(name, queue, handler, filterPolicy, signingSecret, Optional.empty());
+        }
+
         public Definition(String name, String queue, Optional<HttpHandler> handler, String filterPolicy) {
             this(name, queue, handler, filterPolicy, "");
         }
 
         public Definition withSigningSecret(String secret) {
-            return new Definition(name, queue, handler, filterPolicy, secret);
+            return new Definition(name, queue, handler, filterPolicy, secret, link);
         }
 
         /** Without the secret. */
         @Override
         public String toString() {
-            return "Definition[name=%s, queue=%s, handler=%s, filterPolicy=%s]"
-                    .formatted(name, queue, handler, filterPolicy);
+            return "Definition[name=%s, queue=%s, handler=%s, filterPolicy=%s, link=%s]"
+                    .formatted(name, queue, handler, filterPolicy, link);
         }
 
         public static Definition toHandler(String name, HttpHandler handler) {
             return new Definition(name, "", Optional.of(handler), "");
+        }
+
+        public static Definition linked(String name, PipeLink link) {
+            return new Definition(name, "", Optional.empty(), "", "", Optional.of(link));
         }
 
         public static Definition toQueue(String name, String queue) {
@@ -123,7 +139,9 @@ public final class PipeClient {
                                 Optional.of(pipe)
                                         .filter(StreamPipe::hasHandler)
                                         .map(one -> new HttpHandler(one.getHandler())),
-                                pipe.getFilterPolicy()),
+                                pipe.getFilterPolicy(),
+                                "",
+                                Optional.of(pipe.getLink()).filter(any -> pipe.hasLink())),
                         pipe.getPaused(),
                         pipe.getLastError()))
                 .toList();
@@ -169,6 +187,7 @@ public final class PipeClient {
                 .setFilterPolicy(pipe.filterPolicy())
                 .setSigningSecret(pipe.signingSecret());
         pipe.handler().ifPresent(handler -> wire.setHandler(handler.wire()));
+        pipe.link().ifPresent(wire::setLink);
         return wire.build();
     }
 

@@ -26,6 +26,7 @@ import io.sluice.node.edge.admin.EncryptionEndpoint;
 import io.sluice.node.edge.admin.PlacementEndpoint;
 import io.sluice.node.edge.admin.RoleEndpoint;
 import io.sluice.node.edge.admin.TierEndpoint;
+import io.sluice.node.edge.bucket.BucketRoute;
 import io.sluice.node.edge.call.ApiMetrics;
 import io.sluice.node.edge.call.Authenticator;
 import io.sluice.node.edge.call.CallIds;
@@ -125,7 +126,9 @@ final class ApiServers {
         TierSetup tier = TierSetup.start(config.tier(), dataDir, running, meters, shutdown);
         StreamEndpoint streams = streams(parts, running, tier.reader(), meters, tasks, shutdown);
         PipeSetup pipes = PipeSetup.of(
-                new PipeSetup.Parts(config, running, access, providers, queues, streams, models), meters, shutdown);
+                new PipeSetup.Parts(config, running, parts, access, providers, queues, streams, models),
+                meters,
+                shutdown);
         ItemEndpoint items = new ItemEndpoint(parts);
         IdentityEndpoint identity = new IdentityEndpoint(parts, access.login());
         ApiMetrics metrics = new ApiMetrics(meters);
@@ -208,8 +211,12 @@ final class ApiServers {
         WireEndpoint aws = new WireEndpoint(parts, config.edge().region());
         JsonApi json = new JsonApi(grpc.map(BindableService::bindService).toList(), access.callers(), parts);
         http.limitPages(new AllowedOrigins(access.verifier().isPresent()));
-        http.serve((context, request) ->
-                (config.http().console() && json.serves(request) ? json : aws).serve(context, request));
+        http.serve((context, request) -> BucketRoute.of(context.path(), context.query())
+                .map(route -> json.serveBucketEvents(
+                        context, request, route, config.edge().region()))
+                .orElseGet(() -> config.http().console() && json.serves(request)
+                        ? json.serve(context, request)
+                        : aws.serve(context, request)));
         LOG.atInfo()
                 .addKeyValue("access", access.mode())
                 .addKeyValue("port", config.self().httpPort())

@@ -3,11 +3,14 @@ package io.sluice.node.app;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sluice.node.app.config.NodeConfig;
+import io.sluice.node.app.config.NodeConfig.RemoteSettings;
+import io.sluice.node.app.tls.TrustedAuthorities;
 import io.sluice.node.edge.channel.ChannelEndpoint;
 import io.sluice.node.edge.firehose.FirehoseEndpoint;
 import io.sluice.node.edge.queue.QueueEndpoint;
 import io.sluice.node.edge.queue.routing.QueueRouting;
 import io.sluice.node.edge.resource.ServiceEndpoint;
+import io.sluice.node.edge.resource.ServiceParts;
 import io.sluice.node.edge.stream.StreamEndpoint;
 import io.sluice.node.edge.stream.group.GroupEndpoint;
 import io.sluice.node.edge.stream.group.HandlerAccess;
@@ -20,6 +23,10 @@ import io.sluice.node.worker.firehose.DeliveryBudget;
 import io.sluice.node.worker.firehose.DeliveryServices;
 import io.sluice.node.worker.firehose.Destinations;
 import io.sluice.node.worker.firehose.FirehoseDestinations;
+import io.sluice.node.worker.link.Remote;
+import io.sluice.node.worker.link.RemoteCredentials;
+import io.sluice.node.worker.link.Remotes;
+import io.sluice.node.worker.outbound.HttpPoster;
 import io.sluice.node.worker.outbound.ProviderClients;
 import io.sluice.node.worker.pipe.RunningSteps;
 import io.sluice.node.worker.pipe.StepFile;
@@ -28,8 +35,14 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import javax.net.ssl.X509TrustManager;
 import org.slf4j.LoggerFactory;
 
 /** Builds the services that run on pipes: consumer groups and handlers, Firehose, channels, and queues on streams. */
@@ -39,17 +52,23 @@ record PipeSetup(
         ServiceEndpoint firehose,
         ServiceEndpoint channels,
         ServiceEndpoint streamQueues) {
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Ten messages of 1 MiB, with the escapes of JSON. */
+    private static final int RESPONSE_BYTES_MAX = 32 << 20;
+
     /** What they are built on. */
     record Parts(
             NodeConfig config,
             ReplicationServices.Running running,
+            ServiceParts shared,
             AccessSetup access,
             ProviderClients providers,
             QueueEndpoint queues,
             StreamEndpoint streams,
             AwsModels models) {}
 
-    static PipeSetup of(Parts parts, MeterRegistry meters, ShutdownSequence shutdown) {
+    static PipeSetup of(Parts parts, MeterRegistry meters, ShutdownSequence shutdown) throws StartException {
         ReplicationServices.Running running = parts.running();
         String account = parts.access().developmentCaller().account();
         var destinations = new Destinations(
@@ -58,7 +77,14 @@ record PipeSetup(
                 parts.config().firehose().open(account));
         ExecutorService writers = Executors.newCachedThreadPool(new DefaultThreadFactory("delivery", true));
         shutdown.add("deliveries", writers::shutdownNow);
-        var handlers = new HandlerAccess(parts.providers()::mayPost, account);
+        var remotes = new Remotes(
+                openRemotes(parts.config(), writers, shutdown),
+                account,
+                parts.queues(),
+                running.outbound(),
+                parts.shared(),
+                writers);
+        var handlers = new HandlerAccess(parts.providers()::mayPost, remotes, account);
         GroupEndpoint groups = parts.streams()
                 .groups(
                         QueueRouting.POLICIES,
@@ -70,6 +96,7 @@ record PipeSetup(
                 groups.sessions(),
                 parts.queues().consuming(),
                 new DeliveryServices(destinations, new DeliveryBudget(running.memory(), writers)),
+                remotes,
                 parts.providers().handlers(),
                 running.outbound(),
                 runningSteps(parts.config().dataDir()),
@@ -94,6 +121,28 @@ record PipeSetup(
                         parts.queues().routing(),
                         parts.queues().receipts(),
                         parts.models()::kinesis));
+    }
+
+    private static Map<String, Remote> openRemotes(NodeConfig config, Executor threads, ShutdownSequence shutdown)
+            throws StartException {
+        Map<String, Remote> remotes = new HashMap<>();
+        for (RemoteSettings given : config.remotes()) {
+            HttpPoster http = HttpPoster.trusting(authorities(given), CONNECT_TIMEOUT, RESPONSE_BYTES_MAX);
+            shutdown.add("remote-" + given.name(), http::close);
+            var credentials = new RemoteCredentials(given.profile(), threads);
+            remotes.put(given.name(), new Remote(given.url(), given.region(), credentials, http, given.accounts()));
+        }
+        return remotes;
+    }
+
+    private static Optional<X509TrustManager> authorities(RemoteSettings remote) throws StartException {
+        try {
+            return remote.caFile().isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(TrustedAuthorities.systemAnd(Path.of(remote.caFile())));
+        } catch (IOException e) {
+            throw new StartException(ExitCode.CONFIG, "remotes: " + remote.name() + ": " + e.getMessage(), e);
+        }
     }
 
     /** A node must start on a full disk too. It then cannot tell whether a pipe has ended it. */

@@ -96,7 +96,7 @@ public sealed interface ConsumerCommand extends Command {
 
         @Override
         public int formatMin() {
-            return pipe.handler().isPresent() || pipe.paused() ? Format.HANDLER_PIPES : Format.FOURTH;
+            return pipe.formatMin();
         }
 
         @Override
@@ -105,11 +105,11 @@ public sealed interface ConsumerCommand extends Command {
         }
     }
 
-    /** Changes the target and the filter of a pipe. A queue cannot replace a handler, nor a handler a queue. */
+    /** Changes the target and the filter of a pipe. It keeps its kind: see {@link Pipe#hasKindOf}. */
     record UpdatePipe(Pipe pipe, boolean replacesSecret) implements ConsumerCommand {
         @Override
         public int formatMin() {
-            return replacesSecret ? Format.REPLACED_SECRETS : Format.HANDLER_PIPES;
+            return Math.max(pipe.formatMin(), replacesSecret ? Format.REPLACED_SECRETS : Format.HANDLER_PIPES);
         }
 
         @Override

@@ -125,8 +125,17 @@ public final class Format {
     /** A delivery's plan names the rules by which its records are read, and new ones read every value exactly. */
     public static final int EXACT_VALUES = FOURTEENTH;
 
+    /** Adds the features below. */
+    public static final int FIFTEENTH = 15;
+
+    /** A pipe can pull from a remote queue, or push to one. */
+    public static final int LINKS = FIFTEENTH;
+
+    /** The pipe of a queue can have a filter. */
+    public static final int QUEUE_FILTERS = FIFTEENTH;
+
     /** The newest version that this release supports. */
-    public static final int NEWEST = FOURTEENTH;
+    public static final int NEWEST = FIFTEENTH;
 
     private Format() {}
 

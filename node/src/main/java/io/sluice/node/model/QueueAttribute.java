@@ -40,6 +40,8 @@ public enum QueueAttribute {
     DEDUPLICATION_SCOPE("DeduplicationScope", choice(Kind.FIFO, "queue", "messageGroup"), Shown.ALWAYS),
     FIFO_THROUGHPUT_LIMIT("FifoThroughputLimit", choice(Kind.FIFO, "perQueue", "perMessageGroupId"), Shown.ALWAYS),
     QUEUE_ARN("QueueArn", Kind.COMPUTED),
+    /** Not in AWS, and not among All: differs between any two queues, also of two clusters. */
+    QUEUE_ID("QueueId", Kind.COMPUTED),
     CREATED_TIMESTAMP("CreatedTimestamp", Kind.COMPUTED),
     LAST_MODIFIED_TIMESTAMP("LastModifiedTimestamp", Kind.COMPUTED),
     APPROXIMATE_NUMBER_OF_MESSAGES("ApproximateNumberOfMessages", Kind.COMPUTED),

@@ -8,6 +8,7 @@ import io.sluice.node.edge.stream.group.GroupSessions;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.worker.firehose.DeliveryServices;
+import io.sluice.node.worker.link.Remotes;
 import io.sluice.node.worker.outbound.HttpCalls;
 import io.sluice.node.worker.outbound.HttpClient;
 import io.sluice.node.worker.pipe.RunningSteps;
@@ -23,6 +24,7 @@ public record PipeServices(
         GroupSessions sessions,
         ConsumeServices queues,
         DeliveryServices deliveries,
+        Remotes remotes,
         HttpClient http,
         OutboundBudget outbound,
         RunningSteps steps,

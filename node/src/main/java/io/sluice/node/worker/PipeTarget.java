@@ -5,12 +5,14 @@ import io.sluice.node.edge.stream.group.HandlerSettings;
 import io.sluice.node.model.NodeId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.stream.Pipe;
+import io.sluice.node.model.stream.PipeLink;
 import io.sluice.node.worker.enqueue.QueueSink;
 import io.sluice.node.worker.enqueue.ReferenceSink;
 import io.sluice.node.worker.firehose.DeliverySink;
 import io.sluice.node.worker.handler.HandlerSink;
 import io.sluice.node.worker.handler.KinesisFormat;
 import io.sluice.node.worker.handler.MessageFormat;
+import io.sluice.node.worker.link.Remotes;
 import io.sluice.node.worker.outbound.HttpCalls;
 import io.sluice.node.worker.pipe.PipeContext;
 import io.sluice.node.worker.pipe.PipeLoop;
@@ -20,6 +22,7 @@ import io.sluice.node.worker.pipe.Sink;
 import io.sluice.node.worker.source.PlanSource;
 import io.sluice.node.worker.source.QueueSource;
 import io.sluice.node.worker.source.StreamSource;
+import java.time.Duration;
 import java.util.function.BiFunction;
 
 /** Where a pipe delivers to. Each kind opens its sink, and the source that suits it. */
@@ -29,6 +32,9 @@ sealed interface PipeTarget {
     static PipeTarget of(Pipe pipe) {
         if (pipe.handler().isPresent()) {
             return new Handler(new HandlerSettings(pipe.handler().get(), pipe.sourceResource()));
+        }
+        if (pipe.link().isPresent()) {
+            return new Link(pipe.link().get());
         }
         if (pipe.owner().isEmpty()) {
             return new Queue((context, self) -> new QueueSink(context));
@@ -53,6 +59,22 @@ sealed interface PipeTarget {
         public PipeLoop<?> open(PipeContext context, PipeServices shared) {
             PlanSink sink = new DeliverySink(context, shared.deliveries(), shared.newCalls(context.pipe()));
             return new PipeLoop<>(new PlanSource(context, sink::newBatch), sink, context);
+        }
+    }
+
+    /** A remote queue, or for a pull the pipe's own. */
+    record Link(PipeLink link) implements PipeTarget {
+        @Override
+        public PipeLoop<?> open(PipeContext context, PipeServices shared) {
+            return new PipeLoop<>(
+                    link.pulls()
+                            ? shared.remotes().newSource(context, link)
+                            : new QueueSource(
+                                    context,
+                                    shared.queues(),
+                                    new QueueSource.Settings(Remotes.BATCH_MAX, Duration.ZERO)),
+                    shared.remotes().newSink(context, link),
+                    context);
         }
     }
 

@@ -10,6 +10,7 @@ import io.sluice.api.v1.ConsumerGroupServiceGrpc;
 import io.sluice.api.v1.CreatePipeRequest;
 import io.sluice.api.v1.CreateStreamRequest;
 import io.sluice.api.v1.PipeHandler;
+import io.sluice.api.v1.PipeLink;
 import io.sluice.api.v1.PutRecordsRequest;
 import io.sluice.api.v1.QueueServiceGrpc;
 import io.sluice.api.v1.SendMessageBatchRequest;
@@ -66,6 +67,7 @@ final class PipeCluster {
     private static final TabletId TWO = new TabletId(2);
 
     final SimulatedRouter router;
+    final SimulatedRemote remote;
 
     /** By key; an object may be written again. */
     final Map<String, String> objects = new TreeMap<>();
@@ -101,6 +103,7 @@ final class PipeCluster {
         new SimulatedDispatcher(ONE, TWO, data, router.tasks, router.random, queue -> Optional.empty()).begin();
         new SimulatedDispatcher(TWO, ONE, data, router.tasks, router.random, queue -> Optional.empty()).begin();
         api = newNode(0, () -> {}, ByteBuffer.allocate(RunningSteps.BYTES));
+        remote = new SimulatedRemote(api);
         var unused = api.workers.drain();
         var unusedTimer = api.process
                 .timer()
@@ -116,6 +119,9 @@ final class PipeCluster {
     private PipeNode newNode(int node, Runnable step, ByteBuffer steps) {
         SimulatedProcess process = new SimulatedProcess(router, this::execute, step);
         HttpClient http = (url, headers, body, timeout, memory) -> {
+            if (url.getHost().equals(PipeNode.REMOTE)) {
+                return remote.call(process, headers, body, timeout);
+            }
             whileSending.accept(node, new String(body, StandardCharsets.UTF_8));
             return handler(url.getHost()).call(process, headers, body, timeout);
         };
@@ -201,8 +207,11 @@ final class PipeCluster {
     }
 
     CatalogReply.Placed createQueue(String name, int attempts, int visibilitySeconds) {
-        SortedMap<String, String> attributes =
-                new TreeMap<>(Map.of("VisibilityTimeout", Integer.toString(visibilitySeconds)));
+        return createQueue(name, attempts, Map.of("VisibilityTimeout", Integer.toString(visibilitySeconds)));
+    }
+
+    CatalogReply.Placed createQueue(String name, int attempts, Map<String, String> settings) {
+        SortedMap<String, String> attributes = new TreeMap<>(settings);
         if (name.endsWith(".fifo")) {
             attributes.putAll(Map.of("FifoQueue", "true", "ContentBasedDeduplication", "true"));
         }
@@ -267,6 +276,20 @@ final class PipeCluster {
                 .setPipeName(name)
                 .setHandler(settings.apply(PipeHandler.newBuilder().addUrls("http://" + name + "/")));
         call(ConsumerGroupServiceGrpc.getCreatePipeMethod(), source.build());
+    }
+
+    void push(String queue, String remoteQueue) {
+        link(queue, PipeLink.newBuilder().setRemoteTarget(PipeNode.REMOTE + ":" + remoteQueue));
+    }
+
+    void pull(String remoteQueue, String queue) {
+        link(queue, PipeLink.newBuilder().setRemoteSource(PipeNode.REMOTE + ":" + remoteQueue));
+    }
+
+    private void link(String queue, PipeLink.Builder link) {
+        CreatePipeRequest.Builder request = ofQueue(queue);
+        request.getPipeBuilder().setPipeName("link").setLink(link);
+        call(ConsumerGroupServiceGrpc.getCreatePipeMethod(), request.build());
     }
 
     static CreatePipeRequest.Builder ofQueue(String queue) {

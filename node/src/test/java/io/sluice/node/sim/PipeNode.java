@@ -39,8 +39,11 @@ import io.sluice.node.worker.firehose.Destinations;
 import io.sluice.node.worker.firehose.FirehoseDestinations;
 import io.sluice.node.worker.firehose.bucket.Bucket;
 import io.sluice.node.worker.firehose.bucket.Buckets;
+import io.sluice.node.worker.link.Remote;
+import io.sluice.node.worker.link.Remotes;
 import io.sluice.node.worker.outbound.HttpClient;
 import io.sluice.node.worker.pipe.RunningSteps;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -51,10 +54,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
 
 /** One process of a simulated node, with the real API and the real workers of pipes. */
 final class PipeNode {
     static final String REGION = "us-east-1";
+    static final String REMOTE = "far";
 
     final SimulatedProcess process;
     final PipeWorkers workers;
@@ -86,7 +91,8 @@ final class PipeNode {
                 new PayloadCipher());
         QueueEndpoint queues = queues(id, parts);
         StreamEndpoint streams = new StreamEndpoint(parts, replicas(cluster, index), meters);
-        var access = new HandlerAccess(any -> true, SimulatedRouter.ACCOUNT);
+        Remotes remotes = remotes(outside.http(), queues, parts);
+        var access = new HandlerAccess(any -> true, remotes, SimulatedRouter.ACCOUNT);
         GroupEndpoint groups = streams.groups(QueueRouting.POLICIES, access, meters, Duration.ofMillis(900));
         var buckets = new Buckets(
                 Map.of("lake", new Buckets.Configured(outside.bucket(), List.of())),
@@ -98,28 +104,39 @@ final class PipeNode {
                 groups.sessions(),
                 queues.consuming(),
                 new DeliveryServices(destinations, new DeliveryBudget(parts.memory(), process.threads())),
+                remotes,
                 outside.http(),
                 OutboundBudget.of(8_192, parts.memory()),
                 new RunningSteps(outside.steps(), any -> {}),
                 meters,
                 id,
                 () -> TimeUnit.MILLISECONDS.toNanos(cluster.tasks.nowMillis())));
-        services = Stream.of(
-                        queues,
-                        streams,
-                        groups,
-                        new FirehoseEndpoint(
-                                streams, groups.services(), access, destinations, SecretSeal.none(), Models::firehose),
-                        new StreamQueueEndpoint(
-                                groups.services(),
-                                streams.resources(),
-                                queues.routing(),
-                                queues.receipts(),
-                                Models::kinesis))
-                .map(ServiceEndpoint::bindService)
-                .toList();
+        services = bind(Stream.of(
+                queues,
+                streams,
+                groups,
+                new FirehoseEndpoint(
+                        streams, groups.services(), access, destinations, SecretSeal.none(), Models::firehose),
+                new StreamQueueEndpoint(
+                        groups.services(), streams.resources(), queues.routing(), queues.receipts(), Models::kinesis)));
         groups.start();
         workers.start();
+    }
+
+    private static List<ServerServiceDefinition> bind(Stream<ServiceEndpoint> endpoints) {
+        return endpoints.map(ServiceEndpoint::bindService).toList();
+    }
+
+    private Remotes remotes(HttpClient http, QueueEndpoint queues, ServiceParts parts) {
+        var credentials = CompletableFuture.completedFuture(AwsCredentialsIdentity.create("id", "secret"));
+        var remote = new Remote(URI.create("http://" + REMOTE + "/"), REGION, () -> credentials, http, List.of());
+        return new Remotes(
+                Map.of(REMOTE, remote),
+                SimulatedRouter.ACCOUNT,
+                queues,
+                OutboundBudget.of(8_192, parts.memory()),
+                parts,
+                process.threads());
     }
 
     private static QueueEndpoint queues(NodeId id, ServiceParts parts) {

@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * One pipe of each kind runs while nodes are killed between any two steps or restarted, leaders change, and handlers
- * and the bucket fail. Then all heals, and what each target has got is compared with the guarantees.
+ * One pipe of each kind runs while nodes are killed between any two steps or restarted, leaders change, and handlers,
+ * the bucket and the remote fail. Then all heals, and what each target has got is compared with the guarantees.
  */
 final class PipeSimulation {
     private static final String STREAM = "s";
@@ -36,6 +36,7 @@ final class PipeSimulation {
     private static final int RECORD_ATTEMPTS = 7;
 
     private static final int CONCURRENCY = 3;
+    private static final List<String> LINKED = List.of("", ".fifo");
 
     /** A call of Firehose's endpoint may hang for three minutes, and a pause follows. */
     private static final long PATIENCE_MILLIS = 240_000;
@@ -51,6 +52,16 @@ final class PipeSimulation {
         random = cluster.router.random;
         createHandlerPipes();
         createOtherPipes();
+        LINKED.forEach(this::createLinks);
+    }
+
+    /** Messages go to the remote and come back. */
+    private void createLinks(String suffix) {
+        cluster.createQueue("out" + suffix, ATTEMPTS);
+        cluster.createQueue("far" + suffix, 0, Map.of("Extensions", "true"));
+        cluster.createQueue("in" + suffix, 0);
+        cluster.push("out" + suffix, "far" + suffix);
+        cluster.pull("far" + suffix, "in" + suffix);
     }
 
     private void createHandlerPipes() {
@@ -131,6 +142,7 @@ final class PipeSimulation {
         heal.run();
         cluster.beforeStep = node -> {};
         cluster.failingPutsPercent = 0;
+        cluster.remote.outage = SimulatedRemote.Outage.NONE;
         HANDLERS.forEach(name -> cluster.handler(name).outage = SimulatedHandler.Outage.NONE);
         check();
         return new Result(
@@ -163,6 +175,7 @@ final class PipeSimulation {
         sent.addAll(texts);
         cluster.send("q", texts);
         cluster.send("q.fifo", texts);
+        LINKED.forEach(suffix -> cluster.send("out" + suffix, texts));
         cluster.put(STREAM, texts);
         cluster.put("good", good(texts));
     }
@@ -171,6 +184,8 @@ final class PipeSimulation {
         if (random.percent(5)) {
             cluster.restart(random.below(3));
         }
+        cluster.remote.outage =
+                random.percent(60) ? SimulatedRemote.Outage.NONE : random.one(List.of(SimulatedRemote.Outage.values()));
         if (random.percent(50)) {
             cluster.handler(random.one(HANDLERS)).outage = random.percent(60)
                     ? SimulatedHandler.Outage.NONE
@@ -181,6 +196,9 @@ final class PipeSimulation {
     private boolean isDone() {
         return cluster.stored("q").isEmpty()
                 && cluster.stored("q.fifo").isEmpty()
+                && LINKED.stream()
+                        .allMatch(suffix -> cluster.stored("out" + suffix).isEmpty()
+                                && cluster.stored("far" + suffix).isEmpty())
                 && cluster.stored("piped.fifo").size() >= sent.size()
                 && cluster.references().size() >= sent.size()
                 && lines().size() >= sent.size()
@@ -216,6 +234,10 @@ final class PipeSimulation {
         assertThat(cluster.handler("of-firehose").processed)
                 .as("at the endpoint")
                 .containsAll(good(sent));
+        assertThat(cluster.stored("in")).as("once through the links").containsExactlyInAnyOrderElementsOf(sent);
+        assertThat(byKey(cluster.stored("in.fifo")))
+                .as("in order through the links")
+                .isEqualTo(byKey(sent));
         assertThat(cluster.pipes()).as("paused by ordinary kills").noneMatch(Pipe::paused);
     }
 

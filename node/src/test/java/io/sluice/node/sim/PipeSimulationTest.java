@@ -11,6 +11,7 @@ import io.sluice.node.command.QueueCommand;
 import io.sluice.node.command.TabletCommand;
 import io.sluice.node.model.DeliveryBatch;
 import io.sluice.node.model.ResourceId;
+import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.ShardPosition;
 import java.util.List;
@@ -127,6 +128,7 @@ final class PipeSimulationTest {
         DELETES_RETURNED_MESSAGES("at least once, of-queue"),
         COUNTS_RETURNS_AS_ATTEMPTS("of-"),
         DELIVERS_WITHOUT_A_CURSOR("once in the queue"),
+        SENDS_WITHOUT_KEYS("once through the links"),
         LOGS_NO_PLAN("in exactly one object"),
         SKIPS_A_RECORD("of-stream");
 
@@ -139,6 +141,15 @@ final class PipeSimulationTest {
         Command apply(Command command, SeededRandom random) {
             if (command instanceof QueueCommand.ChangeVisibility change && change.unseen()) {
                 return returning(change);
+            }
+            if (this == SENDS_WITHOUT_KEYS
+                    && command instanceof QueueCommand.Send send
+                    && send.messages().get(0).groupId().isEmpty()) {
+                return new QueueCommand.Send(
+                        send.queue(),
+                        send.messages().stream()
+                                .map(one -> new Outgoing(one.payload(), one.sizeBytes(), one.delayMillis()))
+                                .toList());
             }
             if (this == LOGS_NO_PLAN && command instanceof ConsumerCommand.PlanBatch) {
                 return new TabletCommand.NoOp();

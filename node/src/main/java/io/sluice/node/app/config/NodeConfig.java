@@ -1,8 +1,10 @@
 package io.sluice.node.app.config;
 
 import io.sluice.node.model.NodeId;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -33,6 +35,7 @@ public record NodeConfig(
         EncryptionSettings encryption,
         TierSettings tier,
         FirehoseSettings firehose,
+        List<RemoteSettings> remotes,
         LoggingSettings logging)
         implements Section {
     private static final String LOOPBACK = "localhost|::1|127\\..*";
@@ -42,6 +45,11 @@ public record NodeConfig(
         RangeCheck.holds(!dataDir.toString().isBlank(), "dataDir", "must not be empty");
         firehose.requireApartFrom("dataDir", dataDir.toString());
         firehose.requireApartFrom("tier.location", tier.location());
+        remotes = List.copyOf(remotes);
+        RangeCheck.holds(
+                remotes.stream().map(RemoteSettings::name).distinct().count() == remotes.size(),
+                "remotes",
+                "a name appears twice");
         RangeCheck.range("stopTimeout", stopTimeout, "1s", "90m");
         RangeCheck.range("warmUpMax", warmUpMax, "0s", "10m");
         RangeCheck.holds(
@@ -49,6 +57,37 @@ public record NodeConfig(
                 "nodeId",
                 nodeId + " is not among cluster.members "
                         + cluster.members().stream().map(MemberSettings::id).toList());
+    }
+
+    /** A server whose queues links may use; {@code deploy/config/node.yaml} explains each key. */
+    public record RemoteSettings(
+            String name,
+            String region,
+            @Default("") String endpoint,
+            @Default("") String caFile,
+            @Default("") String profile,
+            @Default("") List<String> accounts)
+            implements Section {
+        public RemoteSettings {
+            accounts = List.copyOf(accounts);
+            RangeCheck.text("name", name, "[\\w.-]{1,64}", "up to 64 letters, digits, dots, hyphens and underscores");
+            RangeCheck.text("region", region, "[a-z0-9-]{1,32}", "a region such as eu-west-1");
+            RangeCheck.text(
+                    "endpoint",
+                    endpoint,
+                    "|https?://([A-Za-z0-9.-]+|\\[[0-9a-fA-F:]+])(:[0-9]{1,5})?/?",
+                    "a URL without a path, such as https://core.example.com:4566");
+            accounts.forEach(account -> RangeCheck.text("accounts", account, "[0-9]{12}", "12 digits"));
+        }
+
+        /** Without a scheme's own port, which a signature leaves out. */
+        public URI url() {
+            return URI.create((endpoint.isEmpty()
+                            ? "https://sqs." + region + ".amazonaws.com" + (region.startsWith("cn-") ? ".cn" : "")
+                            : endpoint.replaceFirst("/$", "")
+                                    .replaceFirst("^(http://.*):80$|^(https://.*):443$", "$1$2"))
+                    + "/");
+        }
     }
 
     /** The defaults: the first of three nodes on the local machine. */
@@ -71,6 +110,7 @@ public record NodeConfig(
                 EncryptionSettings.defaults(),
                 TierSettings.defaults(),
                 FirehoseSettings.defaults(),
+                List.of(),
                 LoggingSettings.defaults());
     }
 

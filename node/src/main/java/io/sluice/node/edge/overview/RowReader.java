@@ -241,6 +241,9 @@ final class RowReader {
             pipe.handler()
                     .ifPresent(handler -> link.setKind("handler")
                             .setName(HandlerSettings.origin(handler.urls().get(0))));
+            pipe.link()
+                    .ifPresent(remote ->
+                            link.setKind("remote").setName((remote.pulls() ? "from " : "") + remote.address()));
             pipe.owner()
                     .ifPresent(owner -> link.setKind(
                                     switch (owner.kind()) {

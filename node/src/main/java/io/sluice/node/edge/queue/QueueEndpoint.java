@@ -146,6 +146,10 @@ public final class QueueEndpoint implements ServiceEndpoint {
         return routing;
     }
 
+    public SendOperations sends() {
+        return sends;
+    }
+
     public ConsumeServices consuming() {
         return consuming;
     }

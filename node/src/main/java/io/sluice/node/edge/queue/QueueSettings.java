@@ -115,7 +115,7 @@ final class QueueSettings {
         Map<String, String> all = all(locatedQueue, queue);
         GetQueueAttributesResponse.Builder answer = GetQueueAttributesResponse.newBuilder();
         if (asked.contains(QueueAttribute.ALL)) {
-            answer.putAllAttributes(all);
+            answer.putAllAttributes(all).removeAttributes(QueueAttribute.QUEUE_ID.awsName());
             // AWS's protocols give AWS's set of attributes, unless the queue uses a limit or the caller names more.
             if (!call.isGrpc() && queue.size().limits().equals(QueueLimits.NONE)) {
                 answer.removeAttributes(QueueAttribute.APPROXIMATE_NUMBER_OF_BYTES.awsName())
@@ -147,6 +147,7 @@ final class QueueSettings {
     private String value(QueueAttribute attribute, LocatedResource locatedQueue, QueueReply.QueueDescribed queue) {
         return switch (attribute) {
             case QUEUE_ARN -> addresses.arn(locatedQueue.name());
+            case QUEUE_ID -> routing.messageIds().ofQueue(locatedQueue.id());
             case CREATED_TIMESTAMP -> Long.toString(queue.createdMillis() / MILLIS_PER_SECOND);
             case LAST_MODIFIED_TIMESTAMP -> Long.toString(queue.modifiedMillis() / MILLIS_PER_SECOND);
             case REDRIVE_POLICY -> RedrivePolicy.shown(queue.attributes().getOrDefault(attribute.awsName(), ""));

@@ -33,6 +33,11 @@ public final class MessageIds {
         return toUuid(masked(queue, sequence), sequence).toString();
     }
 
+    /** An id that no message of the queue gets. A restored copy of the queue has another. */
+    public String ofQueue(ResourceId queue) {
+        return of(queue, Long.MAX_VALUE);
+    }
+
     /** The id of a confirmation, or of a message that was sent directly to a phone or a device. */
     public String ofDelivery(ResourceId topic, long subscription, long number) {
         String name = masked(topic, Long.MAX_VALUE).value() + " " + subscription + " " + number;

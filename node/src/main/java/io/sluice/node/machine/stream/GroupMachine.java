@@ -127,7 +127,7 @@ public final class GroupMachine implements KindRules, ConsumerCommand.Rules<Appl
         Keys.TextIn key = new Keys.TextIn(wanted.source(), wanted.group());
         if (context.tx()
                 .get(StreamTables.PIPES, key)
-                .filter(pipe -> pipe.handler().isPresent() != wanted.handler().isPresent())
+                .filter(pipe -> !pipe.hasKindOf(wanted))
                 .isPresent()) {
             return new Reply.Rejected(RejectionCode.ATTRIBUTE_INVALID, wanted.group());
         }

@@ -1,6 +1,7 @@
 package io.sluice.node.model.stream;
 
 import io.sluice.codegen.Proto;
+import io.sluice.node.model.Format;
 import io.sluice.node.model.ResourceId;
 import io.sluice.node.model.ResourceKind;
 import io.sluice.node.model.ResourceName;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param lastError why the last delivery has failed; empty if it has not
  * @param owner the resource that it works for, which has its target
  * @param endedSteps the positions at which nodes were working on it when they ended; the newest few
+ * @param link its remote end; the queue that {@code source} names is then the target of a pull
  */
 public record Pipe(
         @Proto("stream") ResourceId source,
@@ -32,7 +34,8 @@ public record Pipe(
         boolean paused,
         String lastError,
         Optional<PipeOwner> owner,
-        List<Long> endedSteps) {
+        List<Long> endedSteps,
+        Optional<PipeLink> link) {
 
     /** No group of users has such a name. */
     public static final String GROUP_PREFIX = "pipe:";
@@ -63,7 +66,8 @@ public record Pipe(
                 false,
                 "",
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     /** The pipe of a new resource. {@code id} is what its ARN ends with, and {@code name} what its creator calls it. */
@@ -81,7 +85,8 @@ public record Pipe(
                 false,
                 "",
                 Optional.of(new PipeOwner(id.kind(), id.name(), 1)),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     public Optional<ResourceName> ownerName() {
@@ -97,9 +102,29 @@ public record Pipe(
         return owner.isPresent() && sourceName.equals(name);
     }
 
-    /** Whether its target is a handler, a bucket or an HTTP endpoint. */
+    /** Whether it calls a handler, a bucket, an HTTP endpoint or a remote queue. */
     public boolean leavesCluster() {
-        return handler.isPresent() || isOf(ResourceKind.DELIVERY_STREAM) || isOf(ResourceKind.CHANNEL);
+        return handler.isPresent()
+                || link.isPresent()
+                || isOf(ResourceKind.DELIVERY_STREAM)
+                || isOf(ResourceKind.CHANNEL);
+    }
+
+    /** Whether both have a handler, both a queue, both pull or both push. */
+    public boolean hasKindOf(Pipe other) {
+        return handler.isPresent() == other.handler.isPresent()
+                && link.map(PipeLink::pulls).equals(other.link.map(PipeLink::pulls));
+    }
+
+    /** The format that its settings need. */
+    public int formatMin() {
+        if (link.isPresent()) {
+            return Format.LINKS;
+        }
+        if (fromQueue && !filterPolicy.isEmpty()) {
+            return Format.QUEUE_FILTERS;
+        }
+        return handler.isPresent() || paused ? Format.HANDLER_PIPES : Format.FOURTH;
     }
 
     public Pipe withVersion(long version) {
@@ -116,7 +141,8 @@ public record Pipe(
                 paused,
                 lastError,
                 owner.map(resource -> new PipeOwner(resource.kind(), resource.id(), version)),
-                endedSteps);
+                endedSteps,
+                link);
     }
 
     public ResourceName sourceResource() {
@@ -137,7 +163,8 @@ public record Pipe(
                 isPaused,
                 error,
                 owner,
-                endedSteps);
+                endedSteps,
+                link);
     }
 
     /** This pipe with the target and the filter of another, and perhaps its secret. */
@@ -155,7 +182,8 @@ public record Pipe(
                 paused,
                 lastError,
                 owner,
-                endedSteps);
+                endedSteps,
+                other.link);
     }
 
     /** Whether the two differ at most in their pause, their last error and their ended steps. */
@@ -194,7 +222,8 @@ public record Pipe(
                 paused,
                 lastError,
                 owner,
-                steps);
+                steps,
+                link);
     }
 
     public String group() {

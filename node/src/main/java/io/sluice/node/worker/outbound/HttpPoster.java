@@ -27,9 +27,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import javax.net.ssl.X509TrustManager;
 
 /** Posts over HTTP. Follows no redirect, uses no proxy, and reads only the beginning of a response. */
 public final class HttpPoster implements HttpClient, AutoCloseable {
@@ -46,31 +48,46 @@ public final class HttpPoster implements HttpClient, AutoCloseable {
     private final ClientFactory factory;
     private final WebClient client;
     private final Duration answerTimeout;
+    private final int responseBytesMax;
 
     HttpPoster(ClientFactoryBuilder builder, ProviderConfig config) {
-        config.trust().ifPresent(trust -> builder.tlsCustomizer(tls -> tls.trustManager(trust)));
-        this.factory =
-                builder.useHttp2Preface(true).connectTimeout(config.timeout()).build();
-        this.answerTimeout = config.timeout();
+        this(builder, config.trust(), config.timeout(), BODY_BYTES_MAX);
+    }
+
+    /** For a server that the operator has named, at any address. */
+    public static HttpPoster trusting(Optional<X509TrustManager> trust, Duration connectTimeout, int responseBytesMax) {
+        return new HttpPoster(pooled(), trust, connectTimeout, responseBytesMax);
+    }
+
+    private HttpPoster(
+            ClientFactoryBuilder builder,
+            Optional<X509TrustManager> authorities,
+            Duration timeout,
+            int responseBytesMax) {
+        this.responseBytesMax = responseBytesMax;
+        authorities.ifPresent(trust -> builder.tlsCustomizer(tls -> tls.trustManager(trust)));
+        this.factory = builder.useHttp2Preface(true).connectTimeout(timeout).build();
+        this.answerTimeout = timeout;
         this.client = WebClient.builder()
                 .factory(factory)
-                .responseTimeout(config.timeout())
+                .responseTimeout(timeout)
                 .responseTimeoutMode(ResponseTimeoutMode.FROM_START)
                 .maxResponseLength(0)
                 .build();
     }
 
-    /** Connections for subscribers' URLs. The check is at the connect, after any name was resolved. */
-    static ClientFactoryBuilder guardedBy(AddressGuard guard) {
+    private static ClientFactoryBuilder pooled() {
         ClientFactoryBuilder builder = ClientFactory.builder();
         if (Epoll.isAvailable()) {
             // Armeria derives this from the idle timeout. It would end a request that a busy server reads late.
             builder.channelOption(EpollChannelOption.TCP_USER_TIMEOUT, 0);
         }
-        return builder.preferHttp1(true)
-                .idleTimeoutMillis(IDLE_MILLIS)
-                .maxConnectionAge(CONNECTION_AGE_MAX)
-                .option(
+        return builder.preferHttp1(true).idleTimeoutMillis(IDLE_MILLIS).maxConnectionAge(CONNECTION_AGE_MAX);
+    }
+
+    /** Connections for subscribers' URLs. The check is at the connect, after any name was resolved. */
+    static ClientFactoryBuilder guardedBy(AddressGuard guard) {
+        return pooled().option(
                         ClientFactoryOptions.CHANNEL_PIPELINE_CUSTOMIZER,
                         pipeline -> pipeline.addLast(new ChannelOutboundHandlerAdapter() {
                             @Override
@@ -100,7 +117,7 @@ public final class HttpPoster implements HttpClient, AutoCloseable {
 
     @Override
     public Call call(URI url, Map<String, String> headers, byte[] body, Duration timeout, LongPredicate memory) {
-        return call(url, headers, body, new ResponseReader(BODY_BYTES_MAX, timeout, memory));
+        return call(url, headers, body, new ResponseReader(responseBytesMax, timeout, memory));
     }
 
     private Call call(URI url, Map<String, String> headers, byte[] body, ResponseReader reader) {

@@ -109,6 +109,12 @@ public final class PipeHealth implements AutoCloseable {
         unreported = Optional.of(error);
     }
 
+    /** A source that had failed answers again, perhaps with nothing to deliver. */
+    public synchronized void recovered() {
+        stuckSinceNanos = OptionalLong.empty();
+        unreported = Optional.of("");
+    }
+
     public synchronized void setBlocked(Optional<Blocked> longest) {
         if (blocked.isPresent() && longest.isEmpty() && stuckSinceNanos.isEmpty()) {
             unreported = Optional.of("");

@@ -40,6 +40,7 @@ public final class PipeLoop<T> {
 
     public void setActive(boolean active) {
         this.active = active;
+        source.setActive(active && !draining);
         proceed();
     }
 
@@ -56,6 +57,7 @@ public final class PipeLoop<T> {
     /** Takes no more batches. Completes when the others are settled. */
     public CompletableFuture<Void> drain() {
         draining = true;
+        source.setActive(false);
         sink.drain();
         proceed();
         return drained;

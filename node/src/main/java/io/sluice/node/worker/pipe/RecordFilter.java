@@ -14,10 +14,12 @@ public record RecordFilter(Optional<FilterPolicy> policy) {
     }
 
     public boolean passes(ShardRecord record) {
+        return policy.isEmpty() || passes(record.getData().toStringUtf8());
+    }
+
+    public boolean passes(String body) {
         return policy.isEmpty()
-                || Field.ofBody(record.getData().toStringUtf8())
-                        .filter(policy.get()::matches)
-                        .isPresent();
+                || Field.ofBody(body).filter(policy.get()::matches).isPresent();
     }
 
     /** For a target that gets aggregates whole: one passes if any of its user records does. */

@@ -32,6 +32,9 @@ public interface Source<T> {
 
     Optional<Batch<T>> next();
 
+    /** Whether the pipe runs here and is not paused. An active one may still want nothing, while its sink is full. */
+    default void setActive(boolean active) {}
+
     /** Called four times a second. */
     default void tick() {}
 

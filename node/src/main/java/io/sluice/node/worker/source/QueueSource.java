@@ -20,6 +20,7 @@ import io.sluice.node.raft.propose.Batch;
 import io.sluice.node.worker.pipe.Outcome;
 import io.sluice.node.worker.pipe.PipeContext;
 import io.sluice.node.worker.pipe.PipeHealth;
+import io.sluice.node.worker.pipe.RecordFilter;
 import io.sluice.node.worker.pipe.RunningSteps;
 import io.sluice.node.worker.pipe.Source;
 import java.time.Duration;
@@ -63,6 +64,7 @@ public final class QueueSource implements Source<Message> {
     private final Executor serial;
     private final MessageView view;
     private final PipeLeases leases;
+    private final RecordFilter filter;
     private final Set<RetriedCommand> polls = new LinkedHashSet<>();
     private final Deque<Received> ready = new ArrayDeque<>();
     private Runnable changed = () -> {};
@@ -84,6 +86,7 @@ public final class QueueSource implements Source<Message> {
         this.health = context.health();
         this.serial = context.serial();
         this.view = shared.viewOfAll();
+        this.filter = RecordFilter.of(context.pipe());
         this.leases = new PipeLeases(context, shared);
     }
 
@@ -209,15 +212,34 @@ public final class QueueSource implements Source<Message> {
             }
         } else {
             backlog = messages.size() >= batchSize || queue.isFifo();
-            Received batch = filling.orElseGet(Received::new);
-            batch.add(messages, memory);
-            filling = Optional.of(batch);
+            addPassing(messages, memory);
         }
         finishIfDue();
         if (closed) {
             want(0, batchSize);
         }
         changed.run();
+    }
+
+    /** Deletes what the filter does not pass, as Lambda does. */
+    private void addPassing(List<Shown> messages, MemoryBudget.Reservation memory) {
+        List<Shown> passing = new ArrayList<>();
+        List<Receipt> others = new ArrayList<>();
+        for (Shown one : messages) {
+            if (filter.passes(one.message().getBody())) {
+                passing.add(one);
+            } else {
+                others.add(receipt(one));
+            }
+        }
+        var unused = leases.settle(others, Outcome.delivered(others.size()));
+        if (passing.isEmpty()) {
+            memory.close();
+            return;
+        }
+        Received batch = filling.orElseGet(Received::new);
+        batch.add(passing, memory);
+        filling = Optional.of(batch);
     }
 
     private void finishIfDue() {

@@ -66,7 +66,7 @@ final class PermissionReferenceTest {
               `kinesis:GetRecords` on the source stream. A pipe to a queue needs `sqs:SendMessage` on that queue.
             - For a pipe that reads a queue, the actions begin with `sqs:`, as in `sqs:CreatePipe`. Creating or changing
               it also needs `sqs:ReceiveMessage` and `sqs:DeleteMessage`.
-            - Naming the URL of a handler or a delivery stream, or reading a pipe's secret, needs `sluice:CreateHandler`
+            - Links, the URL of a handler or a delivery stream, and reading a pipe's secret need `sluice:CreateHandler`
               on `arn:sluice:cluster:::cluster`.
             - Resetting the consumer group of a pipe also needs `kinesis:GetRecords`, and the action that changes the
               pipe: `kinesis:UpdatePipe`, `firehose:UpdateDestination`, or `kinesis:UpdateChannel` or

@@ -39,6 +39,7 @@ import io.sluice.node.model.queue.Outgoing;
 import io.sluice.node.model.stream.BatchPlan;
 import io.sluice.node.model.stream.Pipe;
 import io.sluice.node.model.stream.PipeHandler;
+import io.sluice.node.model.stream.PipeLink;
 import io.sluice.node.model.stream.ShardLease;
 import io.sluice.node.model.stream.ShardPosition;
 import io.sluice.node.model.topic.DeliveryProgress;
@@ -191,6 +192,18 @@ final class TabletCutsTest {
     }
 
     @Test
+    void aLinkIsPaused() {
+        var link = Optional.of(new PipeLink("aws", "q", true, 0));
+        var pipe = new Pipe(
+                QUEUE, "0", "q", "l", "", "", true, Optional.empty(), "", false, "", Optional.empty(), List.of(), link);
+        catalog.apply(new ConsumerCommand.CreatePipe(pipe, List.of()));
+
+        refound();
+
+        assertThat(pipes()).extracting(Pipe::paused).containsExactly(true);
+    }
+
+    @Test
     void aDeliveryIsPausedAndForgetsAPlanBeyondItsShard() {
         ResourceId stream = createStream();
         long group = catalog.row(StreamTables.DEFINITIONS, stream).orElseThrow().version();
@@ -223,7 +236,20 @@ final class TabletCutsTest {
     private static Pipe handlerOfTheQueue() {
         var handler = new PipeHandler(List.of("http://handler"), "", "", 0, 0, 0, 0, 0, "");
         return new Pipe(
-                QUEUE, "0", "q", "h", "", "", true, Optional.of(handler), "", false, "", Optional.empty(), List.of());
+                QUEUE,
+                "0",
+                "q",
+                "h",
+                "",
+                "",
+                true,
+                Optional.of(handler),
+                "",
+                false,
+                "",
+                Optional.empty(),
+                List.of(),
+                Optional.empty());
     }
 
     private List<Pipe> pipes() {

@@ -85,7 +85,7 @@ public record GroupServices(
     }
 
     /** One step of a member, with a deadline of its own. */
-    ApiCall step(Caller caller) {
+    public ApiCall step(Caller caller) {
         return new ApiCall(
                 System.nanoTime() + parts.times().defaultTime().toNanos(),
                 caller,

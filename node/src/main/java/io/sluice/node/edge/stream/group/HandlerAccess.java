@@ -7,12 +7,12 @@ import java.net.URI;
 import java.util.function.Predicate;
 
 /**
- * Who may have the cluster call a URL, and which.
+ * Who may have the cluster call a URL or a remote queue, and which.
  *
  * @param allowedUrl false if the URL itself shows that it may not be called
  * @param clusterAccount the account whose keys may administer without naming the action
  */
-public record HandlerAccess(Predicate<URI> allowedUrl, String clusterAccount) {
+public record HandlerAccess(Predicate<URI> allowedUrl, LinkRules links, String clusterAccount) {
     private static final Action CREATE_HANDLER = Action.ofAdministration("CreateHandler");
 
     /** Unlike a web hook, a handler never confirms that it wants to be called. */

@@ -138,10 +138,21 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
     void check(ResourceName source, StreamPipe pipe) {
         GroupServices.checked("pipeName", pipe.getPipeName());
         boolean ofQueue = source.kind() == ResourceKind.QUEUE;
-        StreamErrors.require(pipe.hasHandler() || !ofQueue, "The pipe of a queue needs a handler.");
+        if (pipe.hasLink()) {
+            StreamErrors.require(
+                    ofQueue
+                            && !pipe.hasHandler()
+                            && (pipe.getQueueName() + pipe.getFilterPolicy() + pipe.getSigningSecret()).isEmpty(),
+                    "A link joins a queue with a remote one, and has no handler, filter or secret.");
+            shared.links()
+                    .requireRemote(
+                            source.account(),
+                            PipeLinks.stored(pipe, source).orElseThrow().remote());
+            return;
+        }
+        StreamErrors.require(pipe.hasHandler() || !ofQueue, "The pipe of a queue needs a handler or a link.");
         StreamErrors.require(
                 !pipe.hasHandler() || pipe.getQueueName().isEmpty(), "A pipe has a queue or a handler, not both.");
-        StreamErrors.require(!ofQueue || pipe.getFilterPolicy().isEmpty(), "Only the pipe of a stream has a filter.");
         StreamErrors.require(
                 pipe.getFilterPolicyBytes().size() <= FILTER_BYTES_MAX,
                 "The filter of a pipe has at most " + FILTER_BYTES_MAX + " bytes.");
@@ -167,7 +178,7 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
 
     /** Finds the source, if the pipe is valid and the caller may do all that the pipe will. */
     private CompletableFuture<LocatedResource> permitted(ApiCall call, String stream, String queue, StreamPipe pipe) {
-        if (pipe.hasHandler()) {
+        if (pipe.hasHandler() || pipe.hasLink()) {
             shared.requireHandlerPermission(call);
         }
         check(
@@ -175,14 +186,25 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
                         ? new ResourceName(ResourceKind.STREAM, call.account(), stream)
                         : new ResourceName(ResourceKind.QUEUE, call.account(), queue),
                 pipe);
+        CompletableFuture<LocatedResource> permitted = source(call, stream, queue)
+                .thenCompose(found -> {
+                    if (queue.isEmpty()) {
+                        return services.stream(call.as(READ), stream);
+                    }
+                    return pipe.getLink().getRemoteSource().isEmpty()
+                            ? services.queue(call, RECEIVE, queue)
+                                    .thenCompose(may -> services.queue(call, DELETE, queue))
+                            : services.queue(call, queue);
+                });
+        return permitted.thenCompose(source -> checkOtherEnd(call, source, pipe).thenApply(may -> source));
+    }
+
+    private CompletableFuture<?> checkOtherEnd(ApiCall call, LocatedResource source, StreamPipe pipe) {
+        if (pipe.hasLink()) {
+            return shared.links().probe(PipeLinks.stored(pipe, source.name()).orElseThrow(), source);
+        }
         String target = pipe.hasHandler() ? pipe.getHandler().getDeadLetterQueue() : pipe.getQueueName();
-        return source(call, stream, queue)
-                .thenCompose(found -> queue.isEmpty()
-                        ? services.stream(call.as(READ), stream)
-                        : services.queue(call, RECEIVE, queue).thenCompose(may -> services.queue(call, DELETE, queue)))
-                .thenCompose(source -> pipe.hasHandler() && target.isEmpty()
-                        ? CompletableFuture.completedFuture(source)
-                        : services.queue(call, target).thenApply(may -> source));
+        return pipe.hasHandler() && target.isEmpty() ? CompletableFuture.allOf() : services.queue(call, target);
     }
 
     private CompletableFuture<Reply> change(
@@ -197,7 +219,7 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
     private static Reply expectDone(Reply reply, ResourceName source) {
         StreamErrors.require(
                 !StreamErrors.isRejected(reply, RejectionCode.ATTRIBUTE_INVALID),
-                "A queue cannot replace a pipe's handler, nor a handler its queue. Delete the pipe first.");
+                "A pipe keeps its kind: to a queue, to a handler, a pull or a push. Delete the pipe first.");
         if (source.kind() == ResourceKind.QUEUE && StreamErrors.isRejected(reply, RejectionCode.RESOURCE_MISSING)) {
             throw GroupServices.missingQueue(source.name());
         }
@@ -219,7 +241,8 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
                 given.getPaused(),
                 "",
                 Optional.empty(),
-                List.of());
+                List.of(),
+                PipeLinks.stored(given, source.name()));
     }
 
     /** The given key, or a random one. The sizes are those of Standard Webhooks. */
@@ -269,6 +292,7 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
                         .setTimeoutSeconds(handler.timeoutSeconds())
                         .setMaxAttempts(handler.attemptsMax())
                         .setDeadLetterQueue(handler.deadLetterQueue()));
+        pipe.link().ifPresent(link -> PipeLinks.show(link, shown));
         return shown.build();
     }
 }
