@@ -27,7 +27,7 @@ record FirehosePlanner(Plan plan, FirehoseClient firehose, YamlValue schemas) {
     }
 
     private void add(YamlValue given) {
-        given.allowOnly(Stream.concat(Stream.of("stream", "from", "tags"), DestinationSettings.KEYS.stream())
+        given.allowOnly(Stream.concat(Stream.of("stream", "from", "tags"), DestinationSettings.IN_FILES.keys().stream())
                 .toArray(String[]::new));
         String name = given.name();
         String stream = given.member("stream").ifGiven(YamlValue::text).orElse("");
@@ -98,12 +98,9 @@ record FirehosePlanner(Plan plan, FirehoseClient firehose, YamlValue schemas) {
                 .filter(value -> value.name().matches("columns|schema")
                         && (!value.isGiven() || value.text().isBlank()))
                 .forEach(value -> plan.warn(value, "is empty, so the records are written as lines and not as Parquet"));
-        DestinationSettings settings =
-                DestinationSettings.defaults(given.name(), given.member("url").isGiven());
-        DestinationSettings.KEYS.stream()
-                .map(given::member)
-                .filter(YamlValue::isGiven)
-                .forEach(value -> value.blame(() -> settings.set(value.name(), value.text())));
+        DestinationSettings settings = given.applyTo(
+                DestinationSettings.defaults(given.name(), given.member("url").isGiven()),
+                DestinationSettings.IN_FILES);
         // The cluster does not have the file's schemas yet.
         schema.ifGiven(name -> schemas.member(name.text()))
                 .filter(YamlValue::isGiven)

@@ -1,28 +1,21 @@
 package io.sluice.client.cli.apply;
 
+import io.sluice.api.v1.PipeLink;
 import io.sluice.client.HttpHandler;
 import io.sluice.client.PipeClient;
 import io.sluice.client.StartPosition;
+import io.sluice.client.cli.stream.HandlerSettings;
+import io.sluice.client.cli.stream.LinkSettings;
 import io.sluice.client.cli.stream.ReadCommand;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Plans the pipes of queues and streams. They come last, so that no handler is called before all else is set up. */
 record PipePlanner(Plan plan, PipeClient pipes, Secrets secrets) {
-    private static final List<String> HANDLER_KEYS = List.of(
-            "url",
-            "format",
-            "contentType",
-            "batchSize",
-            "windowSeconds",
-            "concurrency",
-            "timeoutSeconds",
-            "maxAttempts",
-            "deadLetterQueue",
-            "secret",
-            "secretFile");
+    private static final List<String> HANDLER_KEYS = Stream.concat(
+                    HandlerSettings.TABLE.keys().stream(), Stream.of("secret", "secretFile"))
+            .toList();
 
     void addAll(YamlValue file) {
         file.member("queues")
@@ -47,10 +40,12 @@ record PipePlanner(Plan plan, PipeClient pipes, Secrets secrets) {
             return pipe;
         });
         YamlValue from = given.member("from");
-        StartPosition start = from.blame(
-                () -> ReadCommand.position(from.ifGiven(YamlValue::text).orElse("oldest"), ""));
-        String what = "pipe " + pipe.name() + " from " + sourceName + " to "
-                + pipe.handler().map(handler -> "a handler").orElse(pipe.queue());
+        StartPosition start = from.blame(() -> ReadCommand.position(
+                from.ifGiven(YamlValue::text)
+                        .filter(any -> pipe.link().isEmpty())
+                        .orElse("oldest"),
+                ""));
+        String what = "pipe " + pipe.name() + " " + ends(sourceName, pipe);
         Optional<PipeClient.Info> old = running.stream()
                 .filter(one -> one.definition().name().equals(pipe.name()))
                 .findFirst();
@@ -65,11 +60,13 @@ record PipePlanner(Plan plan, PipeClient pipes, Secrets secrets) {
         }
         PipeClient.Definition before = old.get().definition();
         given.require(
-                before.handler().isPresent() == pipe.handler().isPresent(),
-                "a queue cannot replace this pipe's handler, nor a handler its queue; delete it first");
+                before.handler().isPresent() == pipe.handler().isPresent()
+                        && pulls(before).equals(pulls(pipe)),
+                "a pipe keeps its kind: to a queue, to a handler, a pull or a push; delete it first");
         if (!before.queue().equals(pipe.queue())
                 || !before.handler().equals(pipe.handler())
                 || !JsonText.meaning(before.filterPolicy()).equals(JsonText.meaning(pipe.filterPolicy()))
+                || !before.link().equals(pipe.link())
                 || hasOtherSecret(source, pipe)) {
             plan.add(given, "change " + what, () -> pipes.update(source, pipe));
         }
@@ -78,16 +75,37 @@ record PipePlanner(Plan plan, PipeClient pipes, Secrets secrets) {
         }
     }
 
+    private static String ends(String own, PipeClient.Definition pipe) {
+        if (pipe.link().isEmpty()) {
+            return "from " + own + " to " + (pipe.handler().isPresent() ? "a handler" : pipe.queue());
+        }
+        PipeLink link = pipe.link().get();
+        return link.getRemoteSource().isEmpty()
+                ? "from " + own + " to " + link.getRemoteTarget()
+                : "from " + link.getRemoteSource() + " to " + own;
+    }
+
+    /** Empty if it is no link. */
+    private static Optional<Boolean> pulls(PipeClient.Definition pipe) {
+        return pipe.link().map(link -> !link.getRemoteSource().isEmpty());
+    }
+
     private boolean hasOtherSecret(PipeClient.Source source, PipeClient.Definition pipe) {
         return !pipe.signingSecret().isEmpty()
                 && !pipes.signingSecret(source, pipe.name()).equals(Optional.of(pipe.signingSecret()));
     }
 
     private PipeClient.Definition read(YamlValue given, PipeClient.Source source) {
+        if (source.stream().isEmpty()
+                && (given.member("from").isGiven() || given.member("to").isGiven())) {
+            given.allowOnly(LinkSettings.TABLE.keys().toArray(String[]::new));
+            return PipeClient.Definition.linked(
+                    given.name(), given.applyTo(PipeLink.getDefaultInstance(), LinkSettings.TABLE));
+        }
         boolean toHandler = source.stream().isEmpty() || given.member("url").isGiven();
         given.allowOnly(Stream.of(
                         toHandler ? HANDLER_KEYS : List.of("queue", "url"),
-                        source.stream().isEmpty() ? List.<String>of() : List.of("filter", "from"))
+                        source.stream().isEmpty() ? List.of("filter") : List.of("filter", "from"))
                 .flatMap(List::stream)
                 .toArray(String[]::new));
         String filter = given.member("filter").textOrJson(YamlValue.Scalars.TYPED);
@@ -102,27 +120,12 @@ record PipePlanner(Plan plan, PipeClient pipes, Secrets secrets) {
     }
 
     private HttpHandler handler(YamlValue given) {
-        return HttpHandler.at(given.member("url").elements().stream()
-                        .map(YamlValue::text)
-                        .toArray(String[]::new))
-                .withFormat(given.member("format").ifGiven(YamlValue::text).orElse(""))
-                .withContentType(
-                        given.member("contentType").ifGiven(YamlValue::text).orElse(""))
-                .withBatchSize(number(given.member("batchSize"), 1, 1_000))
-                .withWindow(Duration.ofSeconds(number(given.member("windowSeconds"), 0, 300)))
-                .withConcurrency(number(given.member("concurrency"), 1, 1_000))
-                .withTimeout(Duration.ofSeconds(number(given.member("timeoutSeconds"), 1, 1_800)))
-                .withMaxAttempts(number(given.member("maxAttempts"), 1, 10_000))
-                .withDeadLetterQueue(
-                        given.member("deadLetterQueue").ifGiven(this::queue).orElse(""));
+        var unused = given.member("deadLetterQueue").ifGiven(this::queue);
+        return given.applyTo(HttpHandler.at(), HandlerSettings.TABLE);
     }
 
     private String queue(YamlValue name) {
         plan.queues().requireKnown(name, name.text());
         return name.text();
-    }
-
-    private static int number(YamlValue value, int min, int max) {
-        return value.ifGiven(given -> given.number(min, max)).orElse(0);
     }
 }

@@ -2,6 +2,9 @@ package io.sluice.client.cli.apply;
 
 import io.sluice.client.StreamClient;
 import io.sluice.client.StreamInfo;
+import io.sluice.client.cli.setting.Setting;
+import io.sluice.client.cli.stream.StreamSettings;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -11,9 +14,7 @@ record StreamPlanner(Plan plan, StreamClient streams) {
     private static final int SHARDS_MAX = 1_000;
 
     void add(YamlValue stream) {
-        stream.allowOnly(Stream.concat(
-                        Stream.of("shards", "tags", "pipes"),
-                        StreamSetting.ALL.stream().map(StreamSetting::key))
+        stream.allowOnly(Stream.concat(Stream.of("shards", "tags", "pipes"), StreamSettings.TABLE.keys().stream())
                 .toArray(String[]::new));
         String name = stream.name();
         Map<String, String> tags = plan.tags(stream);
@@ -29,8 +30,14 @@ record StreamPlanner(Plan plan, StreamClient streams) {
         } else {
             plan.addTags(stream, "stream " + name, () -> streams.tags(name), missing -> streams.tag(name, missing));
         }
-        StreamSetting.ALL.forEach(setting -> setting.addChange(plan, stream, existing));
-        if (existing.isPresent() && shards != before && !StreamSetting.ON_DEMAND.wanted(stream, existing)) {
+        StreamSettings defaults = StreamSettings.defaults(streams, name);
+        StreamSettings current =
+                existing.map(info -> new StreamSettings(streams, info)).orElse(defaults);
+        StreamSettings.TABLE.rows().forEach(setting -> addChange(stream, setting, current, defaults));
+        boolean onDemand = stream.member("onDemand")
+                .ifGiven(YamlValue::flag)
+                .orElse(current.info().onDemand());
+        if (existing.isPresent() && shards != before && !onDemand) {
             stream.member("shards")
                     .require(
                             shards <= 2 * before && before <= 2 * shards,
@@ -39,6 +46,24 @@ record StreamPlanner(Plan plan, StreamClient streams) {
                     stream,
                     "change stream " + name + ": from " + before + " to " + shards + " shards",
                     () -> streams.reshard(name, shards));
+        }
+    }
+
+    private <V> void addChange(
+            YamlValue stream, Setting<StreamSettings, V> setting, StreamSettings current, StreamSettings defaults) {
+        YamlValue given = stream.member(setting.key());
+        V before = setting.getter().apply(current);
+        if (!given.isGiven()) {
+            if (!before.equals(setting.getter().apply(defaults))) {
+                plan.warn(stream, "keeps its " + setting.key() + ", which the file does not name");
+            }
+            return;
+        }
+        V wanted = given.blame(() -> setting.type().inFile().apply(List.of(given.text())));
+        if (!wanted.equals(before)) {
+            plan.add(given, "change stream " + stream.name() + ": " + setting.key(), () -> {
+                var unused = setting.setter().apply(current, wanted);
+            });
         }
     }
 }

@@ -2,6 +2,9 @@ package io.sluice.client.cli.apply;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.sluice.client.SluiceException;
+import io.sluice.client.cli.setting.Setting;
+import io.sluice.client.cli.setting.SettingTable;
+import io.sluice.client.cli.setting.SettingType;
 import io.sluice.client.cli.support.CommandFailure;
 import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.file.SavedText;
@@ -65,7 +68,7 @@ record YamlValue(Path file, int line, String name, @Nullable Node node) {
         options.setMaxAliasesForCollections(ALIASES_MAX);
         try {
             YamlValue root = new YamlValue(file, 1, "the file", null);
-            for (Node node : new Yaml(options).composeAll(new StringReader(SavedText.read(file)))) {
+            for (Node node : new Yaml(options).composeAll(new StringReader(withoutTabsOfJson(SavedText.read(file))))) {
                 YamlValue document = root.child(node);
                 if (document.isGiven()) {
                     document.require(!root.isGiven(), "has a second document; join them, or apply each alone");
@@ -79,6 +82,11 @@ record YamlValue(Path file, int line, String name, @Nullable Node node) {
         } catch (YAMLException e) {
             throw new IOException(file + ": invalid YAML: " + e.getMessage(), e);
         }
+    }
+
+    /** JSON may be indented with tabs, and has none within its texts. YAML refuses them. */
+    private static String withoutTabsOfJson(String text) {
+        return text.contains("\t") && JsonText.parse(text).isPresent() ? text.replace('\t', ' ') : text;
     }
 
     CommandFailure wrong(String cause) {
@@ -151,14 +159,26 @@ record YamlValue(Path file, int line, String name, @Nullable Node node) {
     }
 
     int number(int min, int max) {
-        int number = text().matches("\\d{1,9}") ? Integer.parseInt(text()) : -1;
-        require(number >= min && number <= max, "must be a whole number from " + min + " to " + max);
-        return number;
+        return blame(() -> SettingType.number(text(), min, max));
     }
 
     boolean flag() {
-        require(text().matches("(?i)true|false"), "must be true or false");
-        return Boolean.parseBoolean(text());
+        return blame(() -> SettingType.FLAG.inFile().apply(List.of(text())));
+    }
+
+    /** Applies the members that are settings of the table. */
+    <T> T applyTo(T before, SettingTable<T> table) {
+        T changed = before;
+        for (Setting<T, ?> setting : table.rows()) {
+            YamlValue value = member(setting.key());
+            if (value.isGiven()) {
+                T subject = changed;
+                List<String> texts = (setting.type().repeatable() ? value.elements() : List.of(value))
+                        .stream().map(YamlValue::text).toList();
+                changed = value.blame(() -> setting.fromFile(texts).apply(subject));
+            }
+        }
+        return changed;
     }
 
     /** A mapping or a list as JSON, null as the empty text, and anything else as its text. */

@@ -11,7 +11,9 @@ import io.sluice.api.v1.HttpDestination;
 import io.sluice.api.v1.ProcessingParameter;
 import io.sluice.api.v1.ProcessingStep;
 import io.sluice.api.v1.RecordProcessing;
-import io.sluice.client.cli.support.Fields;
+import io.sluice.client.cli.setting.Setting;
+import io.sluice.client.cli.setting.SettingTable;
+import io.sluice.client.cli.setting.SettingType;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,29 +21,132 @@ import java.util.stream.Stream;
 
 /** A destination of Firehose as flat settings. What has no key here is left as it is. */
 public final class DestinationSettings {
-    public static final List<String> KEYS = List.of(
-            "bucket",
-            "prefix",
-            "errorPrefix",
-            "extension",
-            "timeZone",
-            "gzip",
-            "sizeMib",
-            "intervalSeconds",
-            "newlines",
-            "splitJson",
-            "partitionBy",
-            "schema",
-            "columns",
-            "url",
-            "retrySeconds");
-
     private static final String BUCKET_ARN = "arn:aws:s3:::";
     private static final String APPEND = "AppendDelimiterToRecord";
     private static final String SPLIT = "RecordDeAggregation";
     private static final String EXTRACT = "MetadataExtraction";
     private static final String QUERY = "MetadataExtractionQuery";
     private static final String SPLIT_TYPE = "SubRecordType";
+
+    /** The node checks the values. */
+    static final SettingTable<DestinationSettings> OPTIONS = new SettingTable<>(List.of(
+            Setting.mutating(
+                    "bucket",
+                    "--bucket",
+                    SettingType.text("BUCKET"),
+                    "One that the operator has configured; on this machine, any name.",
+                    all -> all.bucket().getBucketArn().replace(BUCKET_ARN, ""),
+                    (all, name) -> all.bucket().setBucketArn(name.startsWith("arn:") ? name : BUCKET_ARN + name)),
+            Setting.mutating(
+                    "prefix",
+                    "--prefix",
+                    SettingType.text("PREFIX"),
+                    "Of the keys, with the expressions of Firehose (default: NAME/).",
+                    all -> all.bucket().getPrefix(),
+                    (all, prefix) -> all.bucket().setPrefix(prefix)),
+            Setting.mutating(
+                    "errorPrefix",
+                    "--error-prefix",
+                    SettingType.text("PREFIX"),
+                    "For records that cannot be processed (default: NAME-errors/).",
+                    all -> all.bucket().getErrorOutputPrefix(),
+                    (all, prefix) -> all.bucket().setErrorOutputPrefix(prefix)),
+            Setting.mutating(
+                    "extension",
+                    "--extension",
+                    SettingType.text(".EXT"),
+                    "Of the files.",
+                    all -> all.bucket().getFileExtension(),
+                    (all, extension) -> all.bucket().setFileExtension(extension)),
+            Setting.mutating(
+                    "timeZone",
+                    "--time-zone",
+                    SettingType.text("ZONE"),
+                    "Of the times in keys (default: UTC).",
+                    all -> all.bucket().getCustomTimeZone(),
+                    (all, zone) -> all.bucket().setCustomTimeZone(zone)),
+            Setting.mutating(
+                    "gzip",
+                    "--gzip",
+                    SettingType.FLAG,
+                    "Compress each file or request.",
+                    DestinationSettings::isGzip,
+                    DestinationSettings::setGzip),
+            Setting.mutating(
+                    "sizeMib",
+                    "--size-mib",
+                    SettingType.number(1, 128),
+                    "A batch ends at this size (default: 5).",
+                    all -> all.buffering().getSizeInMBs(),
+                    (all, size) -> all.buffering().setSizeInMBs(size)),
+            Setting.mutating(
+                    "intervalSeconds",
+                    "--interval",
+                    SettingType.seconds("TIME", 0, 900),
+                    "A batch also ends at this age, up to 15m (default: 60s).",
+                    all -> all.buffering().getIntervalInSeconds(),
+                    (all, seconds) -> all.buffering().setIntervalInSeconds(seconds)),
+            Setting.mutating(
+                    "newlines",
+                    "--newlines",
+                    SettingType.FLAG,
+                    "End each record with a newline (default: true).",
+                    all -> all.processors().anyMatch(step -> step.getType().equals(APPEND)),
+                    (all, wanted) -> all.setProcessor(APPEND, wanted, Map.of())),
+            Setting.mutating(
+                    "splitJson",
+                    "--split-json",
+                    SettingType.FLAG,
+                    "A record may hold several JSON objects.",
+                    all -> all.parameter(SPLIT_TYPE).equals("JSON"),
+                    (all, wanted) -> all.setProcessor(SPLIT, wanted, Map.of(SPLIT_TYPE, "JSON"))),
+            Setting.mutating(
+                    "partitionBy",
+                    "--partition-by",
+                    SettingType.text("JQ"),
+                    "The prefix's partition keys, such as '{page: .page}'.",
+                    all -> all.parameter(QUERY),
+                    DestinationSettings::setPartitionQuery),
+            Setting.mutating(
+                    "schema",
+                    "--schema",
+                    SettingType.text("DATABASE.TABLE"),
+                    "Write Parquet with the columns of this schema.",
+                    DestinationSettings::schemaName,
+                    (all, name) -> all.setSchema(name, "")),
+            Setting.mutating(
+                    "columns",
+                    "--columns",
+                    SettingType.textOrFile("COLUMNS"),
+                    "Write Parquet with these, such as 'id bigint, page string', or @FILE.",
+                    all -> all.schemaName().isEmpty() ? all.schema().getColumns() : "",
+                    (all, columns) -> all.setSchema("", columns)),
+            Setting.mutating(
+                    "url",
+                    "--url",
+                    SettingType.text("URL"),
+                    "Post the batches there; the bucket gets those that fail.",
+                    all -> all.shownEndpoint().getEndpointConfiguration().getUrl(),
+                    (all, url) ->
+                            all.endpoint().getEndpointConfigurationBuilder().setUrl(url)),
+            Setting.mutating(
+                    "accessKey",
+                    "--access-key",
+                    SettingType.textOrFile("KEY"),
+                    "Sent to the URL: a text or @FILE.",
+                    all -> "",
+                    (all, key) ->
+                            all.endpoint().getEndpointConfigurationBuilder().setAccessKey(key)),
+            Setting.mutating(
+                    "retrySeconds",
+                    "--retry",
+                    SettingType.seconds("TIME", 0, 7_200),
+                    "How long the URL is tried (default: 300s).",
+                    all -> all.shownEndpoint().getRetryOptions().getDurationInSeconds(),
+                    (all, seconds) -> all.endpoint().getRetryOptionsBuilder().setDurationInSeconds(seconds))));
+
+    /** The cluster never shows an access key, so a file could not be compared with it. */
+    public static final SettingTable<DestinationSettings> IN_FILES = OPTIONS.without("accessKey");
 
     private final DeliveryDestination.Builder destination;
     private final boolean http;
@@ -92,32 +197,7 @@ public final class DestinationSettings {
 
     /** Throws {@link IllegalArgumentException} for a value of the wrong type. The node checks the rest. */
     public DestinationSettings set(String key, String value) {
-        switch (key) {
-            case "bucket" -> bucket().setBucketArn(value.startsWith("arn:") ? value : BUCKET_ARN + value);
-            case "prefix" -> bucket().setPrefix(value);
-            case "errorPrefix" -> bucket().setErrorOutputPrefix(value);
-            case "extension" -> bucket().setFileExtension(value);
-            case "timeZone" -> bucket().setCustomTimeZone(value);
-            case "gzip" -> setGzip(flag(value));
-            case "sizeMib" -> buffering().setSizeInMBs(number(value));
-            case "intervalSeconds" -> buffering().setIntervalInSeconds(number(value));
-            case "newlines" -> setProcessor(APPEND, flag(value), Map.of());
-            case "splitJson" -> setProcessor(SPLIT, flag(value), Map.of(SPLIT_TYPE, "JSON"));
-            case "partitionBy" -> {
-                setProcessor(
-                        EXTRACT,
-                        !value.isEmpty(),
-                        Map.of(QUERY, value.strip().replaceAll("\\R", " "), "JsonParsingEngine", "JQ-1.6"));
-                bucket().getDynamicPartitioningConfigurationBuilder().setEnabled(!value.isEmpty());
-            }
-            case "schema" -> setSchema(value, "");
-            case "columns" -> setSchema("", value);
-            case "url" -> endpoint().getEndpointConfigurationBuilder().setUrl(value);
-            case "accessKey" -> endpoint().getEndpointConfigurationBuilder().setAccessKey(value);
-            case "retrySeconds" -> endpoint().getRetryOptionsBuilder().setDurationInSeconds(number(value));
-            default -> throw new IllegalArgumentException("there is no setting " + key);
-        }
-        return this;
+        return OPTIONS.byKey(key).fromFile(List.of(value)).apply(this);
     }
 
     /** Without a name and columns, records are not converted. */
@@ -133,38 +213,12 @@ public final class DestinationSettings {
 
     /** The value of each key. */
     public Map<String, Object> values() {
-        BucketDestination bucket = bucket().build();
-        HttpDestination endpoint = destination.getHttpEndpointDestinationDescription();
-        FormatConversion conversion = bucket.getDataFormatConversionConfiguration();
-        ConversionSchema schema =
-                conversion.getEnabled() ? conversion.getSchemaConfiguration() : ConversionSchema.getDefaultInstance();
-        boolean named = !schema.getTableName().isEmpty();
-        Map<String, Object> values =
-                Fields.of("bucket", bucket.getBucketArn().replace(BUCKET_ARN, ""), "prefix", bucket.getPrefix());
-        values.put("errorPrefix", bucket.getErrorOutputPrefix());
-        values.put("extension", bucket.getFileExtension());
-        values.put("timeZone", bucket.getCustomTimeZone());
-        values.put(
-                "gzip",
-                (http ? endpoint.getRequestConfiguration().getContentEncoding() : bucket.getCompressionFormat())
-                        .equals("GZIP"));
-        values.put("sizeMib", buffering().getSizeInMBs());
-        values.put("intervalSeconds", buffering().getIntervalInSeconds());
-        values.put("newlines", processors().anyMatch(step -> step.getType().equals(APPEND)));
-        values.put("splitJson", parameter(SPLIT_TYPE).equals("JSON"));
-        values.put("partitionBy", parameter(QUERY));
-        values.put("schema", named ? schema.getDatabaseName() + "." + schema.getTableName() : "");
-        values.put("columns", named ? "" : schema.getColumns());
-        values.put("url", endpoint.getEndpointConfiguration().getUrl());
-        values.put("retrySeconds", endpoint.getRetryOptions().getDurationInSeconds());
-        return values;
+        return IN_FILES.values(this);
     }
 
     /** The values that a file must name. */
     public Map<String, Object> withoutDefaults(String name) {
-        Map<String, Object> values = values();
-        defaults(name, http).values().forEach(values::remove);
-        return values;
+        return IN_FILES.differences(this, defaults(name, http));
     }
 
     /** Whether it may have settings that take effect and have no key. An endpoint's access key is never shown. */
@@ -174,6 +228,33 @@ public final class DestinationSettings {
                 || parameter(SPLIT_TYPE).equals("DELIMITED")
                 || conversion.hasInputFormatConfiguration()
                 || conversion.hasOutputFormatConfiguration();
+    }
+
+    private ConversionSchema schema() {
+        FormatConversion conversion = bucket().getDataFormatConversionConfiguration();
+        return conversion.getEnabled() ? conversion.getSchemaConfiguration() : ConversionSchema.getDefaultInstance();
+    }
+
+    private String schemaName() {
+        return schema().getTableName().isEmpty() ? "" : schema().getDatabaseName() + "." + schema().getTableName();
+    }
+
+    private void setPartitionQuery(String query) {
+        setProcessor(
+                EXTRACT,
+                !query.isEmpty(),
+                Map.of(QUERY, query.strip().replaceAll("\\R", " "), "JsonParsingEngine", "JQ-1.6"));
+        bucket().getDynamicPartitioningConfigurationBuilder().setEnabled(!query.isEmpty());
+    }
+
+    /** Empty for a bucket. */
+    private HttpDestination shownEndpoint() {
+        return destination.getHttpEndpointDestinationDescription();
+    }
+
+    private boolean isGzip() {
+        return (http ? shownEndpoint().getRequestConfiguration().getContentEncoding() : bucket().getCompressionFormat())
+                .equals("GZIP");
     }
 
     private void setGzip(boolean gzip) {
@@ -223,16 +304,6 @@ public final class DestinationSettings {
     private HttpDestination.Builder endpoint() {
         require(http, "only a delivery stream that was created with a URL has this setting");
         return destination.getHttpEndpointDestinationDescriptionBuilder();
-    }
-
-    private static boolean flag(String value) {
-        require(value.matches("(?i)true|false"), "must be true or false");
-        return Boolean.parseBoolean(value);
-    }
-
-    private static int number(String value) {
-        require(value.matches("\\d{1,9}"), "must be a whole number");
-        return Integer.parseInt(value);
     }
 
     private static void require(boolean condition, String cause) {

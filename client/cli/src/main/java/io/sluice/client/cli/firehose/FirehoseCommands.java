@@ -2,6 +2,7 @@ package io.sluice.client.cli.firehose;
 
 import io.sluice.api.v1.DeliveryStreamDescription;
 import io.sluice.client.SluiceClient;
+import io.sluice.client.cli.setting.SettingOptions;
 import io.sluice.client.cli.stream.ReadCommand;
 import io.sluice.client.cli.support.BodyText;
 import io.sluice.client.cli.support.Cluster;
@@ -87,16 +88,14 @@ public final class FirehoseCommands implements Runnable {
         private String from = "oldest";
 
         @Mixin
-        private DestinationOptions options;
+        private final SettingOptions<DestinationSettings> options = new SettingOptions<>(DestinationSettings.OPTIONS);
 
         @Override
         public Integer call() throws IOException {
-            Map<String, String> given = options.given();
-            if (!given.containsKey("bucket")) {
+            if (!options.has("bucket")) {
                 throw new ParameterException(spec.commandLine(), "missing --bucket");
             }
-            DestinationSettings settings = DestinationSettings.defaults(name, given.containsKey("url"));
-            given.forEach(settings::set);
+            DestinationSettings settings = changed(DestinationSettings.defaults(name, options.has("url")), options);
             return cluster.run((client, out) -> {
                 var request = settings.creation(
                                 name,
@@ -153,14 +152,13 @@ public final class FirehoseCommands implements Runnable {
             description = "Changes the given settings, from the next batch on.")
     static final class Update extends Named {
         @Mixin
-        private DestinationOptions options;
+        private final SettingOptions<DestinationSettings> options = new SettingOptions<>(DestinationSettings.OPTIONS);
 
         @Override
         public Integer call() throws IOException {
             return cluster.run((client, out) -> {
                 DeliveryStreamDescription found = client.firehose().describe(name);
-                DestinationSettings settings = new DestinationSettings(found.getDestinations(0));
-                options.given().forEach(settings::set);
+                DestinationSettings settings = changed(new DestinationSettings(found.getDestinations(0)), options);
                 client.firehose().replace(found, settings.build());
                 out.print(() -> Map.of("changed", name), () -> "changed");
             });
@@ -266,5 +264,13 @@ public final class FirehoseCommands implements Runnable {
                 out.print(() -> Map.of("schemas", all), () -> Output.rows(all));
             });
         }
+    }
+
+    private static DestinationSettings changed(
+            DestinationSettings settings, SettingOptions<DestinationSettings> options) throws IOException {
+        if (options.has("schema") && options.has("columns")) {
+            throw new IllegalArgumentException("give --schema or --columns, not both");
+        }
+        return options.appliedTo(settings);
     }
 }

@@ -1,7 +1,9 @@
 package io.sluice.client.cli.stream;
 
+import io.sluice.api.v1.PipeLink;
 import io.sluice.client.HttpHandler;
 import io.sluice.client.PipeClient;
+import io.sluice.client.cli.setting.SettingOptions;
 import io.sluice.client.cli.support.BodyText;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.CommandFailure;
@@ -9,7 +11,9 @@ import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.Output;
 import io.sluice.client.cli.support.UsageErrors;
+import io.sluice.client.file.SavedText;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,7 +34,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "pipe",
         mixinStandardHelpOptions = true,
-        description = "Manages pipes, which call HTTP handlers or send the records of a stream to a queue.",
+        description =
+                "Manages pipes, which call HTTP handlers, send the records of a stream to a queue, or link a queue with a remote one.",
         subcommands = {
             PipeCommands.Create.class,
             PipeCommands.ListAll.class,
@@ -41,7 +46,8 @@ import picocli.CommandLine.Spec;
             PipeCommands.Delete.class
         })
 public final class PipeCommands implements Runnable {
-    private static final String FILTER = "Pipe only JSON records that match this filter policy of SNS: JSON or @FILE.";
+    private static final String FILTER =
+            "Pipe only JSON that matches this filter policy of SNS: JSON or @FILE. A queue's other messages are deleted.";
 
     @Spec
     private CommandSpec spec;
@@ -80,33 +86,69 @@ public final class PipeCommands implements Runnable {
         }
     }
 
+    abstract static class WithSettings extends OfPipe {
+        @Mixin
+        private final SettingOptions<HttpHandler> handlerOptions = new SettingOptions<>(HandlerSettings.TABLE);
+
+        @Option(
+                names = "--secret-file",
+                paramLabel = "FILE",
+                description = "Has the key that signs its calls: whsec_ and base64 (default: a random one).")
+        private @Nullable Path secretFile;
+
+        /** Empty if there was no handler and no option is given. */
+        Optional<HttpHandler> handler(Optional<HttpHandler> before) throws IOException {
+            HttpHandler old = before.orElseGet(HttpHandler::at);
+            HttpHandler changed = handlerOptions.appliedTo(old);
+            return changed.equals(old) ? before : Optional.of(changed);
+        }
+
+        static Optional<PipeLink> given(PipeLink link) {
+            return Optional.of(link).filter(any -> !link.equals(PipeLink.getDefaultInstance()));
+        }
+
+        /** Empty if none is given. */
+        String secret() throws IOException {
+            return secretFile == null ? "" : SavedText.read(secretFile).strip();
+        }
+    }
+
     @Command(
             name = "create",
             mixinStandardHelpOptions = true,
             description = "Creates a pipe. In a stream its progress is the consumer group pipe:PIPE.")
-    static final class Create extends OfPipe {
+    static final class Create extends WithSettings {
         @Parameters(index = "2", arity = "0..1", paramLabel = "QUEUE", description = "The target, unless --url is.")
         private String queue = "";
 
         @Option(names = "--filter", paramLabel = "POLICY", description = FILTER)
         private String filter = "";
 
-        @Option(names = "--from", paramLabel = "POSITION", description = ReadCommand.POSITIONS + " (default: oldest).")
+        @Option(
+                names = "--from",
+                paramLabel = "POSITION",
+                description = "In a stream: " + ReadCommand.POSITIONS
+                        + " (default: oldest). For a queue: pull the messages of REMOTE:QUEUE.")
         private String from = "oldest";
 
         @Mixin
-        private HandlerOptions options;
+        private final SettingOptions<PipeLink> linkOptions = new SettingOptions<>(LinkSettings.TABLE.without("from"));
 
         @Override
         public Integer call() throws IOException {
-            Optional<HttpHandler> handler = options.appliedTo(Optional.empty());
-            if (queue.isEmpty() && handler.isEmpty()) {
-                throw new ParameterException(spec.commandLine(), "missing target: give --url, or for a stream a QUEUE");
+            Optional<HttpHandler> handler = handler(Optional.empty());
+            boolean pulls = source().stream().isEmpty() && !from.equals("oldest");
+            Optional<PipeLink> link = given(linkOptions.appliedTo(
+                    PipeLink.newBuilder().setRemoteSource(pulls ? from : "").build()));
+            if (queue.isEmpty() && handler.isEmpty() && link.isEmpty()) {
+                throw new ParameterException(
+                        spec.commandLine(),
+                        "missing target: give --url, for a queue --to or --from, or for a stream a QUEUE");
             }
             return cluster.run((client, out) -> {
                 var definition =
-                        new PipeClient.Definition(pipe, queue, handler, BodyText.setting(filter), options.secret());
-                if (source().stream().isEmpty() && from.equals("oldest")) {
+                        new PipeClient.Definition(pipe, queue, handler, BodyText.setting(filter), secret(), link);
+                if (source().stream().isEmpty()) {
                     client.pipes().create(source(), definition);
                 } else {
                     client.pipes().create(source(), definition, ReadCommand.position(from, ""));
@@ -122,26 +164,33 @@ public final class PipeCommands implements Runnable {
         public Integer call() {
             return cluster.run((client, out) -> {
                 List<PipeClient.Info> pipes = client.pipes().list(source());
+                boolean anyLink =
+                        pipes.stream().anyMatch(pipe -> pipe.definition().link().isPresent());
                 out.print(
                         () -> Map.of(
                                 "pipes",
                                 pipes.stream()
-                                        .map(pipe -> fields(pipe, same -> same))
+                                        .map(pipe -> fields(pipe, true, same -> same))
                                         .toList()),
                         () -> Output.rows(pipes.stream()
-                                .map(pipe -> fields(pipe, ListAll::line))
+                                .map(pipe -> fields(pipe, anyLink, ListAll::line))
                                 .toList()));
             });
         }
 
-        private static Map<String, Object> fields(PipeClient.Info info, Function<Map<String, Object>, Object> show) {
+        private static Map<String, Object> fields(
+                PipeClient.Info info, boolean withLinks, Function<Map<String, Object>, Object> show) {
             PipeClient.Definition pipe = info.definition();
             Map<String, Object> fields =
                     Fields.of("name", pipe.name(), "queue", pipe.queue(), "filter", pipe.filterPolicy());
             fields.put(
-                    "handler", show.apply(pipe.handler().map(HandlerFields::of).orElse(Map.of())));
+                    "handler",
+                    show.apply(pipe.handler().map(HandlerSettings::of).orElse(Map.of())));
             fields.put("paused", info.paused());
             fields.put("last_error", info.lastError());
+            if (withLinks) {
+                fields.put("link", show.apply(pipe.link().map(LinkSettings::of).orElse(Map.of())));
+            }
             return fields;
         }
 
@@ -154,7 +203,7 @@ public final class PipeCommands implements Runnable {
             name = "set",
             mixinStandardHelpOptions = true,
             description = "Changes the given settings, once the pipe's running calls have ended.")
-    static final class Update extends OfPipe {
+    static final class Update extends WithSettings {
         @Option(names = "--queue", paramLabel = "QUEUE", description = "Another queue, for a pipe that has one.")
         private @Nullable String queue;
 
@@ -162,7 +211,7 @@ public final class PipeCommands implements Runnable {
         private @Nullable String filter;
 
         @Mixin
-        private HandlerOptions options;
+        private final SettingOptions<PipeLink> linkOptions = new SettingOptions<>(LinkSettings.TABLE);
 
         @Override
         public Integer call() throws IOException {
@@ -178,9 +227,11 @@ public final class PipeCommands implements Runnable {
                                 new PipeClient.Definition(
                                         pipe,
                                         Objects.requireNonNullElse(queue, old.queue()),
-                                        options.appliedTo(old.handler()),
+                                        handler(old.handler()),
                                         filter == null ? old.filterPolicy() : BodyText.setting(filter),
-                                        options.secret()));
+                                        secret(),
+                                        given(linkOptions.appliedTo(
+                                                old.link().orElse(PipeLink.getDefaultInstance())))));
                 out.print(() -> Map.of("changed", pipe), () -> "changed");
             });
         }

@@ -1,18 +1,25 @@
 package io.sluice.client.cli.stream;
 
-import io.sluice.client.StreamClient;
-import io.sluice.client.StreamInfo;
+import io.sluice.client.cli.setting.Setting;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.Fields;
-import io.sluice.client.cli.support.Spans;
-import java.time.Duration;
+import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Parameters;
 
 /** {@code sluice stream set}. */
-@Command(name = "set", mixinStandardHelpOptions = true, description = "Changes one setting of a stream.")
+@Command(
+        name = "set",
+        mixinStandardHelpOptions = true,
+        description = "Changes one setting of a stream.",
+        modelTransformer = StreamSetCommand.SettingsHelp.class)
 final class StreamSetCommand implements Callable<Integer> {
     @Mixin
     private Cluster cluster;
@@ -20,50 +27,50 @@ final class StreamSetCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "STREAM", description = "Name of the stream.")
     private String stream;
 
-    @Parameters(
-            index = "1",
-            paramLabel = "SETTING",
-            description = {
-                "retention: 24h to 365d, or unlimited. Older records are gone at once.",
-                "local-retention: 1s to 365d, or off. Older records move to the tier.",
-                "record-kib-max: 1024 to 10240.",
-                "on-demand: whether shards split and merge by themselves.",
-                "rate-limits: whether shards have the limits of Kinesis.",
-                "permanent-iterators: whether iterators never expire."
-            })
+    @Parameters(index = "1", paramLabel = "SETTING")
     private String setting;
 
-    @Parameters(index = "2", paramLabel = "VALUE", description = "Its value; true or false for the last three.")
+    @Parameters(
+            index = "2",
+            paramLabel = "VALUE",
+            description = "Its value; true or false for a setting that says whether.")
     private String value;
 
+    /** Lists the settings in the help of their parameter. */
+    static final class SettingsHelp implements IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec command) {
+            PositionalParamSpec plain = command.positionalParameters().get(1);
+            String[] lines = StreamSettings.TABLE.rows().stream()
+                    .map(row -> row.option() + ": " + row.help())
+                    .toArray(String[]::new);
+            return command.remove(plain)
+                    .add(plain.toBuilder().description(lines).build());
+        }
+    }
+
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
+        UnaryOperator<StreamSettings> change = parse();
         return cluster.run((client, out) -> {
-            StreamClient streams = client.streams();
-            switch (setting) {
-                case "retention" ->
-                    streams.setRetention(stream, value.equals("unlimited") ? StreamInfo.UNLIMITED : Spans.parse(value));
-                case "local-retention" ->
-                    streams.setLocalRetention(stream, value.equals("off") ? Duration.ZERO : Spans.parse(value));
-                case "record-kib-max" ->
-                    streams.setRecordKibMax(stream, Integer.parseInt(value("[0-9]{1,9}", "a number")));
-                case "on-demand" -> streams.setOnDemand(stream, flag());
-                case "rate-limits" -> streams.setRateLimits(stream, flag());
-                case "permanent-iterators" -> streams.setPermanentIterators(stream, flag());
-                default -> throw new IllegalArgumentException("unknown setting " + setting + "; --help lists them");
-            }
+            var unused = change.apply(StreamSettings.defaults(client.streams(), stream));
             out.print(() -> Fields.of("name", stream, "setting", setting, "value", value), () -> "set");
         });
     }
 
-    private boolean flag() {
-        return Boolean.parseBoolean(value("true|false", "true or false"));
-    }
-
-    private String value(String pattern, String expected) {
-        if (!value.matches(pattern)) {
-            throw new IllegalArgumentException(setting + " must be " + expected + ", not " + value);
+    private UnaryOperator<StreamSettings> parse() throws IOException {
+        Setting<StreamSettings, ?> row = StreamSettings.TABLE.rows().stream()
+                .filter(one -> one.option().equals(setting))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("unknown setting " + setting + "; --help lists them"));
+        try {
+            return row.fromOption(List.of(value));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    String.valueOf(e.getMessage()).startsWith("must ")
+                            ? setting + " " + e.getMessage() + ", not " + value
+                            : e.getMessage(),
+                    e);
         }
-        return value;
     }
 }
