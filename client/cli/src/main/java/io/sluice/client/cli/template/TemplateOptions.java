@@ -1,0 +1,70 @@
+package io.sluice.client.cli.template;
+
+import io.sluice.client.cli.support.CommandFailure;
+import io.sluice.client.cli.support.ExitCode;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Picocli mixin for what a template leaves to its user. */
+public final class TemplateOptions {
+    @Option(
+            names = "--stack",
+            paramLabel = "NAME",
+            description = "Begins the generated names of a template (default: the name of its file, or for"
+                    + " template.yaml that of its folder).")
+    @Nullable
+    String stack;
+
+    @Option(
+            names = "--parameter",
+            paramLabel = "NAME=VALUE",
+            description = "A parameter of a template, or a value that it imports.")
+    Map<String, String> parameters = new LinkedHashMap<>();
+
+    @Option(
+            names = "--function",
+            paramLabel = "NAME=URL",
+            description = "Where a function of a template runs. A URL without a path is that of AWS's Lambda emulator.")
+    Map<String, String> functions = new LinkedHashMap<>();
+
+    @Option(
+            names = "--lambda-endpoint",
+            paramLabel = "URL",
+            description = "Serves all other functions by their logical ids, as sam local start-lambda does.")
+    @Nullable
+    String lambdaEndpoint;
+
+    @Option(
+            names = "--function-concurrency",
+            paramLabel = "N",
+            description = "Calls at a time for each event source, unless the template allows fewer (default: 1).")
+    int concurrency = 1;
+
+    public boolean isAnyGiven() {
+        return stack != null
+                || lambdaEndpoint != null
+                || concurrency != 1
+                || !parameters.isEmpty()
+                || !functions.isEmpty();
+    }
+
+    String stackOf(Path file) {
+        if (stack != null) {
+            if (!stack.matches("[A-Za-z0-9][\\w-]{0,127}")) {
+                throw new CommandFailure(
+                        ExitCode.USAGE, "--stack has up to 128 letters, digits, - and _, not " + stack);
+            }
+            return stack;
+        }
+        Path whole = file.toAbsolutePath().normalize();
+        String name = String.valueOf(whole.getFileName()).replaceFirst("\\..*", "");
+        if (name.equalsIgnoreCase("template") && whole.getNameCount() > 1) {
+            name = whole.getName(whole.getNameCount() - 2).toString();
+        }
+        name = name.replaceAll("[^\\w-]+", "-").replaceFirst("^[-_]+", "");
+        return name.isEmpty() ? "stack" : name;
+    }
+}
