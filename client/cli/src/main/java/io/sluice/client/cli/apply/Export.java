@@ -6,7 +6,9 @@ import io.sluice.client.SluiceClient;
 import io.sluice.client.SluiceException;
 import io.sluice.client.StreamInfo;
 import io.sluice.client.SubscriptionInfo;
-import io.sluice.client.cli.stream.HandlerFields;
+import io.sluice.client.cli.stream.HandlerSettings;
+import io.sluice.client.cli.stream.LinkSettings;
+import io.sluice.client.cli.stream.StreamSettings;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.QueueLimits;
 import java.util.Collection;
@@ -158,12 +160,8 @@ record Export(SluiceClient client, Omissions omissions) {
         omissions.ofStream(name);
         StreamInfo info = client.streams().describe(name);
         Map<String, Object> stream = new LinkedHashMap<>(Map.of("shards", info.shards()));
-        for (StreamSetting<?> setting : StreamSetting.ALL) {
-            Object value = setting.current().apply(info);
-            if (!value.equals(setting.initial())) {
-                stream.put(setting.key(), unquoted(value.toString()));
-            }
-        }
+        stream.putAll(StreamSettings.TABLE.differences(
+                new StreamSettings(client.streams(), info), StreamSettings.defaults(client.streams(), name)));
         stream.put("tags", new TreeMap<>(client.streams().tags(name)));
         stream.put("pipes", pipes("stream " + name, client.pipes().list(PipeClient.Source.ofStream(name)), queues));
         return stream;
@@ -188,7 +186,8 @@ record Export(SluiceClient client, Omissions omissions) {
                             + "; a new pipe gets another, unless you add secretFile");
             Map<String, Object> fields =
                     Fields.of("queue", pipe.queue(), "filter", JsonText.meaning(pipe.filterPolicy()));
-            pipe.handler().map(HandlerFields::of).ifPresent(fields::putAll);
+            pipe.handler().map(HandlerSettings::of).ifPresent(fields::putAll);
+            pipe.link().map(LinkSettings::of).ifPresent(fields::putAll);
             pipes.put(pipe.name(), withoutEmpty(fields));
         }
         return pipes;

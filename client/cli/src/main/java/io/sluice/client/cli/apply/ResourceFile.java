@@ -5,27 +5,51 @@ import io.sluice.client.SluiceException;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.GlobalOptions;
 import io.sluice.client.cli.support.Output;
+import io.sluice.client.cli.template.Template;
+import io.sluice.client.cli.template.TemplateOptions;
+import io.sluice.client.cli.template.Translation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import org.yaml.snakeyaml.nodes.Node;
 
-/** A YAML file of queues, topics, streams, delivery streams, access keys and quotas. */
+/** A file of queues, topics, streams, delivery streams, access keys and quotas, or a template of CloudFormation. */
 public final class ResourceFile {
-    private final YamlValue root;
+    private final YamlValue document;
+    private final TemplateOptions templateOptions;
 
-    private ResourceFile(YamlValue root) {
-        this.root = root;
+    private ResourceFile(YamlValue document, TemplateOptions templateOptions) {
+        this.document = document;
+        this.templateOptions = templateOptions;
     }
 
-    public static ResourceFile read(Path file) throws IOException {
+    public static ResourceFile read(Path file, TemplateOptions templateOptions) throws IOException {
         YamlValue root = YamlValue.read(file);
-        root.allowOnly("queues", "topics", "streams", "firehose", "schemas", "keys", "accounts", Home.KEY);
-        return new ResourceFile(root);
+        if (!Template.isOne(root.node())) {
+            root.allowOnly("queues", "topics", "streams", "firehose", "schemas", "keys", "accounts", Home.KEY);
+            root.require(
+                    !templateOptions.isAnyGiven(), "is no template of CloudFormation, so it takes no options of one");
+        }
+        return new ResourceFile(root, templateOptions);
     }
 
     /** Checks the whole file, and only then makes and prints each change. */
     public void apply(SluiceClient client, GlobalOptions options, boolean dryRun) {
+        Node node = document.node();
+        if (node == null || !Template.isOne(node)) {
+            apply(document, client, options, dryRun);
+            return;
+        }
+        Home home = Home.of(client);
+        Translation translation =
+                Template.translate(document.file(), node, templateOptions, home.account(), home.region());
+        translation.notes().forEach(note -> options.err().println("note: " + note));
+        apply(new YamlValue(document.file(), 1, document.name(), translation.resources()), client, options, dryRun);
+        new TemplateReport(translation, home, client.queues(), dryRun).print(options.output());
+    }
+
+    private static void apply(YamlValue root, SluiceClient client, GlobalOptions options, boolean dryRun) {
         Output out = options.output();
         Set<String> warnings = new LinkedHashSet<>();
         Plan plan = new Plan(client, root, warnings::add);

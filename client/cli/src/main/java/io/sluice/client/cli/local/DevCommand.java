@@ -7,9 +7,11 @@ import com.google.common.net.InetAddresses;
 import io.sluice.client.AccessCredentials;
 import io.sluice.client.SluiceClient;
 import io.sluice.client.cli.apply.ResourceFile;
+import io.sluice.client.cli.support.CommandFailure;
 import io.sluice.client.cli.support.ExitCode;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.GlobalOptions;
+import io.sluice.client.cli.template.TemplateOptions;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.reflect.InvocationTargetException;
@@ -25,6 +27,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -69,10 +72,17 @@ public final class DevCommand implements Callable<Integer> {
     @Option(names = "--until-eof", description = "Stop when standard input ends, so that it does not outlive a test.")
     private boolean untilEof;
 
+    @Mixin
+    private TemplateOptions template;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         GlobalOptions options = GlobalOptions.of(spec);
-        Optional<ResourceFile> resources = file == null ? Optional.empty() : Optional.of(ResourceFile.read(file));
+        if (file == null && template.isAnyGiven()) {
+            throw new CommandFailure(ExitCode.USAGE, "the options of a template need --file");
+        }
+        Optional<ResourceFile> resources =
+                file == null ? Optional.empty() : Optional.of(ResourceFile.read(file, template));
         List<InetAddress> addresses = listen == null ? DevPorts.loopback() : List.of(InetAddress.getByName(listen));
         InetAddress address = addresses.get(0);
         DevPorts ports = DevPorts.find(addresses, port, grpcPort == null ? Math.max(0, port - 1) : grpcPort);

@@ -1,0 +1,90 @@
+package io.sluice.client.cli.template;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The resource file that is being made of a template, and the notes on what it leaves out. */
+final class Resources {
+    private static final Map<Kind, String> SECTIONS = Map.of(
+            Kind.QUEUE, "queues", Kind.TOPIC, "topics", Kind.STREAM, "streams", Kind.DELIVERY_STREAM, "firehose");
+
+    private static final Pattern ARN =
+            Pattern.compile("arn:[\\w-]+:(\\w+):[\\w-]*:(\\d*):(?:(?:delivery)?stream/)?([\\w.-]+)(?:/consumer/.*)?");
+
+    private static final Pattern QUEUE_URL = Pattern.compile("https?://.*/(\\d{12})/([\\w.-]+)");
+
+    final Stack stack;
+    final Draft file;
+    final List<String> notes = new ArrayList<>();
+    final Map<String, String> generatedNames = new LinkedHashMap<>();
+    final Set<String> skippedDeliveryStreams = new HashSet<>();
+
+    Resources(Stack stack) {
+        this.stack = stack;
+        this.file = Draft.at(stack.root);
+    }
+
+    void note(Value place, String text) {
+        notes.add(place.about(text));
+    }
+
+    /** Adds a resource of the template. */
+    Draft declare(Value resource, Kind kind) {
+        String name = stack.nameOf(resource, kind);
+        if (resource.member("Properties").member(kind.nameProperty()).textOr("").isEmpty()) {
+            generatedNames.put(resource.name(), name);
+        }
+        return declare(resource, kind, name);
+    }
+
+    Draft declare(Value place, Kind kind, String name) {
+        place.require(!has(kind, name), "another resource has the name " + name + " too");
+        return section(kind).section(name, place);
+    }
+
+    boolean has(Kind kind, String name) {
+        return section(kind).has(name);
+    }
+
+    /** The resource that a value names. One from outside the template is added, with no settings. */
+    Draft find(Kind kind, Value reference) {
+        String name = nameIn(kind, reference);
+        if (!has(kind, name)) {
+            note(reference, name + " is not in the template; it is created if the cluster lacks it");
+        }
+        return section(kind).section(name, reference);
+    }
+
+    /** Takes an ARN, a queue's URL or a name. The cluster has one set of names for all regions. */
+    String nameIn(Kind kind, Value reference) {
+        String text = reference.text();
+        Matcher arn = ARN.matcher(text);
+        Matcher url = QUEUE_URL.matcher(text);
+        if (arn.matches() && arn.group(1).equals(kind.service())) {
+            return ofAccount(reference, arn.group(2), arn.group(3));
+        }
+        if (kind == Kind.QUEUE && url.matches()) {
+            return ofAccount(reference, url.group(1), url.group(2));
+        }
+        reference.require(text.matches("[\\w.-]+"), "is no ARN of " + kind.service() + ": " + text);
+        return text;
+    }
+
+    private String ofAccount(Value reference, String account, String name) {
+        reference.require(
+                account.equals(stack.account),
+                name + " belongs to the account " + account + ", but these resources have " + stack.account);
+        return name;
+    }
+
+    Draft section(Kind kind) {
+        return file.section(Objects.requireNonNull(SECTIONS.get(kind)), stack.root);
+    }
+}

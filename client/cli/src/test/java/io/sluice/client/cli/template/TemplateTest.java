@@ -1,0 +1,204 @@
+package io.sluice.client.cli.template;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.StringReader;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.nodes.Node;
+import picocli.CommandLine;
+
+/** What templates come to, without a cluster. */
+final class TemplateTest {
+    private static final String QUEUE = "Resources: {Q: {Type: 'AWS::SQS::Queue', Properties: {QueueName: %s}}}";
+
+    private static final String DEFINITIONS = """
+            Parameters:
+              Stage: {Type: String, Default: dev}
+              Given: {Type: String}
+              Missing: {Type: String}
+              List: {Type: CommaDelimitedList, Default: 'a, b'}
+              Flag: {Type: String, Default: True}
+              Stored: {Type: 'AWS::SSM::Parameter::Value<String>', Default: /name}
+            Mappings: {Names: {dev: {Queue: mapped}}}
+            Conditions:
+              IsDev: !Equals [!Ref Stage, dev]
+              IsOn: !And [!Condition IsDev, {'Fn::Equals': [!Ref Flag, 'true']}]
+              Never: !Not [!Or [{Condition: IsOn}, !Equals [1, 2]]]
+              Loop: !Not [!Condition Loop]
+            """;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            !Sub '${AWS::StackName}-${Stage}-${Given}'         | shop-dev-x
+            !Sub ['${a}-${!b}', {a: !Ref 'AWS::Region'}]       | eu-west-1-${b}
+            !Join ['-', [a, !Ref 'AWS::NoValue', !Ref Stage]]  | a-dev
+            {'Fn::Join': ['_', {Ref: List}]}                   | a_b
+            !Select [1, !Split [':', 'a:b']]                   | b
+            !Select [0, [a, !Ref Missing]]                     | a
+            !FindInMap [Names, !Ref Stage, Queue]              | mapped
+            !FindInMap [Names, prod, Queue, {DefaultValue: d}] | d
+            !If [IsOn, a, !Ref Missing]                        | a
+            !If [Never, a, !Ref 'AWS::NoValue']                | shop-Q
+            !ImportValue Given                                 | x
+            007                                                | 007
+            """)
+    void functionsAreEvaluated(String expression, String name) {
+        Translation result = translate(DEFINITIONS + QUEUE.formatted(expression), "--parameter=Given=x");
+
+        assertThat(file(result).path("queues").fieldNames()).toIterable().containsExactly(name);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            !Ref Missing                   | line 14: QueueName: the parameter Missing has no value
+            !Ref Stored                    | the parameter Stored has no value
+            !Ref Typo                      | there is no parameter or resource Typo
+            !GetAtt Q.QueueName            | cycle: Q -> Q
+            !If [Loop, a, b]               | cycle: condition Loop -> condition Loop
+            !ImportValue other             | give --parameter other=VALUE
+            !Select [2, [a]]               | finds no element 2
+            !FindInMap [Names, a, b]       | Mappings has no Names.a.b
+            !Select [0, !GetAZs '']        | Fn::GetAZs is not supported
+            '{{resolve:ssm:name}}'         | a dynamic reference
+            jobs.fifo                      | FifoQueue: must be true
+            &self !Join ['', [*self]]      | nested more than 100 deep
+            """)
+    void whatCannotBeResolvedIsRefusedWithItsLine(String expression, String error) {
+        assertThatThrownBy(() -> translate(DEFINITIONS + QUEUE.formatted(expression)))
+                .hasMessageContainingAll("template.yaml, line ", error);
+    }
+
+    @Test
+    void aMisspeltParameterOrFunctionIsRefused() {
+        assertThatThrownBy(() -> translate(DEFINITIONS + QUEUE.formatted("q"), "--parameter=Stge=prod"))
+                .hasMessageContaining("there is no parameter Stge");
+        assertThatThrownBy(() -> translate(QUEUE.formatted("q"), "--function=Work=http://f"))
+                .hasMessageContaining("there is no function Work");
+    }
+
+    @Test
+    void aCycleBetweenResourcesIsNamed() {
+        assertThatThrownBy(() -> translate("""
+                        Resources:
+                          A: {Type: 'AWS::SQS::Queue', Properties: {RedrivePolicy: {deadLetterTargetArn: !GetAtt B.Arn}}}
+                          B: {Type: 'AWS::SQS::Queue', DependsOn: A}
+                        """)).hasMessageContaining("cycle: A -> B -> A");
+    }
+
+    @Test
+    void anchorsThatDoubleAreRefused() {
+        String levels = IntStream.range(1, 40)
+                .mapToObj(n -> "  - &a%d !Join ['', [*a%d, *a%d]]\n".formatted(n, n - 1, n - 1))
+                .collect(Collectors.joining());
+
+        assertThatThrownBy(() -> translate("Metadata:\n  - &a0 x\n" + levels + QUEUE.formatted("*a39")))
+                .hasMessageContaining("the template expands to more than");
+    }
+
+    @Test
+    void theEventsOfAFunctionBecomePipesAndTheRestIsListed() {
+        Translation result = translate("""
+                Transform: AWS::Serverless-2016-10-31
+                Globals: {Function: {Timeout: 60}}
+                Resources:
+                  Jobs: {Type: 'AWS::SQS::Queue'}
+                  Clicks: {Type: 'AWS::Kinesis::Stream', Properties: {ShardCount: 2, StreamEncryption: {KeyId: k}}}
+                  News: {Type: 'AWS::SNS::Topic'}
+                  Table: {Type: 'AWS::DynamoDB::Table'}
+                  Work:
+                    Type: AWS::Serverless::Function
+                    Properties:
+                      Environment: {Variables: {STREAM: !GetAtt Table.StreamArn}}
+                      Events:
+                        Job:
+                          Type: SQS
+                          Properties:
+                            Queue: !GetAtt Jobs.Arn
+                            BatchSize: 5000
+                            MaximumBatchingWindowInSeconds: 3
+                            FilterCriteria: {Filters: [{Pattern: '{"body": {"a": [1]}}'}, {Pattern: '{"body": {"b": [2]}}}'}]}
+                        Click: {Type: Kinesis, Properties: {Stream: !GetAtt Clicks.Arn, StartingPosition: LATEST}}
+                        Note: {Type: SNS, Properties: {Topic: !Ref News, FilterPolicy: {kind: [a]}}}
+                        Web: {Type: Api, Properties: {Path: /}}
+                Outputs:
+                  Topic: {Value: !Ref News, Description: a, Description: b}
+                  Api: {Value: !Sub 'https://${ServerlessRestApi}.example.com'}
+                """, "--lambda-endpoint=http://sam:3001");
+
+        JsonNode file = file(result);
+        assertThat(file.at("/queues/shop-Jobs/pipes/WorkJob")
+                        .toString()
+                        .replace("\\", "")
+                        .replace("\"", ""))
+                .isEqualTo("{url:http://sam:3001/2015-03-31/functions/Work/invocations,format:lambda,concurrency:1,"
+                        + "timeoutSeconds:70,batchSize:1000,windowSeconds:3,filter:{$or:[{a:[1]},{b:[2]}]}}");
+        assertThat(file.at("/streams/shop-Clicks/pipes/WorkClick/from").asText())
+                .isEqualTo("latest");
+        assertThat(file.at("/queues/shop-Work-News/pipes/Work/format").asText()).isEqualTo("lambda-sns");
+        assertThat(file.at("/topics/shop-News/subscriptions/0/queue").asText()).isEqualTo("shop-Work-News");
+        assertThat(result.outputs()).isEqualTo(Map.of("Topic", "arn:aws:sns:eu-west-1:111122223333:shop-News"));
+        assertThat(result.notes())
+                .map(note -> note.replaceFirst(".*, line ", ""))
+                .containsExactly(
+                        "17: BatchSize: lowered to 1000, the most that a pipe sends in a call",
+                        "5: Clicks: skipped its StreamEncryption",
+                        "7: Table: skipped this AWS::DynamoDB::Table",
+                        "8: Work: skipped its Environment, Events.Web.Properties",
+                        "25: Api: skipped this output, which depends on a skipped resource");
+    }
+
+    @Test
+    void onlyAPolicyMayNameWhatIsSkipped() {
+        String template = """
+                Resources:
+                  Rule: {Type: 'AWS::Events::Rule'}
+                  Q: {Type: 'AWS::SQS::Queue', Properties: {QueueName: %s}}
+                  P:
+                    Type: AWS::SQS::QueuePolicy
+                    Properties: {Queues: [!Ref Q], PolicyDocument: {Statement: {Source: !GetAtt Rule.Arn, AWS: 111122223333}}}
+                """;
+
+        assertThat(file(translate(template.formatted("q")))
+                        .at("/queues/q/attributes/Policy")
+                        .asText())
+                .contains("\"arn:aws:events:eu-west-1:111122223333:rule/shop-Rule\"", "\"AWS\":\"111122223333\"");
+        assertThatThrownBy(() -> translate(template.formatted("!Ref Rule")))
+                .hasMessageContaining("line 3: QueueName: depends on Rule");
+    }
+
+    @Test
+    void aLongGeneratedNameFitsAndStaysUnique() {
+        String first = Kind.QUEUE.generateName("a".repeat(100) + 1, true);
+
+        assertThat(first)
+                .hasSize(80)
+                .endsWith(".fifo")
+                .isNotEqualTo(Kind.QUEUE.generateName("a".repeat(100) + 2, true));
+    }
+
+    private static JsonNode file(Translation result) {
+        Node node = result.resources();
+        return Json.of(new Value(new Value.Source(Path.of(""), same -> same), "", node.getStartMark(), node));
+    }
+
+    private static Translation translate(String template, String... words) {
+        LoaderOptions limits = new LoaderOptions();
+        limits.setMaxAliasesForCollections(100);
+        return Template.translate(
+                Path.of("/shop/template.yaml"),
+                new Yaml(limits).compose(new StringReader(template)),
+                CommandLine.populateCommand(new TemplateOptions(), words),
+                "111122223333",
+                "eu-west-1");
+    }
+}
