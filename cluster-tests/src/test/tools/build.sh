@@ -18,6 +18,8 @@ if [[ $1 == tools ]]; then
         github.com/aws/aws-lambda-runtime-interface-emulator/cmd/aws-lambda-rie@v0.0.0-20261030222936-bef5c4ba774d
     python3 -m pip install --quiet --upgrade --target "$target/lambda" awslambdaric==4.2.3 \
         aws-lambda-powertools==3.42.2 pydantic==2.14.4
+    npm install --silent --no-audit --no-fund --prefix "$target/cdk" aws-cdk-lib@2.280.0 constructs@10.8.1
+    ../../../../mvnw -B -q -f "$PWD/elasticmq.xml" -DoutputDirectory="$target/elasticmq" "$plugin:copy-dependencies"
     exit
 fi
 

@@ -11,21 +11,21 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Other people's tools, as {@code src/test/tools/build.sh} installs them. */
-final class Tools {
-    static final Path EXAMPLES = ForeignClient.root().resolveSibling("deploy/examples");
+public final class Tools {
+    public static final Path EXAMPLES = ForeignClient.root().resolveSibling("deploy/examples");
 
     private static final Duration TIME_MAX = Duration.ofMinutes(20);
 
     private Tools() {}
 
-    static Path path(String name) {
+    public static Path path(String name) {
         Path path = ForeignClient.root().resolve("target/tools").resolve(name);
         Prerequisites.require(Files.exists(path), name, ".ci/install with this test's suite, tools or release");
         return path;
     }
 
     /** Its AWS libraries know no other endpoint, and ask no metadata service. */
-    static ProcessBuilder command(String endpoint, Map<String, String> variables, Object... words) {
+    public static ProcessBuilder command(String endpoint, Map<String, String> variables, Object... words) {
         ProcessBuilder command =
                 new ProcessBuilder(Stream.of(words).map(String::valueOf).toList());
         command.environment()
@@ -47,7 +47,7 @@ final class Tools {
     }
 
     /** It must succeed. */
-    static String output(ProcessBuilder command) {
+    public static String output(ProcessBuilder command) {
         Commands.Result result = Commands.attempt(command, TIME_MAX);
         assertThat(result.exitCode())
                 .as("%s: %s", command.command(), result.output())

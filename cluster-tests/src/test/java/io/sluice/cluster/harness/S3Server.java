@@ -23,7 +23,8 @@ public final class S3Server implements AutoCloseable {
     private final String url;
     private Process process;
 
-    public S3Server(Path directory) throws IOException {
+    public S3Server(Path folder) throws IOException {
+        Path directory = folder.toAbsolutePath();
         Prerequisites.requireProgram("weed", "install SeaweedFS");
         Prerequisites.requireProgram("aws", "apt-get install -y awscli");
         Files.createDirectories(directory);
@@ -52,6 +53,7 @@ public final class S3Server implements AutoCloseable {
         }
         this.url = "http://127.0.0.1:" + port;
         this.program = new ProcessBuilder(command)
+                .directory(directory.toFile()) // where it looks for notification.toml
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("server.log").toFile());
         this.process = program.start();
