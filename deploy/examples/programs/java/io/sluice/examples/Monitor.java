@@ -4,13 +4,14 @@ import io.sluice.client.SluiceClient;
 import io.sluice.client.StreamConsumer;
 import io.sluice.client.StreamConsumerOptions;
 import io.sluice.client.StreamRecord;
+import io.sluice.client.preset.Recommended;
 
 /** Prints its share of the stream readings, as a member of the consumer group monitor. */
 public final class Monitor {
     public static void main(String[] args) {
         StreamConsumerOptions options =
                 StreamConsumerOptions.of("readings", "monitor").withDeadLetters("readings-dead", 3);
-        try (SluiceClient client = SluiceClient.fromEnvironment();
+        try (SluiceClient client = Recommended.client();
                 StreamConsumer member = client.consumerGroups().consume(options, shard -> Monitor::print)) {
             Runtime.getRuntime().addShutdownHook(new Thread(member::close));
             member.await();

@@ -30,6 +30,8 @@ import java.util.function.Consumer;
  * @param handlerTimeout after this a handler is interrupted and its message has failed; zero for no limit
  * @param keepsLeases whether messages stay with the consumer when its connection breaks; they then return only after
  *     {@code visibility} if its process dies. A handler is interrupted when its lease runs out. Not with a session
+ * @param adaptivePrefetch whether {@code prefetch} is only an upper bound. The consumer then holds a message for each
+ *     handler, plus as many as they finish in half a second, and returns one that has waited for 2 s
  */
 public record ConsumerSettings(
         int concurrency,
@@ -45,7 +47,8 @@ public record ConsumerSettings(
         String name,
         Duration retryDelayMax,
         Duration handlerTimeout,
-        boolean keepsLeases) {
+        boolean keepsLeases,
+        boolean adaptivePrefetch) {
 
     /** Upper bound of {@code prefetch}, which is also the maximum credit of a stream. */
     public static final int PREFETCH_MAX = 10_000;
@@ -77,6 +80,40 @@ public record ConsumerSettings(
         if (keepsLeases && !heartbeat.isZero()) {
             throw new IllegalArgumentException("a session cannot keep leases: set heartbeat or keepsLeases, not both");
         }
+    }
+
+    /** Creates settings with a fixed prefetch. */
+    public ConsumerSettings(
+            int concurrency,
+            int prefetch,
+            Duration visibility,
+            Duration extendMax,
+            Duration retryDelay,
+            Duration answerTimeout,
+            Duration drain,
+            List<String> systemAttributes,
+            List<String> attributes,
+            Duration heartbeat,
+            String name,
+            Duration retryDelayMax,
+            Duration handlerTimeout,
+            boolean keepsLeases) {
+        this(
+                concurrency,
+                prefetch,
+                visibility,
+                extendMax,
+                retryDelay,
+                answerTimeout,
+                drain,
+                systemAttributes,
+                attributes,
+                heartbeat,
+                name,
+                retryDelayMax,
+                handlerTimeout,
+                keepsLeases,
+                false);
     }
 
     /** Creates settings with a constant retry delay, and without a time limit for handlers. */
@@ -195,7 +232,8 @@ public record ConsumerSettings(
                 draft.name,
                 draft.retryDelayMax,
                 draft.handlerTimeout,
-                draft.keepsLeases);
+                draft.keepsLeases,
+                adaptivePrefetch);
     }
 
     /** Mutable copy of the settings, used by the {@code with} methods. */

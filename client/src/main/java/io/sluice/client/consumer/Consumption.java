@@ -33,6 +33,7 @@ final class Consumption {
     private final LeasedMessages hand = new LeasedMessages();
     private final Handling handling;
     private final CreditLedger ledger;
+    private final AdaptivePrefetch prefetch;
     private final Outbound outbound;
     private final SilenceTimeout silenceTimeout;
     private final Reconnect reconnect = new Reconnect();
@@ -76,7 +77,9 @@ final class Consumption {
         this.silenceTimeout = new SilenceTimeout(settings.answerTimeout().toNanos());
         this.ledger = new CreditLedger(settings.prefetch(), messagesMax);
         this.outbound = new Outbound(settings, steps, hand, ledger);
-        this.handling = new Handling(handlers, loop, steps, hand, tally, () -> phase == Phase.RUNNING, this::flush);
+        this.prefetch = new AdaptivePrefetch(settings.concurrency(), settings.prefetch(), System.nanoTime());
+        this.handling =
+                new Handling(handlers, loop, steps, hand, tally, prefetch, () -> phase == Phase.RUNNING, this::flush);
     }
 
     CompletableFuture<ConsumerStats> stopped() {
@@ -222,6 +225,10 @@ final class Consumption {
         if (settings.keepsLeases()) {
             handling.lost(hand.expired(nowNanos, settings.visibility().toNanos()));
         }
+        prefetch.tick(nowNanos);
+        if (settings.adaptivePrefetch() && returnsUnseen) {
+            handling.giveBackOverdue(nowNanos);
+        }
         if (started) {
             if (stream != null) {
                 keep(stream, nowNanos);
@@ -283,7 +290,9 @@ final class Consumption {
     private void flush() {
         if (started && stream != null && phase != Phase.FINISHING) {
             outbound.settle(stream);
-            if (phase == Phase.RUNNING) {
+            if (phase == Phase.RUNNING && settings.adaptivePrefetch()) {
+                outbound.grant(stream, handling.adaptiveCredit(ledger.open()));
+            } else if (phase == Phase.RUNNING) {
                 outbound.grant(stream);
             }
         }

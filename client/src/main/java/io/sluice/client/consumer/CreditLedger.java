@@ -21,6 +21,11 @@ final class CreditLedger {
         return (int) Math.max(0, Math.min(target - inHand, wanted) - open);
     }
 
+    /** Cuts further credit to what the consumer still wants over its whole life. */
+    int withinWanted(int credit) {
+        return (int) Math.max(0, Math.min(credit, wanted - open));
+    }
+
     /** Whether the credit is worth a request: at least a quarter of the target, or any when the node has none left. */
     boolean worthGranting(int grantable) {
         return grantable > 0 && (grantable >= step() || open == 0);

@@ -25,6 +25,13 @@ final class GroupBacklogs {
     /** By message group, the messages whose return to the queue is not confirmed yet. */
     private final Map<String, Set<LeasedMessage>> returning = new HashMap<>();
 
+    /** The messages in all lines but their first. */
+    private int blocked;
+
+    int blocked() {
+        return blocked;
+    }
+
     void returning(LeasedMessage item) {
         @Nullable String group = group(item);
         if (group != null) {
@@ -53,6 +60,7 @@ final class GroupBacklogs {
         }
         Deque<LeasedMessage> line = lines.computeIfAbsent(group, unused -> new ArrayDeque<>());
         line.add(item);
+        blocked += line.size() == 1 ? 0 : 1;
         return line.size() == 1;
     }
 
@@ -67,7 +75,9 @@ final class GroupBacklogs {
         if (line == null) {
             return null;
         }
-        line.remove(item);
+        if (line.remove(item) && !line.isEmpty()) {
+            blocked--;
+        }
         if (line.isEmpty()) {
             lines.remove(group);
         }
@@ -84,8 +94,26 @@ final class GroupBacklogs {
         if (line == null) {
             return List.of();
         }
+        blocked -= line.size() - 1;
         line.remove(item);
         return new ArrayList<>(line);
+    }
+
+    /** Removes a message that no handler saw; returns the later ones of its group. The earlier ones stay. */
+    List<LeasedMessage> withdraw(LeasedMessage item) {
+        @Nullable Deque<LeasedMessage> line = lines.get(group(item));
+        if (line == null || !line.contains(item)) {
+            return List.of();
+        }
+        if (line.getFirst() == item) {
+            return failed(item);
+        }
+        Deque<LeasedMessage> later = new ArrayDeque<>();
+        for (LeasedMessage last = line.removeLast(); last != item; last = line.removeLast()) {
+            later.addFirst(last);
+        }
+        blocked -= later.size() + 1;
+        return List.copyOf(later);
     }
 
     private static @Nullable String group(LeasedMessage item) {

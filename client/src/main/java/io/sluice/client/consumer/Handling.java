@@ -21,6 +21,10 @@ final class Handling {
     private final GroupBacklogs lines = new GroupBacklogs();
     private final BooleanSupplier running;
     private final Runnable flush;
+    private final AdaptivePrefetch prefetch;
+
+    /** The messages that wait or are being handled. */
+    private int unfinished;
 
     /**
      * Creates the state without messages.
@@ -34,6 +38,7 @@ final class Handling {
             StepQueue steps,
             LeasedMessages hand,
             Tally tally,
+            AdaptivePrefetch prefetch,
             BooleanSupplier running,
             Runnable flush) {
         this.handlers = handlers;
@@ -43,6 +48,23 @@ final class Handling {
         this.tally = tally;
         this.running = running;
         this.flush = flush;
+        this.prefetch = prefetch;
+    }
+
+    /** The further credit that an adaptive prefetch asks for now. */
+    int adaptiveCredit(int open) {
+        return prefetch.credit(hand.size(), unfinished, lines.blocked(), open);
+    }
+
+    /** Returns the messages that have waited too long for a handler, so that other consumers get them. */
+    void giveBackOverdue(long nowNanos) {
+        for (LeasedMessage item : hand.all()) {
+            if (nowNanos - item.receivedNanos() > AdaptivePrefetch.WAITING_NANOS_MAX && finish(item, Stage.WAITING)) {
+                lines.returning(item);
+                steps.add(Kind.UNSEEN, item.receipt());
+                lines.withdraw(item).forEach(this::giveBack);
+            }
+        }
     }
 
     /** @param freeReturns whether an unseen message can be returned without using up an attempt */
@@ -52,6 +74,7 @@ final class Handling {
         for (ReceivedMessage message : messages) {
             LeasedMessage item = new LeasedMessage(message, nowNanos);
             hand.add(item);
+            unfinished++;
             if (!running.getAsBoolean() || (freeReturns && lines.mayOvertake(item))) {
                 giveBack(item);
             } else if (lines.enter(item)) {
@@ -95,7 +118,7 @@ final class Handling {
     /** Returns messages to the queue that no handler has started on. */
     void giveBackWaiting() {
         for (LeasedMessage item : hand.all()) {
-            if (item.take(Stage.WAITING, Stage.SETTLING)) {
+            if (finish(item, Stage.WAITING)) {
                 steps.add(Kind.UNSEEN, item.receipt());
             }
         }
@@ -109,11 +132,13 @@ final class Handling {
     /** May be called on any thread. */
     private void handled(LeasedMessage item, boolean succeeded, String failure) {
         loop.post(() -> {
-            if (!item.take(Stage.HANDLED, Stage.SETTLING)) {
+            if (!finish(item, Stage.HANDLED)) {
                 return;
             }
             item.failed(failure);
-            if (!succeeded) {
+            if (succeeded) {
+                prefetch.succeeded();
+            } else {
                 tally.failedHandlings.increment();
                 lines.returning(item);
             }
@@ -136,7 +161,7 @@ final class Handling {
     }
 
     private void giveBack(LeasedMessage item) {
-        boolean unseen = item.take(Stage.WAITING, Stage.SETTLING);
+        boolean unseen = finish(item, Stage.WAITING);
         if (unseen || taken(item)) {
             item.interrupt();
             lines.returning(item);
@@ -144,7 +169,16 @@ final class Handling {
         }
     }
 
-    private static boolean taken(LeasedMessage item) {
-        return item.take(Stage.WAITING, Stage.SETTLING) || item.take(Stage.HANDLED, Stage.SETTLING);
+    /** Moves a message on to its settlement, if it is at this stage. */
+    private boolean finish(LeasedMessage item, Stage from) {
+        boolean moved = item.take(from, Stage.SETTLING);
+        if (moved) {
+            unfinished--;
+        }
+        return moved;
+    }
+
+    private boolean taken(LeasedMessage item) {
+        return finish(item, Stage.WAITING) || finish(item, Stage.HANDLED);
     }
 }

@@ -48,6 +48,14 @@ final class Outbound {
         int freed = settings.prefetch() < LARGE_PREFETCH ? 0 : Math.min(settings.prefetch(), steps.acknowledging());
         int grantable = ledger.grantable(hand.size() - freed);
         if (ledger.worthGranting(grantable)) {
+            grant(stream, grantable);
+        }
+    }
+
+    /** Grants this much credit, if any. */
+    void grant(ConsumeStream stream, int credit) {
+        int grantable = ledger.withinWanted(credit);
+        if (grantable > 0) {
             ledger.granted(grantable);
             stream.credit(grantable);
         }

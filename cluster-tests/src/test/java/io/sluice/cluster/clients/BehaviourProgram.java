@@ -23,6 +23,7 @@ import io.sluice.client.StreamProducer;
 import io.sluice.client.StreamRecord;
 import io.sluice.client.consumer.ConsumerSettings;
 import io.sluice.client.consumer.QueueConsumer;
+import io.sluice.client.preset.Recommended;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -55,12 +56,12 @@ public final class BehaviourProgram {
 
     public static void main(String[] words) throws IOException {
         Map<String, String> environment = System.getenv();
-        ClientConfig config = ClientConfig.of(List.of(environment.getOrDefault("SLUICE_ENDPOINTS", "")))
+        ClientConfig config = Recommended.config(environment)
                 .withCallTimeout(Duration.ofSeconds(Long.parseLong(environment.getOrDefault("TIMEOUT_SECONDS", ""))));
         try (SluiceClient client = Interceptors.open(config, new WithoutLeaderHints())) {
             String name = words[1];
             switch (words[0]) {
-                case "send" -> send(QueueSender.open(client.queues(), name, QueueSender.Limits.inOrder()));
+                case "send" -> send(Recommended.sender(client, name));
                 case "call" ->
                     INPUT.lines()
                             .forEach(line -> say(
@@ -99,9 +100,8 @@ public final class BehaviourProgram {
 
     private static void work(SluiceClient client, String queue, int concurrency, int timeoutSeconds)
             throws IOException {
-        ConsumerSettings settings = ConsumerSettings.of(concurrency)
+        ConsumerSettings settings = Recommended.worker(concurrency)
                 .withVisibility(Duration.ofSeconds(15))
-                .withKeptLeases()
                 .withRetryDelay(Duration.ofSeconds(1), Duration.ofSeconds(1))
                 .withHandlerTimeout(Duration.ofSeconds(timeoutSeconds))
                 .withDrain(Duration.ofSeconds(1));

@@ -219,10 +219,9 @@ final class ClientBehaviourTest {
         });
     }
 
-    /** Java's prefetch is fixed, so there a crash counts against all that it holds. */
     @TestFactory
     Stream<DynamicTest> aMessageThatEndsTheProcessTakesNoOtherWithIt() {
-        return inLanguages(LANGUAGES.subList(0, 3), run -> {
+        return inAllLanguages(run -> {
             String queue = run.createQueue(true, 4);
             run.send(
                     queue,
@@ -309,12 +308,8 @@ final class ClientBehaviourTest {
     }
 
     private Stream<DynamicTest> inAllLanguages(Scenario scenario) {
-        return inLanguages(LANGUAGES, scenario);
-    }
-
-    private Stream<DynamicTest> inLanguages(List<String> languages, Scenario scenario) {
         List<DynamicTest> tests = new ArrayList<>();
-        for (String language : languages) {
+        for (String language : LANGUAGES) {
             Future<?> played = threads.submit(() -> play(language, scenario));
             tests.add(DynamicTest.dynamicTest(language, played::get));
         }
