@@ -112,6 +112,7 @@ final class ApiServers {
                 edge.account(),
                 NodeSettings.scopes(config.tls()),
                 http.preparation().holdBack(access.callers()));
+        Executor readers = readers(shutdown); // stops after the timer, which gives it work
         ServiceParts parts = parts(edge, running, callers, callIds(running, random, tasks), timer(shutdown));
         MemoryMeters.register(running.memory(), meters);
         tasks.every(TimeUnit.SECONDS.toMillis(1), "memory-budget", running.memory()::tick);
@@ -124,7 +125,7 @@ final class ApiServers {
         TopicEndpoint topics =
                 new TopicEndpoint(parts, providers, access.seal(), config.edge().showAddedAttributes());
         TierSetup tier = TierSetup.start(config.tier(), dataDir, running, meters, shutdown);
-        StreamEndpoint streams = streams(parts, running, tier.reader(), meters, tasks, shutdown);
+        StreamEndpoint streams = streams(parts, running, tier.reader(), meters, tasks, readers);
         PipeSetup pipes = PipeSetup.of(
                 new PipeSetup.Parts(config, running, parts, access, providers, queues, streams, models),
                 meters,
@@ -303,7 +304,7 @@ final class ApiServers {
             TierReader tier,
             MeterRegistry meters,
             PeriodicTasks tasks,
-            ShutdownSequence shutdown) {
+            Executor readers) {
         Tablets tablets = running.tablets();
         BacklogPacer pacer = new BacklogPacer(new Processors()::haveRoom);
         tasks.every(
@@ -316,7 +317,7 @@ final class ApiServers {
                 nearest::isRemote,
                 tablets::answered,
                 running.shardWatch()::nextChange,
-                readers(shutdown),
+                readers,
                 pacer,
                 tier,
                 running.cipher());
@@ -356,7 +357,10 @@ final class ApiServers {
             return thread;
         });
         timer.setRemoveOnCancelPolicy(true);
-        shutdown.add("edge-timer", timer::shutdownNow);
+        shutdown.add("edge-timer", () -> {
+            timer.shutdownNow();
+            timer.awaitTermination(1, TimeUnit.SECONDS);
+        });
         return timer;
     }
 
