@@ -33,6 +33,17 @@ public final class OverviewClient {
         return names;
     }
 
+    /** The figures of the resources that the caller may describe, by name. Some may be missing during an outage. */
+    public List<ResourceSummary> summaries(String kind) {
+        List<ResourceSummary> all = new ArrayList<>();
+        ListResourcesResponse page;
+        do {
+            page = list(ListResourcesRequest.newBuilder().setKind(kind).setOffset(all.size()));
+            all.addAll(page.getResourcesList());
+        } while (page.getResourcesCount() == PAGE);
+        return all;
+    }
+
     /** A message or record that a reader has failed to read in the last five minutes, and why. */
     public Optional<String> readFailure(String kind, String name) {
         return list(ListResourcesRequest.newBuilder().setKind(kind).setName(name)).getResourcesList().stream()

@@ -20,6 +20,7 @@ import io.sluice.client.cli.admin.TierCommands;
 import io.sluice.client.cli.apply.ApplyCommand;
 import io.sluice.client.cli.apply.ExportCommand;
 import io.sluice.client.cli.firehose.FirehoseCommands;
+import io.sluice.client.cli.help.HelpLayout;
 import io.sluice.client.cli.local.DevCommand;
 import io.sluice.client.cli.local.LocalDefaults;
 import io.sluice.client.cli.local.ProcessCommands;
@@ -82,52 +83,71 @@ import picocli.CommandLine.Spec;
             "4:the command ran, but the checked condition does not hold"
         })
 public final class Main implements Runnable {
-    private static final List<Class<?>> COMMANDS = List.of(
-            DevCommand.class,
-            UpCommand.class,
-            ProcessCommands.Down.class,
-            ProcessCommands.Logs.class,
-            ProcessCommands.Kill.class,
-            ProcessCommands.Restart.class,
-            ProcessCommands.Pause.class,
-            ProcessCommands.Resume.class,
-            ApplyCommand.class,
-            ExportCommand.class,
-            QueueCommands.class,
-            TopicCommands.class,
-            StreamCommands.class,
-            FirehoseCommands.class,
-            SendCommand.class,
-            ReceiveCommand.class,
-            ConsumeCommand.class,
-            DeleteCommand.class,
-            ReleaseCommand.class,
-            MoveCommands.class,
-            DeadCommands.class,
-            MessageCommands.class,
-            ScheduleCommands.class,
-            GroupCommands.class,
-            KeyCommands.class,
-            RoleCommands.class,
-            AccountCommands.class,
-            StatusCommand.class,
-            LargestCommand.class,
-            NodeCommands.class,
-            ClusterCommands.class,
-            EncryptionCommands.class,
-            TierCommands.class,
-            PlacementCommands.Tablet.class,
-            BackupCommands.class,
-            CompareCommand.class,
-            LeaderCommands.Transfer.class,
-            LeaderCommands.Drain.class,
-            LeaderCommands.AddTablets.class,
-            AwaitReadyCommand.class,
-            BenchCommand.class,
-            DemoCommand.class,
-            CertsCommand.class,
-            CompletionCommand.class,
-            CommandLine.HelpCommand.class);
+    private static final List<HelpLayout.Section> SECTIONS = List.of(
+            new HelpLayout.Section(
+                    "Run Sluice on this machine",
+                    List.of(
+                            DevCommand.class,
+                            UpCommand.class,
+                            ProcessCommands.Down.class,
+                            DemoCommand.class,
+                            ProcessCommands.Logs.class,
+                            ProcessCommands.Kill.class,
+                            ProcessCommands.Restart.class,
+                            ProcessCommands.Pause.class,
+                            ProcessCommands.Resume.class)),
+            new HelpLayout.Section(
+                    "Manage resources",
+                    List.of(
+                            QueueCommands.class,
+                            TopicCommands.class,
+                            StreamCommands.class,
+                            FirehoseCommands.class,
+                            ApplyCommand.class,
+                            ExportCommand.class)),
+            new HelpLayout.Section(
+                    "Use a queue",
+                    List.of(
+                            SendCommand.class,
+                            ReceiveCommand.class,
+                            ConsumeCommand.class,
+                            DeleteCommand.class,
+                            ReleaseCommand.class,
+                            MessageCommands.class,
+                            ScheduleCommands.class,
+                            GroupCommands.class,
+                            DeadCommands.class,
+                            MoveCommands.class)),
+            new HelpLayout.Section(
+                    "Control access",
+                    List.of(
+                            KeyCommands.class,
+                            RoleCommands.class,
+                            AccountCommands.class,
+                            CertsCommand.class,
+                            EncryptionCommands.class)),
+            new HelpLayout.Section(
+                    "Watch a cluster",
+                    List.of(
+                            StatusCommand.class,
+                            LargestCommand.class,
+                            AwaitReadyCommand.class,
+                            CompareCommand.class,
+                            BenchCommand.class)),
+            new HelpLayout.Section(
+                    "Operate a cluster",
+                    List.of(
+                            NodeCommands.class,
+                            ClusterCommands.class,
+                            BackupCommands.class,
+                            TierCommands.class,
+                            PlacementCommands.Tablet.class,
+                            LeaderCommands.AddTablets.class,
+                            LeaderCommands.Transfer.class,
+                            LeaderCommands.Drain.class)),
+            new HelpLayout.Section("Get help", List.of(CommandLine.HelpCommand.class, CompletionCommand.class)));
+    private static final List<Class<?>> COMMANDS =
+            SECTIONS.stream().flatMap(section -> section.commands().stream()).toList();
 
     @Spec
     private CommandSpec spec;
@@ -190,6 +210,7 @@ public final class Main implements Runnable {
         CommandLine commandLine = new CommandLine(new Main());
         (named.isEmpty() ? COMMANDS : named).forEach(commandLine::addSubcommand);
         new JarVersion().addTo(commandLine);
+        HelpLayout.addTo(commandLine, SECTIONS);
         return commandLine.setDefaultValueProvider(new EnvironmentDefaults(environment));
     }
 

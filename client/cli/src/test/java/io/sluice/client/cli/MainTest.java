@@ -72,7 +72,8 @@ final class MainTest {
     void saysWhatToDoWhenItFails() {
         Ended none = terminal.run("send", "none", "x");
         assertThat(none.code()).isEqualTo(ExitCode.NOT_FOUND);
-        assertThat(none.err()).contains("does not exist").contains("sluice queue list");
+        assertThat(none.err())
+                .isEqualTo("sluice: queue none does not exist\n  to list all queues: sluice queue list\n");
 
         assertThat(terminal.run().code()).isEqualTo(ExitCode.USAGE);
 
@@ -90,6 +91,8 @@ final class MainTest {
             quoteCharacter = '"',
             value = {
                 "queu list | unknown command 'queu'; did you mean queue? (see: sluice --help)",
+                "queue craete q | unknown command 'craete'; did you mean create? (see: sluice queue --help)",
+                "topic desc t | unknown command 'desc'; did you mean describe? (see: sluice topic --help)",
                 "xyz | unknown command 'xyz' (see: sluice --help)",
                 "queue describe q r | unexpected argument 'r' (see: sluice queue describe --help)",
                 "receive q --wat 3 | unknown option --wat; did you mean --wait? (see: sluice receive --help)",

@@ -5,6 +5,7 @@ import io.sluice.api.v1.ResourceUsage;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.Output;
 import io.sluice.client.cli.support.Sizes;
+import io.sluice.client.cli.support.Spans;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,19 +37,9 @@ record LargestView(ListLargestResourcesResponse listed) {
                 resource.getName().isEmpty() ? "-" : resource.getName(),
                 UsageText.size(resource.getBytes(), resource.getMessagesWithoutSize()),
                 Long.toString(resource.getMessages()),
-                age(Duration.ofMillis(resource.getAgeMillis())),
+                Spans.rounded(Duration.ofMillis(resource.getAgeMillis())),
                 growth(Math.round(resource.getGrowthBytesPerSecond())),
                 limits(resource));
-    }
-
-    private static String age(Duration age) {
-        if (age.isZero()) {
-            return "-";
-        }
-        if (age.toHours() < 2) {
-            return age.toMinutes() < 2 ? age.toSeconds() + " s" : age.toMinutes() + " min";
-        }
-        return age.toDays() < 2 ? age.toHours() + " h" : age.toDays() + " d";
     }
 
     private static String growth(long bytesPerSecond) {

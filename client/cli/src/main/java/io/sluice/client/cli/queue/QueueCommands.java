@@ -8,6 +8,7 @@ import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.Output;
 import io.sluice.client.cli.support.QueueLimits;
+import io.sluice.client.cli.support.ResourceList;
 import io.sluice.client.cli.support.TagCommands;
 import io.sluice.client.cli.support.UsageErrors;
 import java.io.IOException;
@@ -72,14 +73,15 @@ public final class QueueCommands implements TagCommands.Tagged, Runnable {
         return queue;
     }
 
-    private static void print(List<String> urls, Output out) {
-        out.print(
-                () -> Map.of(
-                        "queues",
-                        urls.stream().map(url -> named(Output.name(url), url)).toList()),
-                () -> Output.table(
-                        List.of("NAME", "URL"),
-                        urls.stream().map(url -> List.of(Output.name(url), url)).toList()));
+    private static Map<String, Object> object(List<String> urls) {
+        return Map.of(
+                "queues", urls.stream().map(url -> named(Output.name(url), url)).toList());
+    }
+
+    private static String table(List<String> urls) {
+        return Output.table(
+                List.of("NAME", "URL"),
+                urls.stream().map(url -> List.of(Output.name(url), url)).toList());
     }
 
     @Command(
@@ -128,19 +130,29 @@ public final class QueueCommands implements TagCommands.Tagged, Runnable {
         @Mixin
         private Cluster cluster;
 
-        @Option(names = "--prefix", defaultValue = "", description = "Only queues whose names start with this prefix.")
+        @Mixin
+        private ResourceList list;
+
+        @Option(
+                names = "--prefix",
+                paramLabel = "TEXT",
+                defaultValue = "",
+                description = "Only queues whose names start with this prefix.")
         private String prefix;
 
         @Override
         public Integer call() {
             return cluster.run((client, out) -> {
-                print(client.queues().listQueues(prefix), out);
+                List<String> urls = client.queues().listQueues(prefix);
+                List<String> names = urls.stream().map(Output::name).toList();
+                out.print(() -> object(urls), () -> list.text(client, "queue", names, () -> table(urls)));
             });
         }
     }
 
     @Command(
             name = "describe",
+            aliases = "show",
             mixinStandardHelpOptions = true,
             description = "Shows the attributes and counters of a queue.")
     static final class Describe implements Callable<Integer> {
@@ -249,7 +261,8 @@ public final class QueueCommands implements TagCommands.Tagged, Runnable {
         @Override
         public Integer call() {
             return cluster.run((client, out) -> {
-                print(client.queues().deadLetterSources(queue.nameOrUrl()), out);
+                List<String> urls = client.queues().deadLetterSources(queue.nameOrUrl());
+                out.print(() -> object(urls), () -> table(urls));
             });
         }
     }

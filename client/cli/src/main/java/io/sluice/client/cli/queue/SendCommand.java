@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -165,22 +166,32 @@ public final class SendCommand implements Callable<Integer> {
             message = priority == null ? message : message.withPriority(priority);
             futures.add(sender.send(terms.apply(message)));
         }
-        @Nullable SluiceException refusal = null;
+        List<SluiceException> refusals = new ArrayList<>();
         for (CompletableFuture<SentMessage> future : futures) {
             try {
                 answered(future.join());
             } catch (CompletionException e) {
-                failed++;
                 if (!(e.getCause() instanceof SluiceException trouble)) {
                     throw e;
                 }
-                cluster.err().println("sluice: a message was not sent: " + trouble.getMessage());
-                refusal = trouble;
+                refusals.add(trouble);
             }
         }
-        if (refusal != null && sent == 0) {
-            throw refusal;
+        failed += refusals.size();
+        report(refusals);
+    }
+
+    /** Tells each cause once. If nothing was sent, the first one ends the command. */
+    private void report(List<SluiceException> refusals) {
+        if (sent == 0 && !refusals.isEmpty()) {
+            throw refusals.get(0);
         }
+        refusals.stream()
+                .collect(Collectors.groupingBy(
+                        trouble -> String.valueOf(trouble.getMessage()), LinkedHashMap::new, Collectors.counting()))
+                .forEach((cause, count) -> cluster.err()
+                        .println("sluice: " + (count == 1 ? "a message was" : count + " messages were") + " not sent: "
+                                + cause));
     }
 
     private void answered(SentMessage message) {

@@ -7,6 +7,7 @@ import io.sluice.client.StreamInfo;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.Output;
+import io.sluice.client.cli.support.ResourceList;
 import io.sluice.client.cli.support.TagCommands;
 import io.sluice.client.cli.support.UsageErrors;
 import java.util.List;
@@ -96,6 +97,7 @@ public final class StreamCommands implements TagCommands.Tagged, Runnable {
 
     @Command(
             name = "describe",
+            aliases = "show",
             mixinStandardHelpOptions = true,
             description = "Shows the settings and the size of a stream.")
     static final class Describe implements Callable<Integer> {
@@ -159,13 +161,18 @@ public final class StreamCommands implements TagCommands.Tagged, Runnable {
     @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists all streams.")
     static final class ListAll implements Callable<Integer> {
         @Mixin
+        private ResourceList list;
+
+        @Mixin
         private Cluster cluster;
 
         @Override
         public Integer call() {
             return cluster.run((client, out) -> {
                 List<String> all = client.streams().listStreams();
-                out.print(() -> Map.of("streams", all), () -> String.join("\n", all));
+                out.print(
+                        () -> Map.of("streams", all),
+                        () -> list.text(client, "stream", all, () -> String.join("\n", all)));
             });
         }
     }

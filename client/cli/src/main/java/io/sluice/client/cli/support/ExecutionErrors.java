@@ -4,6 +4,7 @@ import io.sluice.client.SluiceException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileSystemException;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.ParseResult;
@@ -20,8 +21,10 @@ public final class ExecutionErrors implements IExecutionExceptionHandler {
             return failure.exitCode();
         }
         if (trouble instanceof SluiceException ours) {
-            err.println("sluice: " + ours.getMessage());
-            err.println("  " + advice(ours));
+            Optional<String> missing = ours instanceof SluiceException.Rejected rejected
+                    ? MissingResource.explain(rejected, commandLine)
+                    : Optional.empty();
+            err.println("sluice: " + missing.orElseGet(() -> ours.getMessage() + "\n  " + advice(ours)));
             if (ours instanceof SluiceException.Rejected rejected
                     && rejected.code().equals("QueueDoesNotExist")) {
                 String command = commandLine.getCommandSpec().qualifiedName();

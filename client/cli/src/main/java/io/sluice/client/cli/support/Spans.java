@@ -4,11 +4,22 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses durations on the command line. */
+/** Reads and writes durations on the command line. */
 public final class Spans {
     private static final Pattern SPAN = Pattern.compile("([0-9]{1,9})(s|m|h|d)");
 
     private Spans() {}
+
+    /** An age for people, in one unit; a dash for none. */
+    public static String rounded(Duration age) {
+        if (age.isZero()) {
+            return "-";
+        }
+        if (age.toHours() < 2) {
+            return age.toMinutes() < 2 ? age.toSeconds() + " s" : age.toMinutes() + " min";
+        }
+        return age.toDays() < 2 ? age.toHours() + " h" : age.toDays() + " d";
+    }
 
     /**
      * Parses a duration such as {@code 90s}.

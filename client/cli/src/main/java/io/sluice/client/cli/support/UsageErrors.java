@@ -1,9 +1,10 @@
 package io.sluice.client.cli.support;
 
 import java.io.PrintWriter;
-import java.util.List;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -46,7 +47,10 @@ public final class UsageErrors implements IParameterExceptionHandler {
         String what = unmatched.isUnknownOption()
                 ? "unknown option " + word
                 : verb ? "unknown command '" + word + "'" : "unexpected argument '" + word + "'";
-        List<String> suggestions = verb || unmatched.isUnknownOption() ? unmatched.getSuggestions() : List.of();
-        return suggestions.isEmpty() ? what : what + "; did you mean " + String.join(" or ", suggestions) + "?";
+        CommandSpec command = trouble.getCommandLine().getCommandSpec();
+        Set<String> known = unmatched.isUnknownOption()
+                ? command.optionsMap().keySet()
+                : command.subcommands().keySet();
+        return what + NearNames.suggestion(word.replaceFirst("=.*", ""), known);
     }
 }

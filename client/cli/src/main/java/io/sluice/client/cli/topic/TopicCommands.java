@@ -7,6 +7,7 @@ import io.sluice.client.cli.support.BodyText;
 import io.sluice.client.cli.support.Cluster;
 import io.sluice.client.cli.support.Fields;
 import io.sluice.client.cli.support.Output;
+import io.sluice.client.cli.support.ResourceList;
 import io.sluice.client.cli.support.TagCommands;
 import io.sluice.client.cli.support.UsageErrors;
 import java.io.IOException;
@@ -99,6 +100,7 @@ public final class TopicCommands implements TagCommands.Tagged, Runnable {
 
     @Command(
             name = "describe",
+            aliases = "show",
             mixinStandardHelpOptions = true,
             description = "Shows the attributes of a topic, its size, and how many messages wait for delivery.")
     static final class Describe implements Callable<Integer> {
@@ -176,13 +178,21 @@ public final class TopicCommands implements TagCommands.Tagged, Runnable {
     @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists all topics.")
     static final class ListAll implements Callable<Integer> {
         @Mixin
+        private ResourceList list;
+
+        @Mixin
         private Cluster cluster;
 
         @Override
         public Integer call() {
             return cluster.run((client, out) -> {
                 List<String> all = client.topics().listTopics();
-                out.print(() -> Map.of("topics", all), () -> String.join("\n", all));
+                List<String> names = all.stream()
+                        .map(arn -> arn.substring(arn.lastIndexOf(':') + 1))
+                        .toList();
+                out.print(
+                        () -> Map.of("topics", all),
+                        () -> list.text(client, "topic", names, () -> String.join("\n", all)));
             });
         }
     }
