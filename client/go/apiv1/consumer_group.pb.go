@@ -988,8 +988,8 @@ type StreamPipe struct {
 	PipeName string `protobuf:"bytes,1,opt,name=pipe_name,json=pipeName,proto3" json:"pipe_name,omitempty"`
 	// The target: a queue of the same account. Empty if there is a handler.
 	QueueName string `protobuf:"bytes,2,opt,name=queue_name,json=queueName,proto3" json:"queue_name,omitempty"`
-	// A filter policy of SNS for records or messages that are JSON objects, of at most 4096 bytes; empty passes all. A
-	// queue's other messages are deleted.
+	// A filter policy of SNS, or a JSON list of Lambda's patterns, for records or messages that are JSON objects. At most
+	// 4096 bytes; empty passes all. A queue's other messages are deleted.
 	FilterPolicy string `protobuf:"bytes,3,opt,name=filter_policy,json=filterPolicy,proto3" json:"filter_policy,omitempty"`
 	// The target, instead of a queue.
 	Handler *PipeHandler `protobuf:"bytes,4,opt,name=handler,proto3" json:"handler,omitempty"`

@@ -1,5 +1,7 @@
 package io.sluice.node.edge.filter;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.node.edge.resource.JsonObjects;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +23,18 @@ public final class FilterPolicy {
 
     /** Throws {@link InvalidFilterException} if the text is not a policy within the limits. */
     public static FilterPolicy parse(String text) {
-        return new FilterPolicy(PolicyParser.parse(text));
+        return new FilterPolicy(PolicyParser.parse(text, /* ofLambda= */ false));
+    }
+
+    /** Like {@link #parse}, but also takes a list of Lambda's patterns, one of which must match. */
+    public static FilterPolicy parseForPipe(String text) {
+        JsonNode patterns = JsonObjects.parseValue(text);
+        if (!patterns.isArray() || patterns.isEmpty()) {
+            return parse(text);
+        }
+        return new FilterPolicy(patterns.valueStream()
+                .flatMap(pattern -> PolicyParser.parse(pattern.toString(), /* ofLambda= */ true).stream())
+                .toList());
     }
 
     /** Whether the policy has nested keys, which only a body can match. */

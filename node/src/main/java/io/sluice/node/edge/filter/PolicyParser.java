@@ -30,14 +30,19 @@ final class PolicyParser {
             "wildcard");
 
     private final PolicyTokens tokens;
+
+    /** Lambda's patterns have no limit on keys and values, and take null for a value. */
+    private final boolean ofLambda;
+
     private final Set<String> keys = new HashSet<>();
     private long wildcardPoints;
 
-    private PolicyParser(PolicyTokens tokens) {
+    private PolicyParser(PolicyTokens tokens, boolean ofLambda) {
         this.tokens = tokens;
+        this.ofLambda = ofLambda;
     }
 
-    static List<List<FieldCondition>> parse(String text) {
+    static List<List<FieldCondition>> parse(String text, boolean ofLambda) {
         if (text.getBytes(StandardCharsets.UTF_8).length > BYTES_MAX) {
             throw InvalidFilterException.of("must be at most " + BYTES_MAX + " bytes long in UTF-8 encoding");
         }
@@ -46,7 +51,7 @@ final class PolicyParser {
             try (JsonParser parser = JsonObjects.tokens(compact)) {
                 PolicyTokens tokens = new PolicyTokens(parser, compact);
                 tokens.require(tokens.next() == JsonToken.START_OBJECT, "Filter is not an object");
-                return new PolicyParser(tokens).object(List.of(), 1, false);
+                return new PolicyParser(tokens, ofLambda).object(List.of(), 1, false);
             }
         } catch (IOException | NumberFormatException malformed) {
             throw InvalidFilterException.of(JsonObjects.problem(malformed));
@@ -88,26 +93,29 @@ final class PolicyParser {
             return object(path, depth + 1, false);
         }
         tokens.require(tokens.current() == JsonToken.START_ARRAY, "\"" + key + "\" must be an object or an array");
-        RuleParser rules = new RuleParser(tokens);
+        RuleParser rules = new RuleParser(tokens, ofLambda);
         FieldCondition condition = new FieldCondition(path, depth, rules.parse());
         wildcardPoints += rules.wildcardPoints();
         if (wildcardPoints > WILDCARD_POINTS_MAX) {
             throw new InvalidFilterException("Wildcard complexity too high");
         }
-        if (keys.add(String.join(".", path)) && keys.size() > KEYS_MAX) {
+        if (!ofLambda && keys.add(String.join(".", path)) && keys.size() > KEYS_MAX) {
             throw InvalidFilterException.of("Filter policy can not have more than " + KEYS_MAX + " keys");
         }
         return List.of(List.of(condition));
     }
 
-    private static List<List<FieldCondition>> both(List<List<FieldCondition>> left, List<List<FieldCondition>> right) {
+    private List<List<FieldCondition>> both(List<List<FieldCondition>> left, List<List<FieldCondition>> right) {
         limit(combinations(left) * combinations(right), COMBINATIONS_MAX);
         return left.stream()
                 .flatMap(one -> right.stream().map(other -> concat(one, other)))
                 .toList();
     }
 
-    private static long combinations(List<List<FieldCondition>> alternatives) {
+    private long combinations(List<List<FieldCondition>> alternatives) {
+        if (ofLambda) {
+            return alternatives.size();
+        }
         long sum = 0;
         for (List<FieldCondition> conditions : alternatives) {
             sum += conditions.stream()

@@ -17,11 +17,13 @@ final class RuleParser {
     private static final Set<String> TEXT_OPERATORS = Set.of("prefix", "suffix", "wildcard", IGNORE_CASE);
 
     private final PolicyTokens tokens;
+    private final Predicate<JsonNode> isValue;
     private long points;
     private int wildcards;
 
-    RuleParser(PolicyTokens tokens) {
+    RuleParser(PolicyTokens tokens, boolean nullIsValue) {
         this.tokens = tokens;
+        this.isValue = value -> nullIsValue || !value.isNull();
     }
 
     List<Predicate<Field>> parse() throws IOException {
@@ -54,7 +56,7 @@ final class RuleParser {
         Predicate<Field> rule = switch (operator) {
             case "exists" -> exists();
             case "numeric" -> anyValue(numeric());
-            case "anything-but" -> anyValue(excluded().or(JsonNode::isNull).negate());
+            case "anything-but" -> anyValue(isValue.and(excluded().negate()));
             case "cidr" -> anyValue(textual(CidrPattern.parse(string("prefix"))));
             case "exactly" -> anyValue(textual(string("exact")::equals));
             case "prefix", "suffix" -> anyValue(affix(operator));
@@ -67,7 +69,7 @@ final class RuleParser {
 
     private Predicate<Field> exists() {
         tokens.require(tokens.current().isBoolean(), "exists match pattern must be either true or false.");
-        Predicate<Field> exists = anyValue(value -> !value.isNull());
+        Predicate<Field> exists = anyValue(isValue);
         return tokens.current() == JsonToken.VALUE_TRUE ? exists : exists.negate();
     }
 

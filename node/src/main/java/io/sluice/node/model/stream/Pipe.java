@@ -121,7 +121,7 @@ public record Pipe(
         if (link.isPresent()) {
             return Format.LINKS;
         }
-        if (fromQueue && !filterPolicy.isEmpty()) {
+        if ((fromQueue && !filterPolicy.isEmpty()) || filterPolicy.strip().startsWith("[")) {
             return Format.QUEUE_FILTERS;
         }
         return handler.isPresent() || paused ? Format.HANDLER_PIPES : Format.FOURTH;

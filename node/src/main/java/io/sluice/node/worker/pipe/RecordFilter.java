@@ -10,7 +10,7 @@ import java.util.Optional;
 public record RecordFilter(Optional<FilterPolicy> policy) {
     public static RecordFilter of(Pipe pipe) {
         return new RecordFilter(
-                Optional.of(pipe.filterPolicy()).filter(text -> !text.isEmpty()).map(FilterPolicy::parse));
+                Optional.of(pipe.filterPolicy()).filter(text -> !text.isEmpty()).map(FilterPolicy::parseForPipe));
     }
 
     public boolean passes(ShardRecord record) {

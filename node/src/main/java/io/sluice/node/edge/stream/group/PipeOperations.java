@@ -158,7 +158,7 @@ record PipeOperations(GroupServices services, HandlerAccess shared, PipeResource
                 "The filter of a pipe has at most " + FILTER_BYTES_MAX + " bytes.");
         try {
             if (!pipe.getFilterPolicy().isEmpty()) {
-                FilterPolicy.parse(pipe.getFilterPolicy());
+                FilterPolicy.parseForPipe(pipe.getFilterPolicy());
             }
         } catch (InvalidFilterException invalid) {
             throw StreamErrors.invalid(String.valueOf(invalid.getMessage()));
