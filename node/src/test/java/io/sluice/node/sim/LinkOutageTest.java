@@ -7,6 +7,7 @@ import io.sluice.api.v1.ConsumerGroupServiceGrpc;
 import io.sluice.api.v1.QueueServiceGrpc;
 import io.sluice.api.v1.ReceiveMessageRequest;
 import io.sluice.api.v1.SendMessageBatchRequest;
+import io.sluice.api.v1.SendMessageRequest;
 import io.sluice.api.v1.SetPipePausedRequest;
 import io.sluice.api.v1.SetQueueAttributesRequest;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -113,6 +115,28 @@ final class LinkOutageTest {
         cluster.pass(5_000);
         assertThat(cluster.stored("to.fifo")).containsExactly("a", "b", "c");
         assertThat(cluster.stored("dead-from.fifo")).containsExactly(large);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"InvalidAttributeValue, 0", "UnheardOfError, 5"})
+    void anotherServerMayRejectAMessageWithItsOwnCode(String code, int others) {
+        cluster.createQueue("out", 1);
+        cluster.createQueue("far", 0, Map.of("Extensions", "true", "MaximumMessageSize", "1024"));
+        cluster.remote.wording = response -> response.replace("InvalidParameterValue", code);
+        String large = "x".repeat(2_000);
+        cluster.call(
+                QueueServiceGrpc.getSendMessageMethod(),
+                SendMessageRequest.newBuilder()
+                        .setQueueUrl("out")
+                        .setMessageBody(large)
+                        .build());
+        cluster.send("out", texts(others));
+
+        cluster.push("out", "far");
+
+        assertThat(cluster.passUntil(() -> cluster.stored("dead-out").equals(List.of(large)), 600_000))
+                .isTrue();
+        assertThat(cluster.stored("far")).hasSize(others);
     }
 
     @Test

@@ -29,6 +29,9 @@ final class SimulatedRemote {
     Outage outage = Outage.NONE;
     int receives;
 
+    /** Changes each response, as another kind of server would word it. */
+    UnaryOperator<String> wording = UnaryOperator.identity();
+
     private final PipeNode server;
 
     /** What happens to every call. */
@@ -85,7 +88,7 @@ final class SimulatedRemote {
         }
         return server.call(method, request.build())
                 .handle((reply, thrown) -> thrown == null
-                        ? response(200, print(reply))
+                        ? response(200, wording.apply(print(reply)))
                         : response(
                                 400,
                                 JSON.createObjectNode()

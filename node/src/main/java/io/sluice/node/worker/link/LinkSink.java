@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * Sends the messages of a link to its target. A message fails, and so uses up an attempt, only if the target rejects
@@ -26,12 +28,14 @@ final class LinkSink implements Sink<Message> {
     /** What every server takes in one batch. A larger message goes alone. */
     private static final int CALL_BYTES_MAX = 240 << 10;
 
-    private static final Set<String> FAULTS_OF_A_MESSAGE = Set.of(
-            "InvalidParameterValue",
-            "InvalidMessageContents",
-            "BatchRequestTooLong",
-            "AWS.SimpleQueueService.BatchRequestTooLong",
-            "RequestEntityTooLarge");
+    /** Errors that blame a message. Any other may be an outage, which must not make dead letters of a backlog. */
+    private static final Predicate<String> BLAMES_MESSAGE = Pattern.compile(
+                    "Invalid(Parameter|Message|Attribute).*|.*BatchRequestTooLong|RequestEntityTooLarge")
+            .asMatchPredicate();
+
+    /** A target that stores the other entries of a call gives these for its own state. */
+    private static final Predicate<String> BLAMES_TARGET =
+            Pattern.compile("(?i)limit|throttl|kms|storage").asPredicate();
 
     private final LinkTarget target;
     private final boolean fifo;
@@ -125,25 +129,28 @@ final class LinkSink implements Sink<Message> {
             if (failed.getCode().equals(ErrorShape.IDEMPOTENT_PARAMETER_MISMATCH.queryCode())) {
                 settle(entry, Outcome.Result.DELIVERED); // the key is the message's own id
             } else if (!target.stopsGroups() || !failed.getMessage().equals(BatchRules.EARLIER_ENTRY_FAILED)) {
+                boolean singledOut = failed.getSenderFault()
+                        && response.getSuccessfulCount() > 0
+                        && !BLAMES_TARGET.test(failed.getCode());
                 refused(
                         entry,
-                        failed.getCode(),
+                        singledOut || BLAMES_MESSAGE.test(failed.getCode()),
                         "the target refused a message: " + failed.getCode() + " " + failed.getMessage());
             }
         }
 
         /** Some servers fail the whole call for one message. */
         private void callFailed(List<SendMessageBatchRequestEntry> entries, LinkFailure failure) {
-            if (entries.size() > 1 && FAULTS_OF_A_MESSAGE.contains(failure.code())) {
+            if (entries.size() > 1 && BLAMES_MESSAGE.test(failure.code())) {
                 singly = true;
             } else {
-                refused(entries.get(0), failure.code(), failure.text());
+                refused(entries.get(0), BLAMES_MESSAGE.test(failure.code()), failure.text());
             }
         }
 
-        private void refused(SendMessageBatchRequestEntry entry, String code, String text) {
+        private void refused(SendMessageBatchRequestEntry entry, boolean byItsOwnFault, String text) {
             error = Ascii.truncate(text, 400, "...");
-            if (FAULTS_OF_A_MESSAGE.contains(code)) {
+            if (byItsOwnFault) {
                 settle(entry, Outcome.Result.FAILED);
             } else {
                 targetFailed = true;

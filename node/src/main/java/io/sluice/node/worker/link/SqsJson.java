@@ -97,6 +97,7 @@ final class SqsJson {
                 .forEach(entry -> sent.addFailedBuilder()
                         .setId(entry.path("Id").asText())
                         .setCode(entry.path("Code").asText())
+                        .setSenderFault(entry.path("SenderFault").asBoolean())
                         .setMessage(entry.path("Message").asText("")));
         return sent.build();
     }
