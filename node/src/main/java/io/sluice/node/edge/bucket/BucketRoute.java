@@ -36,6 +36,13 @@ import org.jspecify.annotations.Nullable;
 public record BucketRoute(boolean toTopic, String name, QueryParams filters) {
     private static final Pattern PATH = Pattern.compile("/bucket-events/(queue|topic)/([\\w.-]{1,256})/?");
     private static final List<String> FILTERS = List.of("bucket", "prefix", "suffix", "events");
+
+    /** Those of S3 and of MinIO. */
+    private static final Pattern EVENT = Pattern.compile(
+            "ObjectCreated(:(Put|Post|Copy|CompleteMultipartUpload))?"
+                    + "|ObjectRemoved(:(Delete|DeleteMarkerCreated))?"
+                    + "|(Object(Accessed|Acl|Restore|Tagging|Transition)|Lifecycle\\w+|Replication)(:\\w+)?");
+
     private static final int RECORDS_MAX = 100;
 
     /** SeaweedFS lists each chunk of a file twice, with some 50 tokens. */
@@ -62,11 +69,8 @@ public record BucketRoute(boolean toTopic, String name, QueryParams filters) {
 
     /** One for each event that passes the filters. Throws {@link ApiFailure} if the body is no web hook of a store. */
     public List<Message> requests(byte[] body, String region, Instant now) {
+        checkFilters();
         try {
-            for (String filter : filters.names()) {
-                Preconditions.checkArgument(
-                        FILTERS.contains(filter), "its URL may have only the parameters %s", FILTERS);
-            }
             return events(JSON.readTree(body), now).stream()
                     .filter(this::passes)
                     .map(event -> request(event, event.toMessage(region)))
@@ -91,19 +95,35 @@ public record BucketRoute(boolean toTopic, String name, QueryParams filters) {
 
     /** Any value of a repeated parameter may match. Without a filter by events, objects that come and go pass. */
     private boolean passes(ObjectEvent event) {
-        List<String> events = Splitter.on(',')
-                .splitToList(String.join(
-                        ",",
-                        filters.contains("events")
-                                ? filters.getAll("events")
-                                : List.of("ObjectCreated:*", "ObjectRemoved:*")));
         return passes("bucket", event.bucket()::equals)
                 && passes("prefix", event.key()::startsWith)
                 && passes("suffix", event.key()::endsWith)
-                && events.stream()
-                        .map(wanted -> wanted.replaceFirst("^s3:", "").replaceFirst(":\\*$", ""))
+                && wantedEvents().stream()
                         .anyMatch(wanted ->
                                 event.name().equals(wanted) || event.name().startsWith(wanted + ":"));
+    }
+
+    private List<String> wantedEvents() {
+        if (!filters.contains("events")) {
+            return List.of("ObjectCreated", "ObjectRemoved");
+        }
+        return Splitter.on(',')
+                .splitToStream(String.join(",", filters.getAll("events")))
+                .map(wanted -> wanted.replaceFirst("^s3:", "").replaceFirst(":\\*$", ""))
+                .toList();
+    }
+
+    private void checkFilters() {
+        if (!FILTERS.containsAll(filters.names())) {
+            throw new ApiFailure(ErrorShape.VALIDATION, "The URL may have only the parameters " + FILTERS + ".");
+        }
+        for (String wanted : wantedEvents()) {
+            if (!EVENT.matcher(wanted).matches()) {
+                throw new ApiFailure(
+                        ErrorShape.VALIDATION,
+                        "S3 has no event " + Ascii.truncate(wanted, 60, "...") + "; an example is s3:ObjectCreated:*.");
+            }
+        }
     }
 
     private boolean passes(String filter, Predicate<String> matches) {

@@ -67,12 +67,13 @@ final class SeaweedEvents {
             return Optional.empty();
         }
         Matcher version = VERSION.matcher(object.group(2));
+        boolean isVersion = version.matches() && entry.path("extended").has("Seaweed-X-Amz-Version-Id");
         boolean marker = extended(entry, "Seaweed-X-Amz-Delete-Marker").equals("true");
         ObjectNode details = JsonNodeFactory.instance.objectNode();
         if (written && !marker) {
             details.put("size", entry.at("/attributes/file_size").asLong()).put("eTag", eTag(entry));
         }
-        if (version.matches()) {
+        if (isVersion) {
             details.put("versionId", version.group(2));
         }
         details.put("sequencer", "%016X".formatted(ChronoUnit.MICROS.between(Instant.EPOCH, now)));
@@ -81,7 +82,7 @@ final class SeaweedEvents {
                 : marker
                         ? "ObjectRemoved:DeleteMarkerCreated"
                         : eTag(entry).contains("-") ? "ObjectCreated:CompleteMultipartUpload" : "ObjectCreated:Put";
-        String key = version.matches() ? version.group(1) : object.group(2);
+        String key = isVersion ? version.group(1) : object.group(2);
         return Optional.of(
                 new ObjectEvent(name, object.group(1), key, now, details, JsonNodeFactory.instance.missingNode()));
     }

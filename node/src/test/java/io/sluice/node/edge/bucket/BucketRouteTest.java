@@ -96,6 +96,17 @@ final class BucketRouteTest {
     void aMisspeltFilterIsRefused() {
         assertThatThrownBy(() -> bodies("prefx=a", MINIO.formatted("ObjectCreated:Put")))
                 .hasMessageContaining("prefix");
+        assertThatThrownBy(() -> bodies("events=s3:ObjectCreate:*", MINIO.formatted("ObjectCreated:Put")))
+                .hasMessageContaining("S3 has no event ObjectCreate;");
+    }
+
+    @Test
+    void aKeyThatLooksLikeAVersionStaysWhole() {
+        String hook = """
+                {"event_type": "create", "key": "/buckets/b/a.versions/v_1", "message": {"new_entry": {"name": "v_1"}}}
+                """;
+
+        assertThat(bodies("", hook)).singleElement().asString().contains("a.versions/v_1");
     }
 
     private static List<String> bodies(String query, String hook) {
