@@ -1,6 +1,7 @@
 package io.sluice.cluster.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.client.MessageAttribute;
@@ -120,6 +121,31 @@ final class TemplatesTest {
                     .contains("total\\\": 50}")
                     .doesNotContain("total\\\": 5}");
         }
+    }
+
+    @Test
+    void aRenamedEventLeavesNoFilterBehindThatDeletesMessages() throws IOException {
+        String template = """
+                Resources:
+                  Q: {Type: 'AWS::SQS::Queue'}
+                  F: {Type: 'AWS::Serverless::Function', Properties: {Events: {%s}}}
+                """;
+        String filtered = "Old: {Type: SQS, Properties: {Queue: !GetAtt Q.Arn,"
+                + " FilterCriteria: {Filters: [{Pattern: '{\"body\": {\"a\": [1]}}'}]}}}";
+        Path file = folder.resolve("s.yaml");
+        String[] apply = {"apply", file.toString(), "--function", "F=http://127.0.0.1:" + ports.get(2)};
+        startDev();
+        Files.writeString(file, template.formatted(filtered));
+        sluice(apply);
+        assertThat(sluice(apply)).contains("nothing to change");
+
+        Files.writeString(file, template.formatted(""));
+        assertThat(sluice(apply)).contains("also has the pipe s-FOld, which deletes");
+        Files.writeString(file, template.formatted("New: {Type: SQS, Properties: {Queue: !GetAtt Q.Arn}}"));
+        assertThatThrownBy(() -> sluice(apply)).hasMessageContaining("first run: sluice queue pipe delete s-Q s-FOld");
+
+        sluice("queue", "pipe", "delete", "s-Q", "s-FOld");
+        assertThat(sluice(apply)).contains("create pipe s-FNew");
     }
 
     private void startDev(Object... more) throws IOException {

@@ -2,10 +2,13 @@ package io.sluice.client.cli.apply;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Attributes whose value is a JSON object. */
 final class JsonText {
@@ -14,6 +17,10 @@ final class JsonText {
 
     private static final ObjectMapper JSON = new ObjectMapper()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS, DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
+    /** Includes an escaped backslash, so that a slash behind it is not taken for an escaped one. */
+    private static final Pattern UNLIKE_YAML =
+            Pattern.compile("\\\\[\\\\/]|[\\t\\x7f-\\x9f\\x{2028}\\x{2029}\\x{fffe}\\x{ffff}]");
 
     private JsonText() {}
 
@@ -25,11 +32,33 @@ final class JsonText {
         }
     }
 
-    /** Maps and lists for a JSON object, whatever its blanks and order; otherwise the text. */
+    /** Maps and lists for a JSON object or a list of them, whatever its blanks and order; otherwise the text. */
     static Object meaning(String text) {
-        return parse(text)
-                .map(object -> JSON.convertValue(object, Object.class))
-                .orElse(text);
+        try {
+            JsonNode value = JSON.readTree(text);
+            return value.isObject() || value.path(0).isObject() ? JSON.convertValue(value, Object.class) : text;
+        } catch (JsonProcessingException e) {
+            return text;
+        }
+    }
+
+    /**
+     * Returns a JSON document as YAML reads it, on the same lines; any other text unchanged. YAML refuses tabs, the
+     * escape of a slash, and some characters that JSON need not escape.
+     */
+    static String asYaml(String text) {
+        if (!UNLIKE_YAML.matcher(text).find() || parse(text).isEmpty()) {
+            return text;
+        }
+        return UNLIKE_YAML
+                .matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        switch (found.group()) {
+                            case "\t" -> " ";
+                            case "\\/" -> "/";
+                            case "\\\\" -> found.group();
+                            default -> "\\u%04x".formatted((int) found.group().charAt(0));
+                        }));
     }
 
     /** Replaces the dead-letter queue in a RedrivePolicy. */

@@ -3,6 +3,7 @@ package io.sluice.client.cli.apply;
 import io.sluice.api.v1.PipeLink;
 import io.sluice.client.HttpHandler;
 import io.sluice.client.PipeClient;
+import io.sluice.client.SluiceException;
 import io.sluice.client.StartPosition;
 import io.sluice.client.cli.stream.HandlerSettings;
 import io.sluice.client.cli.stream.LinkSettings;
@@ -29,8 +30,37 @@ record PipePlanner(Plan plan, PipeClient pipes, Secrets secrets) {
     private void add(YamlValue resource, PipeClient.Source source, Plan.Names names) {
         List<YamlValue> given = resource.member("pipes").members();
         List<PipeClient.Info> running =
-                given.isEmpty() || !names.exists(resource.name()) ? List.of() : pipes.list(source);
+                resource.member("pipes").isGiven() && names.exists(resource.name()) ? listed(source, given) : List.of();
+        running.stream()
+                .map(PipeClient.Info::definition)
+                .filter(old -> given.stream().noneMatch(pipe -> pipe.name().equals(old.name())))
+                .forEach(old -> tellOfUnnamed(resource, source, old, !given.isEmpty()));
         given.forEach(pipe -> add(resource.name(), source, pipe, running));
+    }
+
+    /** A file without pipes needs no permission to list them. */
+    private List<PipeClient.Info> listed(PipeClient.Source source, List<YamlValue> given) {
+        try {
+            return pipes.list(source);
+        } catch (SluiceException.Rejected rejected) {
+            if (given.isEmpty()) {
+                return List.of();
+            }
+            throw rejected;
+        }
+    }
+
+    /** The pipe of a queue deletes what its filter does not match, also what the file's pipes are meant to get. */
+    private void tellOfUnnamed(
+            YamlValue resource, PipeClient.Source source, PipeClient.Definition old, boolean hasOthers) {
+        boolean ofQueue = source.stream().isEmpty();
+        String delete =
+                "sluice " + (ofQueue ? "queue" : "stream") + " pipe delete " + resource.name() + " " + old.name();
+        boolean deletes = ofQueue && !old.filterPolicy().isEmpty();
+        String fact = "also has the pipe " + old.name()
+                + (deletes ? ", which deletes the messages that its filter does not match" : ", which stays");
+        resource.require(!(deletes && hasOthers), fact + "; name it in the file, or first run: " + delete);
+        plan.warn(resource, fact + "; to remove it: " + delete);
     }
 
     private void add(String sourceName, PipeClient.Source source, YamlValue given, List<PipeClient.Info> running) {

@@ -68,7 +68,7 @@ record YamlValue(Path file, int line, String name, @Nullable Node node) {
         options.setMaxAliasesForCollections(ALIASES_MAX);
         try {
             YamlValue root = new YamlValue(file, 1, "the file", null);
-            for (Node node : new Yaml(options).composeAll(new StringReader(withoutTabsOfJson(SavedText.read(file))))) {
+            for (Node node : new Yaml(options).composeAll(new StringReader(JsonText.asYaml(SavedText.read(file))))) {
                 YamlValue document = root.child(node);
                 if (document.isGiven()) {
                     document.require(!root.isGiven(), "has a second document; join them, or apply each alone");
@@ -82,11 +82,6 @@ record YamlValue(Path file, int line, String name, @Nullable Node node) {
         } catch (YAMLException e) {
             throw new IOException(file + ": invalid YAML: " + e.getMessage(), e);
         }
-    }
-
-    /** JSON may be indented with tabs, and has none within its texts. YAML refuses them. */
-    private static String withoutTabsOfJson(String text) {
-        return text.contains("\t") && JsonText.parse(text).isPresent() ? text.replace('\t', ' ') : text;
     }
 
     CommandFailure wrong(String cause) {

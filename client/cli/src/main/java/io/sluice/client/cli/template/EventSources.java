@@ -14,14 +14,22 @@ record EventSources(Resources resources, Functions functions) {
     boolean addMapping(Value resource) {
         Value properties = resource.member("Properties");
         Value source = properties.member("EventSourceArn");
-        String service =
-                resources.stack.withPlaceholders(() -> source.textOr("")).replaceFirst("arn:[^:]*:(\\w*):.*", "$1");
+        String service = serviceOf(source);
         if (!service.matches("sqs|kinesis")) {
-            resources.note(resource, "skipped, because its source is no queue or stream");
+            resources.note(
+                    resource, "skipped, because its source is no queue or stream, or comes from a skipped resource");
             return false;
         }
         Functions.Target function = functions.find(properties.member("FunctionName"));
         return add(resource, resource.name(), function, service.equals("sqs") ? Kind.QUEUE : Kind.STREAM, source);
+    }
+
+    /** Evaluates a copy, so that no made-up ARN of a skipped resource stays in the value. */
+    private String serviceOf(Value arn) {
+        return resources
+                .stack
+                .withPlaceholders(() -> arn.replacedBy(arn.unevaluated()).textOr(""))
+                .replaceFirst("arn:[^:]*:(\\w*):.*", "$1");
     }
 
     /** The properties of SAM's events have the same names. Returns false if it is skipped. */
@@ -31,7 +39,7 @@ record EventSources(Resources resources, Functions functions) {
             resources.note(declared, "skipped, because it is not enabled; pause or delete a pipe that it already has");
             return false;
         }
-        if (!functions.hasUrl(function, declared)) {
+        if (!functions.isCallable(function, declared)) {
             return false;
         }
         int concurrencyMax =
@@ -61,19 +69,17 @@ record EventSources(Resources resources, Functions functions) {
 
     /** A pipe's filter sees only the content. To leave a part of a pattern out would pass or drop the wrong items. */
     private static void addFilter(Draft pipe, Value filters, String content) {
-        List<JsonNode> policies = new ArrayList<>();
+        List<JsonNode> patterns = new ArrayList<>();
         for (Value filter : filters.elements()) {
             Value pattern = filter.member("Pattern");
             ObjectNode parsed = Json.object(pattern);
             pattern.require(
                     parsed.size() == 1 && parsed.path(content).isObject(),
                     "a pipe can filter only by the JSON fields under '" + content + "'");
-            policies.add(parsed.path(content));
+            patterns.add(parsed.path(content));
         }
-        if (!policies.isEmpty()) {
-            ObjectNode any = Json.newObject();
-            any.putArray("$or").addAll(policies);
-            pipe.set("filter", filters, policies.size() == 1 ? policies.get(0) : any);
+        if (!patterns.isEmpty()) {
+            pipe.set("filter", filters, Json.newObject().arrayNode().addAll(patterns));
         }
     }
 
@@ -104,7 +110,7 @@ record EventSources(Resources resources, Functions functions) {
         }
         Value onFailure = properties.member("DestinationConfig").member("OnFailure");
         Value destination = onFailure.member("Destination");
-        if (!resources.stack.withPlaceholders(() -> destination.textOr("")).matches("arn:[^:]*:sqs:.*")) {
+        if (!serviceOf(destination).equals("sqs")) {
             resources.note(retries, "skipped, because OnFailure names no queue; a record is tried until it expires");
             return;
         }

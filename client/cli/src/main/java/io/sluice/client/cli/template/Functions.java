@@ -61,14 +61,25 @@ final class Functions {
     }
 
     /** Notes the event source as skipped if it is false. */
-    boolean hasUrl(Target function, Value source) {
+    boolean isCallable(Target function, Value source) {
         if (url(function).isEmpty()) {
             resources.note(source, "skipped, because its function has no URL; give --function " + function.id + "=URL");
+            return false;
         }
-        return url(function).isPresent();
+        if (reservedConcurrency(function) == 0) {
+            resources.note(source, "skipped, because ReservedConcurrentExecutions switches its function off");
+            return false;
+        }
+        return true;
     }
 
-    /** Adds a pipe that calls the function, which must have a URL. */
+    private int reservedConcurrency(Target function) {
+        return setting(function, "ReservedConcurrentExecutions")
+                .map(value -> value.numberOr(0))
+                .orElse(Integer.MAX_VALUE);
+    }
+
+    /** Adds a pipe that calls the function, which must be callable. Stacks that share a source keep their own. */
     Draft addPipe(Draft from, String name, Target function, Value source, int concurrencyMax) {
         String url = url(function).orElseThrow();
         String earlier = sourceByUrl.putIfAbsent(url, name);
@@ -76,13 +87,11 @@ final class Functions {
             resources.note(
                     source, "shares its URL with " + earlier + ", and AWS's emulator exits at two calls at once");
         }
-        int reserved = setting(function, "ReservedConcurrentExecutions")
-                .map(value -> value.numberOr(0))
-                .orElse(Integer.MAX_VALUE);
+        int reserved = reservedConcurrency(function);
         int timeout =
                 setting(function, "Timeout").map(value -> value.numberOr(0)).orElse(0) + TIMEOUT_MARGIN_SECONDS;
         return from.section("pipes", source)
-                .section(Kind.STREAM.generateName(name, false), source)
+                .section(Kind.STREAM.generateName(stack.name + "-" + name, false), source)
                 .set("url", source, url)
                 .set("format", source, "lambda")
                 .set(

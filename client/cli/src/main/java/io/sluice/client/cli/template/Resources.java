@@ -46,7 +46,11 @@ final class Resources {
 
     Draft declare(Value place, Kind kind, String name) {
         place.require(!has(kind, name), "another resource has the name " + name + " too");
-        return section(kind).section(name, place);
+        Draft declared = section(kind).section(name, place);
+        if (kind == Kind.QUEUE || kind == Kind.STREAM) {
+            var unused = declared.section("pipes", place); // so that apply tells of pipes that the template has dropped
+        }
+        return declared;
     }
 
     boolean has(Kind kind, String name) {
@@ -60,6 +64,20 @@ final class Resources {
             note(reference, name + " is not in the template; it is created if the cluster lacks it");
         }
         return section(kind).section(name, reference);
+    }
+
+    /** Adds a queue from outside the template, unless it has another account. The cluster judges all else. */
+    void findQueue(Value arn) {
+        if (arn.textOr("").matches("arn:[\\w-]+:sqs:[\\w-]*:" + stack.account + ":[\\w.-]+")) {
+            var unused = find(Kind.QUEUE, arn);
+        }
+    }
+
+    void findDeadLetterQueue(Value properties) {
+        Value policy = properties.member("RedrivePolicy");
+        if (policy.isMapping()) {
+            findQueue(policy.member("deadLetterTargetArn"));
+        }
     }
 
     /** Takes an ARN, a queue's URL or a name. The cluster has one set of names for all regions. */

@@ -25,6 +25,7 @@ record Subscriptions(Resources resources, Functions functions, EventSources sour
         if (protocol.equals("firehose")) {
             subscription.set("firehose", endpoint, resources.nameIn(Kind.DELIVERY_STREAM, endpoint));
         } else {
+            resources.findQueue(endpoint);
             subscription.set("protocol", declared, protocol).set("endpoint", endpoint, endpoint.text());
         }
         addAttributes(subscription, properties)
@@ -46,7 +47,7 @@ record Subscriptions(Resources resources, Functions functions, EventSources sour
         String name = function.id() + event.name();
         Value queue = given.isGiven() ? given : addQueue(event, name + "Queue", topic);
         subscribe(event, properties, topic, queue);
-        if (settings.member("Enabled").flagOr(true) && functions.hasUrl(function, event)) {
+        if (settings.member("Enabled").flagOr(true) && functions.isCallable(function, event)) {
             sources.addBatching(
                     functions.addPipe(resources.find(Kind.QUEUE, queue), name, function, event, Integer.MAX_VALUE),
                     settings);
@@ -55,7 +56,7 @@ record Subscriptions(Resources resources, Functions functions, EventSources sour
     }
 
     private boolean addFunction(Value declared, Value properties, Value topic, Functions.Target function) {
-        if (!functions.hasUrl(function, declared)) {
+        if (!functions.isCallable(function, declared)) {
             return false;
         }
         String topicName = resources.nameIn(Kind.TOPIC, topic).replace(resources.stack.name + "-", "");
@@ -101,7 +102,8 @@ record Subscriptions(Resources resources, Functions functions, EventSources sour
         var unused = addAttributes(subscription.set("queue", queue, resources.nameIn(Kind.QUEUE, queue)), properties);
     }
 
-    private static Draft addAttributes(Draft subscription, Value properties) {
+    private Draft addAttributes(Draft subscription, Value properties) {
+        resources.findDeadLetterQueue(properties);
         Draft attributes = subscription.section("attributes", properties);
         Value filter = properties.member("FilterPolicy");
         if (filter.isGiven()) {

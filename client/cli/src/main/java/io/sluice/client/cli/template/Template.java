@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
@@ -88,6 +89,12 @@ public final class Template {
         Set<String> checked = new HashSet<>();
         references.keySet().forEach(id -> requireNoCycle(id, new ArrayList<>(), checked));
         all.forEach(this::noteSkipped);
+        Value globals = stack.root.member("Globals");
+        noteUnread(
+                globals,
+                globals.members().stream()
+                        .flatMap(kind ->
+                                kind.isGiven() ? kind.unread().map(path -> kind.name() + "." + path) : Stream.empty()));
         Map<String, String> outputs = outputs();
         stack.parameters.checkGiven();
         functions.checkGiven();
@@ -122,6 +129,7 @@ public final class Template {
 
     private Optional<Predicate<Value>> connection(String type) {
         return switch (type) {
+            case "AWS::SQS::Queue" -> always(queue -> resources.findDeadLetterQueue(queue.member("Properties")));
             case "AWS::SQS::QueuePolicy" -> always(resource -> messaging.addPolicy(resource, Kind.QUEUE, "Queues"));
             case "AWS::SQS::QueueInlinePolicy" ->
                 always(resource -> messaging.addPolicy(resource, Kind.QUEUE, "Queue"));
@@ -185,16 +193,21 @@ public final class Template {
     private void noteSkipped(Value resource) {
         String type = Stack.typeOf(resource);
         if (translated.contains(resource)) {
-            String unread = resource.member("Properties").unread().collect(Collectors.joining(", "));
-            if (!unread.isEmpty()) {
-                resources.note(resource, "skipped its " + unread);
-            }
+            Stream<String> beside = Stream.of("Connectors").filter(resource::has);
+            noteUnread(resource, Stream.concat(resource.member("Properties").unread(), beside));
         } else if (!explained.contains(resource)) {
             boolean known = declaration(type)
                     .or(() -> deliveryStream(type))
                     .or(() -> connection(type))
                     .isPresent();
             resources.note(resource, known ? "skipped, because its condition is false" : "skipped this " + type);
+        }
+    }
+
+    private void noteUnread(Value place, Stream<String> paths) {
+        String unread = paths.collect(Collectors.joining(", "));
+        if (!unread.isEmpty()) {
+            resources.note(place, "skipped its " + unread);
         }
     }
 

@@ -61,8 +61,10 @@ public final class TemplateOptions {
         }
         Path whole = file.toAbsolutePath().normalize();
         String name = String.valueOf(whole.getFileName()).replaceFirst("\\..*", "");
-        if (name.equalsIgnoreCase("template") && whole.getNameCount() > 1) {
-            name = whole.getName(whole.getNameCount() - 2).toString();
+        // sam build writes its template below the application's folder.
+        int folder = whole.getNameCount() - (whole.endsWith(".aws-sam/build/" + whole.getFileName()) ? 4 : 2);
+        if (name.equalsIgnoreCase("template") && folder >= 0) {
+            name = whole.getName(folder).toString();
         }
         name = name.replaceAll("[^\\w-]+", "-").replaceFirst("^[-_]+", "");
         return name.isEmpty() ? "stack" : name;

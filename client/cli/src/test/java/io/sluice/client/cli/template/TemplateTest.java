@@ -109,7 +109,7 @@ final class TemplateTest {
     void theEventsOfAFunctionBecomePipesAndTheRestIsListed() {
         Translation result = translate("""
                 Transform: AWS::Serverless-2016-10-31
-                Globals: {Function: {Timeout: 60}}
+                Globals: {Function: {Timeout: 60, MemorySize: 128}}
                 Resources:
                   Jobs: {Type: 'AWS::SQS::Queue'}
                   Clicks: {Type: 'AWS::Kinesis::Stream', Properties: {ShardCount: 2, StreamEncryption: {KeyId: k}}}
@@ -136,15 +136,16 @@ final class TemplateTest {
                 """, "--lambda-endpoint=http://sam:3001");
 
         JsonNode file = file(result);
-        assertThat(file.at("/queues/shop-Jobs/pipes/WorkJob")
+        assertThat(file.at("/queues/shop-Jobs/pipes/shop-WorkJob")
                         .toString()
                         .replace("\\", "")
                         .replace("\"", ""))
                 .isEqualTo("{url:http://sam:3001/2015-03-31/functions/Work/invocations,format:lambda,concurrency:1,"
-                        + "timeoutSeconds:70,batchSize:1000,windowSeconds:3,filter:{$or:[{a:[1]},{b:[2]}]}}");
-        assertThat(file.at("/streams/shop-Clicks/pipes/WorkClick/from").asText())
+                        + "timeoutSeconds:70,batchSize:1000,windowSeconds:3,filter:[{a:[1]},{b:[2]}]}");
+        assertThat(file.at("/streams/shop-Clicks/pipes/shop-WorkClick/from").asText())
                 .isEqualTo("latest");
-        assertThat(file.at("/queues/shop-Work-News/pipes/Work/format").asText()).isEqualTo("lambda-sns");
+        assertThat(file.at("/queues/shop-Work-News/pipes/shop-Work/format").asText())
+                .isEqualTo("lambda-sns");
         assertThat(file.at("/topics/shop-News/subscriptions/0/queue").asText()).isEqualTo("shop-Work-News");
         assertThat(result.outputs()).isEqualTo(Map.of("Topic", "arn:aws:sns:eu-west-1:111122223333:shop-News"));
         assertThat(result.notes())
@@ -154,6 +155,7 @@ final class TemplateTest {
                         "5: Clicks: skipped its StreamEncryption",
                         "7: Table: skipped this AWS::DynamoDB::Table",
                         "8: Work: skipped its Environment, Events.Web.Properties",
+                        "2: Globals: skipped its Function.MemorySize",
                         "25: Api: skipped this output, which depends on a skipped resource");
     }
 
@@ -174,6 +176,54 @@ final class TemplateTest {
                 .contains("\"arn:aws:events:eu-west-1:111122223333:rule/shop-Rule\"", "\"AWS\":\"111122223333\"");
         assertThatThrownBy(() -> translate(template.formatted("!Ref Rule")))
                 .hasMessageContaining("line 3: QueueName: depends on Rule");
+    }
+
+    @Test
+    void aSourceIsNeverNamedAfterASkippedResource() {
+        assertThatThrownBy(() -> translate("""
+                Resources:
+                  Infra: {Type: 'AWS::CloudFormation::Stack'}
+                  M:
+                    Type: AWS::Lambda::EventSourceMapping
+                    Properties:
+                      FunctionName: f
+                      EventSourceArn: !Sub 'arn:aws:sqs:eu-west-1:111122223333:${Infra.Outputs.Queue}'
+                """, "--lambda-endpoint=http://sam"))
+                .hasMessageContaining("line 7: EventSourceArn: depends on Infra");
+    }
+
+    @Test
+    void aFunctionThatIsSwitchedOffGetsNoPipe() {
+        Translation result = translate("""
+                Resources:
+                  F:
+                    Type: AWS::Serverless::Function
+                    Properties: {ReservedConcurrentExecutions: 0, Events: {E: {Type: SQS, Properties: {Queue: jobs}}}}
+                """, "--lambda-endpoint=http://sam");
+
+        assertThat(file(result).findValues("url")).isEmpty();
+        assertThat(result.notes()).anyMatch(note -> note.contains("switches its function off"));
+    }
+
+    @Test
+    void queuesFromOutsideAreCreatedIfTheyAreMissing() {
+        Translation result = translate("""
+                Resources:
+                  Q:
+                    Type: AWS::SQS::Queue
+                    Properties: {RedrivePolicy: {deadLetterTargetArn: 'arn:aws:sqs:eu-west-1:111122223333:dead'}}
+                  T:
+                    Type: AWS::SNS::Topic
+                    Properties: {Subscription: [{Protocol: sqs, Endpoint: 'arn:aws:sqs:eu-west-1:111122223333:far'}]}
+                """);
+
+        assertThat(file(result).path("queues").fieldNames()).toIterable().containsExactly("shop-Q", "dead", "far");
+    }
+
+    @Test
+    void aBuiltTemplateIsNamedAfterItsApplication() {
+        assertThat(new TemplateOptions().stackOf(Path.of("/src/shop/.aws-sam/build/template.yaml")))
+                .isEqualTo("shop");
     }
 
     @Test
