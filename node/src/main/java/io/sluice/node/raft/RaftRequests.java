@@ -27,7 +27,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
 /**
  * Checks the requests of other nodes, and hands them to this node's replicas. Ratis takes the replica's lock for each,
- * and may sync under it, so they leave the event loop. Each replica has two queues: one for what changes its log, and
+ * and may sync under it, so they leave the event loop. Each replica has two executors: one for what changes its log, and
  * one for heartbeats and votes.
  */
 final class RaftRequests implements RequestHandler {
@@ -39,11 +39,11 @@ final class RaftRequests implements RequestHandler {
     private final ByteString self;
     private final Elections elections = new Elections();
     private final ConfigurationGuard configurations = new ConfigurationGuard();
-    private final SerialExecutors<QueueKey> queues;
+    private final SerialExecutors<ExecutorKey> executors;
     private final Function<RaftGroupId, Optional<TabletStateMachine>> replicas;
     private final Predicate<RaftGroupId> opening;
 
-    private record QueueKey(RaftGroupId group, boolean changesLog) {}
+    private record ExecutorKey(RaftGroupId group, boolean changesLog) {}
 
     /** Neither function may block. */
     RaftRequests(
@@ -52,7 +52,7 @@ final class RaftRequests implements RequestHandler {
             Function<RaftGroupId, Optional<TabletStateMachine>> replicas,
             Predicate<RaftGroupId> opening) {
         this.self = GroupIds.peerId(self).toByteString();
-        this.queues = new SerialExecutors<>(threads);
+        this.executors = new SerialExecutors<>(threads);
         this.replicas = replicas;
         this.opening = opening;
     }
@@ -70,7 +70,7 @@ final class RaftRequests implements RequestHandler {
         }
         boolean changesLog = request instanceof InstallSnapshotRequestProto || hasEntries(request);
         int waitingMax = changesLog ? APPENDS_WAITING_MAX : OTHERS_WAITING_MAX;
-        return queues.submit(new QueueKey(group, changesLog), waitingMax, () -> deliver(group, request));
+        return executors.submit(new ExecutorKey(group, changesLog), waitingMax, () -> deliver(group, request));
     }
 
     private CompletableFuture<? extends MessageLite> deliver(RaftGroupId group, MessageLite request)
